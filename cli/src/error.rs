@@ -105,6 +105,11 @@ pub enum Error {
     ClosedPipe,
     /// The output cannot be written.
     Output(io::Error),
+    /// A sample was interrupted before its first run ended.
+    StoppedEarly {
+        /// The estate's file.
+        name: String,
+    },
 }
 
 impl Error {
@@ -118,7 +123,10 @@ impl Error {
         };
         let finding = about_it("SYN007").or_else(|| about_it("SYN008")).or_else(|| about_it("SYN004"))?;
         let prefix = format!("`{name}` cannot be read: ");
-        let why = finding.message.strip_prefix(&prefix).unwrap_or(&finding.message).to_owned();
+        let mut why = finding.message.strip_prefix(&prefix).unwrap_or(&finding.message).to_owned();
+        if let ("SYN004", Some(help)) = (finding.code, &finding.help) {
+            why = format!("{why}; {help}");
+        }
         Some(Error::Unreadable { name: name.to_owned(), why })
     }
 
@@ -150,7 +158,7 @@ impl fmt::Display for Error {
                 write!(f, "cannot read `{}`: {}", printable(name), printable(why))
             }
             Error::UnknownName { kind, name, help } => {
-                write!(f, "no {kind} is named `{}`; {help}", printable(name))
+                write!(f, "no {kind} is named `{}`; {}", printable(name), printable(help))
             }
             Error::Misspoken { said } => {
                 for (index, InvalidArgument { message, help }) in said.iter().enumerate() {
@@ -170,7 +178,7 @@ impl fmt::Display for Error {
             Error::NothingLived { name } => {
                 write!(f, "not one life of `{}` was lived: ask for more `--runs`", printable(name))
             }
-            Error::Usage { what, help } => write!(f, "`{what}` makes no sense: {help}"),
+            Error::Usage { what, help } => write!(f, "`{what}` makes no sense: {}", printable(help)),
             Error::NothingToPlay { name } => {
                 write!(f, "`{}` cannot be played: mend its errors first", printable(name))
             }
@@ -191,6 +199,11 @@ impl fmt::Display for Error {
             Error::Unwritable { name, why } => {
                 write!(f, "cannot write `{}`: {}", printable(name), printable(why))
             }
+            Error::StoppedEarly { name } => write!(
+                f,
+                "INCOMPLETE: stopped before the first run of `{}` ended; check the units in [rates], or ask for fewer `--years`",
+                printable(name)
+            ),
             Error::ClosedPipe => f.write_str("nobody reads the output"),
             Error::Output(error) => write!(f, "cannot write: {error}"),
         }

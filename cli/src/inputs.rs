@@ -1,12 +1,13 @@
 //! What a command line names: files and folders of the disk, and those of the shipped library.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
-use callboard_validator::files::{Files, SHIPPED};
+use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED};
+use callboard_validator::source::text::decode;
 
 use crate::disk::write::{self, Interrupted};
-use crate::disk::{STANDARD_INPUT, files_below, name_of};
+use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, whole, wildcards};
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, Named};
@@ -33,6 +34,7 @@ impl Input {
                 |help| Error::UnknownName { kind: "shipped file or folder", name: name.clone(), help };
             return library::find(wanted).map(|found| Input::shipped(found, "")).map_err(unknown);
         }
+        let path = &path_of(&name);
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
@@ -93,10 +95,26 @@ impl Files for InFolder<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         self.0.read_named(name)
     }
+
+    fn open(&self, name: &str, _: Origin) -> Result<OpenFile<'_>, String> {
+        self.0.open(name, Origin::Named)
+    }
+}
+
+/// The paths of a command line, with their wildcards and lists worked off.
+pub(crate) fn expanded(paths: &[PathBuf]) -> Vec<PathBuf> {
+    paths.iter().flat_map(|path| wildcards::expand(path)).collect()
 }
 
 /// The name of the one file that a path stands for.
 pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    let paths = wildcards::expand(path);
+    let [path] = paths.as_slice() else {
+        return Err(Error::Unreadable {
+            name: name_of(path),
+            why: format!("it stands for {} files; name one", paths.len()),
+        });
+    };
     match Input::of(path, io)? {
         Input::File(name) => Ok(name),
         Input::Folder(files) => {
@@ -111,6 +129,13 @@ pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
 /// The bytes of a file, as [`Io::files`] knows it.
 pub(crate) fn read(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error> {
     io.files.read(name).map_err(|why| Error::Unreadable { name: name.to_owned(), why })
+}
+
+/// The text of a file, in whichever encoding it is stored.
+pub(crate) fn text(name: &str, origin: Origin, io: &Io<'_>) -> Result<String, Error> {
+    let unreadable = |why| Error::Unreadable { name: name.to_owned(), why };
+    let bytes = whole(io.files.as_ref(), name, origin).map_err(unreadable)?;
+    decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(format!("{why}; save it as UTF-8")))
 }
 
 /// The files of a folder that are read here. Of others, such as a `Cargo.toml`, the number is told.

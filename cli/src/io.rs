@@ -3,11 +3,11 @@
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
 
 use callboard_validator::files::Files;
 
 use crate::disk::{DiskFiles, KeptInput};
-use crate::library::WithLibrary;
 
 /// What a command may touch.
 pub struct Io<'a> {
@@ -48,24 +48,22 @@ impl<'a> Io<'a> {
         Io { out, err, files, colour: false, watched: false, stop, interruptible: false, asked: None }
     }
 
-    /// From now on an interruption (Ctrl-C) sets [`Io::stop`]; another one ends the process.
+    /// From now on Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]; a later one ends the process.
     pub fn stop_when_interrupted(&self) {
+        /// `timeout` and schedulers signal the process and then its group: that is one request.
+        const SAME_REQUEST: Duration = Duration::from_secs(1);
         if !self.interruptible {
             return;
         }
         let stop = Arc::clone(&self.stop);
+        let mut first = None;
         // Without a handler an interruption ends the process, as ever.
         let _ = ctrlc::set_handler(move || {
-            if stop.swap(true, Ordering::Relaxed) {
+            stop.store(true, Ordering::Relaxed);
+            if first.get_or_insert_with(Instant::now).elapsed() > SAME_REQUEST {
                 std::process::exit(130);
             }
         });
-    }
-
-    /// From now on `shipped:` names are read from the library, for every command.
-    pub(crate) fn add_library(&mut self) {
-        let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
-        self.files = Box::new(WithLibrary(files));
     }
 
     /// Keeps standard input once it has been read, for commands that look at a file more than once.

@@ -8,9 +8,10 @@
 //!
 //! `docs/library.md` in the project has a complete program for each use.
 
+use std::borrow::Cow;
 use std::ffi::OsString;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 // The layers from the top down: a module uses only those below it.
 
@@ -65,6 +66,8 @@ use library::WithLibrary;
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    #[command(flatten)]
+    files: commands::options::files::FileOptions,
 }
 
 #[derive(Debug, Subcommand)]
@@ -84,6 +87,26 @@ enum Command {
     Schema(commands::schema::Args),
 }
 
+impl Command {
+    fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
+        match self {
+            Command::Validate(args) => commands::validate::run(args, io),
+            Command::Run(args) => commands::run::run(args, io),
+            Command::Sample(args) => commands::sample::run(args, io),
+            Command::Merge(args) => commands::merge::run(args, io),
+            Command::WhatIf(args) => commands::what_if::run(args, io),
+            Command::Sweep(args) => commands::sweep::run(args, io),
+            Command::Compare(args) => commands::compare::run(args, io),
+            Command::Diff(args) => commands::diff::run(args, io),
+            Command::Hop(args) => commands::hop::run(args, io),
+            Command::Lesson(args) => commands::lesson::run(args, io),
+            Command::Explain(args) => commands::explain::run(args, io),
+            Command::Rules(args) => commands::rules::run(args, io),
+            Command::Schema(args) => commands::schema::run(args, io),
+        }
+    }
+}
+
 /// The files of the disk, with those that ship with callboard beside them (`shipped:k2d`): what the commands read, and what
 /// [`callboard_validator::check::check`] and its neighbours can be given.
 pub fn files() -> impl Files {
@@ -92,27 +115,15 @@ pub fn files() -> impl Files {
 
 /// Runs the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let cli = match Cli::try_parse_from(arguments) {
+    let arguments: Vec<OsString> = arguments.into_iter().collect();
+    let cli = match in_any_case(Cli::command())
+        .try_get_matches_from(&arguments)
+        .and_then(|found| Cli::from_arg_matches(&found))
+    {
         Ok(cli) => cli,
-        Err(usage) => return tell_usage(&usage, io),
+        Err(usage) => return tell_usage(&usage, &arguments, io),
     };
-    io.add_library();
-    let done = match &cli.command {
-        Command::Validate(args) => commands::validate::run(args, io),
-        Command::Run(args) => commands::run::run(args, io),
-        Command::Sample(args) => commands::sample::run(args, io),
-        Command::Merge(args) => commands::merge::run(args, io),
-        Command::WhatIf(args) => commands::what_if::run(args, io),
-        Command::Sweep(args) => commands::sweep::run(args, io),
-        Command::Compare(args) => commands::compare::run(args, io),
-        Command::Diff(args) => commands::diff::run(args, io),
-        Command::Hop(args) => commands::hop::run(args, io),
-        Command::Lesson(args) => commands::lesson::run(args, io),
-        Command::Explain(args) => commands::explain::run(args, io),
-        Command::Rules(args) => commands::rules::run(args, io),
-        Command::Schema(args) => commands::schema::run(args, io),
-    };
-    done.unwrap_or_else(|error| match error {
+    cli.files.run(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
         Error::ClosedPipe => Exit::CouldNot,
         error => {
             // Nowhere is left to say that standard error is closed too.
@@ -122,12 +133,29 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
     })
 }
 
+/// Letter case doesn't matter in the values of options.
+fn in_any_case(command: clap::Command) -> clap::Command {
+    command
+        .mut_args(|option| {
+            let has_value = option.get_action().takes_values();
+            option.ignore_case(has_value)
+        })
+        .mut_subcommands(in_any_case)
+}
+
 /// Help and version are results; everything else about usage is an error.
-fn tell_usage(usage: &clap::Error, io: &mut Io<'_>) -> Exit {
-    let text = usage.render();
+fn tell_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> Exit {
+    let mut text = usage.render().ansi().to_string();
+    // A shell's wildcard makes arguments of the names of files.
+    for argument in arguments.iter().map(|argument| argument.to_string_lossy()) {
+        for part in argument.split(['=', ',']) {
+            if let Cow::Owned(shown) = text::printable(part) {
+                text = text.replace(part, &shown);
+            }
+        }
+    }
     let is_result = !usage.use_stderr();
-    let written =
-        if is_result { write!(io.out, "{}", text.ansi()) } else { write!(io.err, "{}", text.ansi()) };
+    let written = if is_result { write!(io.out, "{text}") } else { write!(io.err, "{text}") };
     match (is_result, written) {
         (true, Ok(())) => Exit::Ok,
         _ => Exit::CouldNot,

@@ -3,10 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::files::{Files, SHIPPED, resolve};
+use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::source::Sources;
 use callboard_validator::syntax::nearest::{listed, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
+
+use crate::disk::whole;
 
 /// The folder of the library in the project. Its files also have the names that they have there.
 const FOLDER: &str = "scenarios";
@@ -39,20 +41,28 @@ pub(crate) struct WithLibrary<'a>(pub(crate) Box<dyn Files + 'a>);
 
 impl Files for WithLibrary<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name.starts_with(SHIPPED) { Library.read(name) } else { or_former(name, self.0.read(name)) }
+        whole(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name.starts_with(SHIPPED) { Library.read(name) } else { or_former(name, self.0.read_named(name)) }
+        whole(self, name, Origin::Named)
+    }
+
+    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+        if name.starts_with(SHIPPED) {
+            Library.open(name, origin)
+        } else {
+            or_former(name, self.0.open(name, origin))
+        }
     }
 }
 
 /// A scenario of the user's own may name an estate of the project by its former path.
-fn or_former(name: &str, read: Result<Vec<u8>, String>) -> Result<Vec<u8>, String> {
-    read.or_else(|why| {
+fn or_former<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
+    opened.or_else(|why| {
         let former = in_project(name).map(|(_, path)| former(path)).unwrap_or_default();
         match former.as_slice() {
-            [path] => Library.read(&format!("{SHIPPED}{path}")),
+            [path] => Library.read(&format!("{SHIPPED}{path}")).map(OpenFile::from),
             _ => Err(why),
         }
     })

@@ -26,7 +26,7 @@ fn seen(program: &Child) -> (u64, bool) {
 }
 
 /// Presses Ctrl-C once the program has worked for a while: it counts work, so that a busy machine changes nothing.
-fn interrupted(arguments: &[&str]) -> Output {
+fn interrupted(signal: &str, arguments: &[&str]) -> Output {
     const ENOUGH: u64 = 30;
     const FAR_TOO_MUCH: u64 = 3_000;
     let mut program = start(arguments);
@@ -41,7 +41,12 @@ fn interrupted(arguments: &[&str]) -> Output {
         }
         thread::sleep(Duration::from_millis(5));
     }
-    let sent = Command::new("kill").args(["-INT", &program.id().to_string()]).status().unwrap();
+    // Twice, as `timeout` does.
+    let sent = Command::new("kill")
+        .arg(signal)
+        .args([program.id().to_string(), program.id().to_string()])
+        .status()
+        .unwrap();
     assert!(sent.success());
     program.wait_with_output().unwrap()
 }
@@ -49,13 +54,28 @@ fn interrupted(arguments: &[&str]) -> Output {
 #[test]
 fn whatever_takes_long_says_on_ctrl_c_what_it_has() {
     let pair = "tests/oracle/two_node_coverage.toml";
-    for arguments in [
+    for (signal, arguments) in ["-INT", "-TERM", "-HUP"].into_iter().zip([
         &["sample", pair, "--runs", "1000000000"][..],
         &["sample", pair, "--runs", "1000000000", "--rare"],
         &["sweep", "scenarios/estates/n3.toml", "--faults", "9", "--max-states", "1000000000"],
-    ] {
-        let said = interrupted(arguments);
+    ]) {
+        let said = interrupted(signal, arguments);
         let out = String::from_utf8(said.stdout).unwrap();
         assert!(out.contains("INCOMPLETE"), "{arguments:?}: {:?}\n{out}", said.status);
     }
+}
+
+#[test]
+fn a_run_that_would_take_hours_is_stopped_within_and_shown_only_in_part() {
+    let estate = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(
+        &estate,
+        "windows-server = '2019'\nnode = [{ name = 'N1' }]\nrates = { mttf = '1s', mttr = '1s' }",
+    )
+    .unwrap();
+    let sample = ["sample", estate.path().to_str().unwrap(), "--years", "100", "--run", "0"];
+    let said = interrupted("-TERM", &sample[..4]);
+    assert!(String::from_utf8_lossy(&said.stderr).contains("stopped before the first run"), "{said:?}");
+    let said = start(&[&sample[..], &["--format", "lines"]].concat()).wait_with_output().unwrap();
+    assert!(said.status.success() && said.stderr.starts_with(b"INCOMPLETE"));
 }

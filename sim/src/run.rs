@@ -235,7 +235,11 @@ impl ServiceLog {
 
     fn observe(&mut self, scenario: &Scenario, world: &World) {
         let estate = scenario.in_force(world.estate);
-        for resource in may_differ(estate, world, &self.seen) {
+        let resources = may_differ(estate, world, &self.seen);
+        if resources.is_empty() {
+            return;
+        }
+        for resource in resources {
             let serves = world.serving(estate, resource);
             match (self.serving[resource], serves) {
                 (true, false) => self.interrupted[resource] = Some(world.now),

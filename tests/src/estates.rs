@@ -2,22 +2,7 @@
 
 use std::fmt::Write;
 
-/// Takes numbers from a list; when it is used up, takes zeros.
-struct Genes<'a>(std::slice::Iter<'a, u8>);
-
-impl Genes<'_> {
-    fn below(&mut self, limit: usize) -> usize {
-        usize::from(self.0.next().copied().unwrap_or(0)) % limit
-    }
-
-    fn one_in(&mut self, chances: usize) -> bool {
-        self.below(chances) == chances - 1
-    }
-
-    fn of<'t>(&mut self, options: &[&'t str]) -> &'t str {
-        options[self.below(options.len())]
-    }
-}
+use crate::drawn::Genes;
 
 /// An estate as separate blocks of TOML, so that their order can be changed, and a scenario's script on it.
 #[derive(Debug, Clone)]
@@ -92,7 +77,7 @@ pub fn made(genes: &[u8]) -> Made {
             ("paused-node-allows-restart", "true"),
             ("failback-end-inclusive", "true"),
             ("resume-failback", "\"immediate\""),
-        ][genes.below(9)];
+        ][genes.below(12)];
         let _ = write!(head, "[assumptions]\n{knob} = {value}\n");
     }
     for node in 1..=nodes {

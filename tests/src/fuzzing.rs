@@ -26,11 +26,14 @@ pub enum Target {
     IniXml,
     /// A registry export: alone, and as that of a node of the estate K2.
     Reg,
+    /// Choices for a hostile estate, and for the commands that are run on it.
+    Commands,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 4] = [Target::Estate, Target::Scenario, Target::IniXml, Target::Reg];
+    pub const ALL: [Target; 5] =
+        [Target::Estate, Target::Scenario, Target::IniXml, Target::Reg, Target::Commands];
 
     /// The name of the fuzz target and of the folder with its kept inputs.
     pub fn name(self) -> &'static str {
@@ -39,6 +42,7 @@ impl Target {
             Target::Scenario => "scenario",
             Target::IniXml => "ini_xml",
             Target::Reg => "reg",
+            Target::Commands => "commands",
         }
     }
 
@@ -49,6 +53,7 @@ impl Target {
             Target::Scenario => hold_file("fuzzed.toml", bytes, &["fuzzed.toml"]),
             Target::IniXml => hold_file("estates/k2/MsDtsSrvr.ini.xml", bytes, &[K2_FILE, K2]),
             Target::Reg => hold_file("estates/k2/n1.reg", bytes, &[K2_EXPORT, K2]),
+            Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }
 }

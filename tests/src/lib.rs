@@ -2,8 +2,10 @@
 
 pub mod big_estate;
 pub mod cases;
+pub mod command_sequences;
 pub mod contained;
 pub mod delegation;
+pub mod drawn;
 pub mod estates;
 pub mod findings;
 pub mod format;
@@ -37,6 +39,16 @@ pub struct Said {
     pub err: String,
     /// The exit code.
     pub code: u8,
+}
+
+impl Said {
+    /// Standard error without the warnings of resource types that have no behavior of their own.
+    pub fn complaints(&self) -> String {
+        self.err
+            .split_inclusive('\n')
+            .filter(|line| !line.starts_with("warning: the resource type "))
+            .collect()
+    }
 }
 
 /// Runs the program in this process, from the folder of the workspace.

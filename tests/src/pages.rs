@@ -103,16 +103,7 @@ pub fn as_estate(example: &[Block]) -> Option<(String, Overlay)> {
         return None;
     }
     let base = base_of(example);
-    let mut files = Overlay::default();
-    let mut patch = String::new();
-    for block in example {
-        match block.kind.as_str() {
-            "toml" => patch.push_str(&block.text),
-            _ => {
-                files.0.insert(kept_at(&base, block), bytes_of(block));
-            }
-        }
-    }
+    let (patch, mut files) = parts(example);
     let text = match files.read(&base) {
         Ok(bytes) => laid_over(&String::from_utf8(bytes).ok()?, &patch)?,
         Err(_) => patch,
@@ -144,4 +135,29 @@ fn value(tree: &Tree) -> Value {
         Node::Float(number) => Value::Float(*number),
         Node::Boolean(yes) => Value::Boolean(*yes),
     }
+}
+
+/// An example that is a scenario, with the files it replaces.
+pub fn as_scenario(example: &[Block]) -> Option<(String, Overlay)> {
+    let (text, mut files) = example.iter().any(|block| block.has("scenario")).then(|| parts(example))?;
+    let title = if text.contains("title =") { "" } else { "title = \"an example\"\n" };
+    let name = "scenarios/example.toml".to_owned();
+    files.0.insert(name.clone(), format!("{title}estate = \"../{}\"\n{text}", base_of(example)).into_bytes());
+    Some((name, files))
+}
+
+/// The TOML of an example, and the files that it replaces.
+pub fn parts(example: &[Block]) -> (String, Overlay) {
+    let base = base_of(example);
+    let mut files = Overlay::default();
+    let mut patch = String::new();
+    for block in example {
+        match block.kind.as_str() {
+            "toml" => patch.push_str(&block.text),
+            _ => {
+                files.0.insert(kept_at(&base, block), bytes_of(block));
+            }
+        }
+    }
+    (patch, files)
 }

@@ -73,7 +73,11 @@ fn a_folder_where_a_file_is_needed_is_named() {
 #[test]
 fn fifty_megabytes_of_brackets_are_refused_at_once() {
     let folder = Folder::new("brackets");
-    says(&validate(&folder.file("huge.toml", "[".repeat(50_000_000))), 2, "the most that is read is");
+    says(
+        &validate(&folder.file("huge.toml", "[".repeat(50_000_000))),
+        2,
+        "larger than 32 MiB, the most that is read",
+    );
     says(&validate(&folder.file("large.toml", "[".repeat(20_000_000))), 1, "SYN001");
     says(&validate(&folder.file("large.xml", "[".repeat(20_000_000))), 1, "SSIS021");
 }

@@ -307,7 +307,7 @@ fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     let said = callboard(&["compare", K2, "scenarios/estates/n3.toml"]);
     assert_eq!((said.code, said.out.as_str()), (2, ""));
     assert_eq!(
-        said.err,
+        said.complaints(),
         "callboard: `scenarios/estates/n3.toml` has neither an SSIS service nor a resource of type `SQL Server`; there is nothing to compare\n"
     );
     let without_ssis = changed(

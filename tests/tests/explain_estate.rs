@@ -55,7 +55,7 @@ fn on(estate: &str, arguments: &[&str]) -> Said {
 /// The verdict on each node, with the rules behind it, in the order of the answer.
 fn verdicts(estate: &str, more: &[&str]) -> Vec<(String, String, Vec<String>)> {
     let said = on(estate, &[&["explain", "placement", MINE, "A", "--format", "json"], more].concat());
-    assert_eq!((said.code, said.err.as_str()), (0, ""));
+    assert_eq!((said.code, said.complaints().as_str()), (0, ""));
     let told: Value = serde_json::from_str(&said.out).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let nodes = told["nodes"].as_array().unwrap().iter().map(|node| {

@@ -31,7 +31,7 @@ const SIM: &[&str] = &[
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
     "check", "lower", "rules", "survey", "reader", "recorded", "finding", "document", "artefact", "syntax",
-    "source",
+    "source", "words",
 ];
 
 #[test]

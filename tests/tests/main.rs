@@ -41,6 +41,7 @@ mod promises;
 mod rule_pages;
 mod sample;
 mod sarif;
+mod saved_files;
 mod seed;
 mod selection;
 mod settings;
@@ -52,6 +53,7 @@ mod texts;
 mod too_much;
 mod versions;
 mod what_if;
+mod words;
 
 /// Cargo looks for no suites here, so that one that is not named above would never run.
 #[test]

@@ -13,7 +13,7 @@ use std::fs;
 
 use callboard_sim::choices::Nominal;
 use callboard_tests::findings::{at_least, more};
-use callboard_tests::pages::{Block, base_of, bytes_of, examples, kept_at};
+use callboard_tests::pages::{Block, as_scenario, base_of, examples, parts};
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check;
 use callboard_validator::finding::Severity;
@@ -24,30 +24,8 @@ use callboard_validator::rules::RULES;
 fn added(example: &[Block], code: &str) -> BTreeSet<&'static str> {
     let base = base_of(example);
     let before = at_least(&check::check(&Overlay::default(), &base));
-    let mut files = Overlay::default();
-    let mut patch = String::new();
-    let mut scenario = String::new();
-    for block in example {
-        match (block.kind.as_str(), block.has("scenario")) {
-            ("toml", true) => scenario.push_str(&block.text),
-            ("toml", false) => patch.push_str(&block.text),
-            _ => {
-                files.0.insert(kept_at(&base, block), bytes_of(block));
-            }
-        }
-    }
-    let after = if scenario.is_empty() {
-        files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.into_bytes());
-        at_least(&check::check_patched(&files, &base, "scenarios/estates/patch.toml"))
-    } else {
-        let head = match scenario.contains("title =") {
-            true => String::new(),
-            false => "title = \"an example\"\n".to_owned(),
-        };
-        let estate = base.strip_prefix("scenarios/").unwrap();
-        let text = format!("{head}estate = \"{estate}\"\n{scenario}");
-        files.0.insert("scenarios/example.toml".to_owned(), text.into_bytes());
-        let (report, rehearsal) = check::scenario(&files, "scenarios/example.toml");
+    let after = if let Some((name, files)) = as_scenario(example) {
+        let (report, rehearsal) = check::scenario(&files, &name);
         let mut after = at_least(&report);
         if code == "EXP001" {
             let rehearsal = rehearsal.expect("the example can be played");
@@ -56,6 +34,10 @@ fn added(example: &[Block], code: &str) -> BTreeSet<&'static str> {
             after.insert(("EXP001", Severity::Error), failed);
         }
         after
+    } else {
+        let (patch, mut files) = parts(example);
+        files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.into_bytes());
+        at_least(&check::check_patched(&files, &base, "scenarios/estates/patch.toml"))
     };
     more(&before, &after)
 }

@@ -37,7 +37,7 @@ fn what_if(estate: &str, line: &str) -> Said {
 }
 
 fn json(said: &Said) -> Value {
-    assert_eq!(said.err, "");
+    assert_eq!(said.complaints(), "");
     serde_json::from_str(&said.out).unwrap()
 }
 
@@ -284,7 +284,7 @@ fn every_line_on_the_page_of_the_formats_can_be_played() {
         let words = shell_words(line);
         let said =
             callboard(&["what-if"].into_iter().chain(words.iter().map(String::as_str)).collect::<Vec<_>>());
-        assert_eq!((said.code, said.err.as_str()), (0, ""), "{line}");
+        assert_eq!((said.code, said.complaints().as_str()), (0, ""), "{line}");
         assert!(!said.out.contains("refused"), "{line}\n{}", said.out);
         played += 1;
     }

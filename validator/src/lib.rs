@@ -21,6 +21,7 @@ pub mod rules;
 pub mod source;
 pub mod survey;
 pub mod syntax;
+pub mod words;
 
 pub use check::what_if;
 pub use finding::{ledger, suggestion};

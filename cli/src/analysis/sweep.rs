@@ -1,7 +1,7 @@
 //! Every sequence of faults against what an estate promises.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::AtomicBool;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
@@ -51,6 +51,9 @@ pub(crate) fn under_assumptions(
     };
     let first = verdicts(found, found.knobs.iter().collect());
     vary(&stated.assumptions, &first, |changed| {
+        if stop.load(Ordering::Relaxed) {
+            return None;
+        }
         let text = patch(changed);
         let files = WithNewFile { files, name: PATCH, text: &text };
         let estate = check::check_patched(&files, path, PATCH).estate?;

@@ -7,6 +7,8 @@ use crate::analysis::outcome::{Outcome, Terms};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
 use callboard_validator::check;
+use callboard_validator::files::Origin;
+use callboard_validator::source::input::FileFormat;
 
 use super::{Format, cannot_simulate, what_if};
 use crate::analysis::difference::{EndState, estates, runs};
@@ -65,11 +67,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
-    let bytes = inputs::read(name, io)?;
-    let text = String::from_utf8_lossy(&bytes);
-    if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-        let json = text.trim_start_matches('\u{feff}');
-        return runs::end_states(json)
+    let text = inputs::text(name, Origin::Typed, io)?;
+    if FileFormat::of(name, &text) == FileFormat::Json {
+        return runs::end_states(&text)
             .map(Compared::Runs)
             .map_err(|why| Error::Unreadable { name: name.to_owned(), why });
     }

@@ -1,8 +1,13 @@
 //! `merge`.
 
+use std::collections::BTreeSet;
+use std::io::{BufRead, Read};
 use std::path::PathBuf;
 
 use callboard_sim::sample::tally::Tally;
+use callboard_validator::files::Origin;
+use callboard_validator::source::input::{self, FileFormat, ReadError};
+use serde::Deserialize;
 
 use super::Format;
 use crate::disk::name_of;
@@ -11,7 +16,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::output::sample::SampleV1;
-use crate::output::shard::ShardV1;
+use crate::output::shard::{ShardV1, StudyV1};
 use crate::output::write_json;
 use crate::render;
 
@@ -29,12 +34,9 @@ pub struct Args {
 /// Reads, adds up, renders.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
-    for path in &args.shards {
+    for path in &inputs::expanded(&args.shards) {
         let name = inputs::file(path, io)?;
-        let text = text_of(&name, io)?;
-        for (number, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-            shards.push(read(&name, number + 1, line)?);
-        }
+        shards.extend(read(&name, io)?);
     }
     let Some((first, _)) = shards.first() else {
         return Err(Error::NothingFound { name: name_of(&args.shards[0]), what: "shard" });
@@ -54,36 +56,58 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn text_of(name: &str, io: &Io<'_>) -> Result<String, Error> {
-    String::from_utf8(inputs::read(name, io)?)
-        .map_err(|why| Error::Unreadable { name: name.to_owned(), why: why.to_string() })
+/// The shards of a file: one after the other, on a line each or as an editor has formatted them.
+fn read(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
+    let wrong = |why: String| Error::Unreadable { name: name.to_owned(), why };
+    let text = input::pieces(io.files.as_ref(), name, Origin::Typed).map_err(|why| wrong(why.to_string()))?;
+    let mut text = text.take(FileFormat::Json.limit() as u64);
+    let mut shards = Vec::new();
+    while skip_separators(&mut text).map_err(|why| wrong(why.to_string()))? {
+        let number = shards.len() + 1;
+        let shard = match ShardV1::deserialize(&mut serde_json::Deserializer::from_reader(&mut text)) {
+            Ok(shard) => shard,
+            Err(_) if text.limit() == 0 => break,
+            Err(why) => {
+                return Err(wrong(format!("entry {number} is not what `sample --shard` writes: {why}")));
+            }
+        };
+        let tally = shard
+            .tally()
+            .ok_or_else(|| wrong(format!("entry {number}: its figures contradict each other")))?;
+        shards.push((shard, tally));
+    }
+    if text.limit() == 0 { Err(wrong(ReadError::TooLarge(FileFormat::Json).to_string())) } else { Ok(shards) }
 }
 
-fn read(name: &str, number: usize, line: &str) -> Result<(ShardV1, Tally), Error> {
-    let wrong =
-        |why: String| Error::Unreadable { name: name.to_owned(), why: format!("line {number}: {why}") };
-    let shard: ShardV1 = serde_json::from_str(line).map_err(|why| wrong(why.to_string()))?;
-    let tally = shard.tally().ok_or_else(|| wrong("its figures contradict each other".to_owned()))?;
-    Ok((shard, tally))
+/// Skips blanks, the marks of files that were joined, and the punctuation of a list. Tells whether anything follows.
+fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
+    while let Some(byte) = text.fill_buf()?.first() {
+        if !" \t\r\n[,]\u{feff}\u{1a}".as_bytes().contains(byte) {
+            return Ok(true);
+        }
+        text.consume(1);
+    }
+    Ok(false)
 }
 
 /// The sums, and whether nothing is missing. The error is what does not fit together.
 fn add_up(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
     let (first, _) = &shards[0];
     let mut tally = Tally::of_nothing(first.study.failures.len(), first.study.packages.len());
-    let mut seen = Vec::new();
+    let mut seen = BTreeSet::new();
     for (shard, part) in shards {
         let [number, of] = shard.shard;
-        if shard.study != first.study || of != first.shard[1] {
+        // Each computer may know the estate under another path.
+        let study = StudyV1 { path: first.study.path.clone(), ..shard.study.clone() };
+        if study != first.study || of != first.shard[1] {
             return Err(format!(
                 "shard {number}/{of} is of another sample than shard {}/{}",
                 first.shard[0], first.shard[1]
             ));
         }
-        if seen.contains(&number) {
+        if !seen.insert(number) {
             return Err(format!("shard {number}/{of} is there twice"));
         }
-        seen.push(number);
         tally.merge(part);
     }
     let whole = shards.iter().all(|(shard, _)| shard.complete) && seen.len() as u64 == first.shard[1];

@@ -15,22 +15,34 @@ pub mod sweep;
 pub mod validate;
 pub mod what_if;
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::estate::Estate;
 use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
+use callboard_validator::survey::ResourceType;
 
 use crate::error::Error;
 use crate::io::Io;
 use crate::render;
+use crate::text::printable;
 
 pub use options::{FailOn, Format, verbs as asked};
 pub use validate::{show_harm, suggest};
 
 /// Reads an estate that is to be simulated.
 fn playable(name: &str, io: &mut Io<'_>) -> Result<Estate, Error> {
+    playable_with_report(name, io).map(|(estate, _)| estate)
+}
+
+/// The same, with what its validation found.
+fn playable_with_report(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
     match report.estate.take() {
-        Some(estate) if Error::unreadable(&report, name).is_none() => Ok(*estate),
+        Some(estate) if Error::unreadable(&report, name).is_none() => {
+            warn_of_misreadings(&report, &estate, io)?;
+            Ok((*estate, report))
+        }
         _ => Err(cannot_simulate(&report, name, io)),
     }
 }
@@ -44,4 +56,31 @@ fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
         Ok(()) => Error::NothingToPlay { name: name.to_owned() },
         Err(error) => error.into(),
     }
+}
+
+/// Warns of what was read although it may not be what was meant: the answer rests on it.
+fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
+    const MOST: usize = 5;
+    let types: BTreeSet<&str> = estate.resources.iter().map(|resource| resource.type_name.as_str()).collect();
+    let unknown = types.into_iter().filter(|name| ResourceType::named(name) == ResourceType::Other);
+    let unknown = unknown
+        .map(|name| format!("the resource type `{name}` is simulated only as a start time and a stop time"));
+    let doubtful = report.findings.iter().filter(|finding| {
+        finding.severity == Severity::Warning && ["SYN003", "SYN006", "SYN010"].contains(&finding.code)
+    });
+    let doubtful = doubtful.map(|finding| {
+        let place = finding.place.map(|place| {
+            format!("{}:{}: ", report.sources.get(place.source).name, report.sources.position(place).line)
+        });
+        let help = finding.help.as_ref().map(|help| format!("; {help}"));
+        format!("{}{}{}", place.unwrap_or_default(), finding.message, help.unwrap_or_default())
+    });
+    let mut warnings = doubtful.chain(unknown);
+    for warning in warnings.by_ref().take(MOST) {
+        writeln!(io.err, "warning: {}", printable(&warning))?;
+    }
+    if let more @ 1.. = warnings.count() {
+        writeln!(io.err, "warning: {more} more; `callboard validate` shows them")?;
+    }
+    Ok(())
 }

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use crate::analysis::outcome::{Outcome, Terms};
 use callboard_validator::check;
-use callboard_validator::files::Files;
+use callboard_validator::files::{Files, Origin};
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
@@ -75,7 +75,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     progress.done(io)?;
     match args.format {
-        RunsFormat::Json => write_json(&RunsV1::of(&outcomes), io.out)?,
+        RunsFormat::Json => write_json(&RunsV1::of(&outcomes).with_unreadable(&unreadable), io.out)?,
         RunsFormat::Junit => junit_of_runs::write(&outcomes, &unreadable, io.out)?,
         RunsFormat::Text if outcomes.len() == 1 && unreadable.is_empty() => {
             render::run::render(&outcomes[0], io)?;
@@ -96,7 +96,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn names(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
     let mut names = Vec::new();
     let mut in_folders = BTreeSet::new();
-    for path in &args.scenarios {
+    for path in &inputs::expanded(&args.scenarios) {
         let mut files = match Input::of(path, io)? {
             Input::File(name) => {
                 names.push(name);
@@ -107,7 +107,7 @@ fn names(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>)
         files.retain(|name| inputs::ends_with(name, &["toml"]));
         let before = names.len();
         for name in inputs::ours(files, io)? {
-            let text = io.files.read_named(&name).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+            let text = inputs::text(&name, Origin::Named, io);
             if text.map_or(true, |text| check::is_scenario_text(&text)) {
                 in_folders.insert(name.clone());
                 names.push(name);

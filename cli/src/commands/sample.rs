@@ -1,7 +1,7 @@
 //! `sample`.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
+use std::sync::atomic::Ordering;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::rates::PackageRuns;
@@ -10,13 +10,14 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::sample::estimate::Confidence;
 use callboard_sim::sample::rare;
 use callboard_sim::sample::sampled_estate::{CannotSample, SampledEstate};
-use callboard_sim::sample::simulated_run::RunSimulator;
+use callboard_sim::sample::simulated_run::{RunSimulator, TracedRun};
+use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
-use super::playable;
-use crate::analysis::sampling::shard_range;
+use super::playable_with_report;
 use crate::analysis::sampling::simulate::{self, SamplingOptions};
 use crate::analysis::sampling::subject::subject;
+use crate::analysis::sampling::{fingerprint, shard_range};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::lines;
@@ -24,8 +25,11 @@ use crate::inputs;
 use crate::io::Io;
 use crate::output::sample::{LifeV1, RareV1, SampleV1};
 use crate::output::shard::{ShardV1, StudyV1, per_mille};
-use crate::output::write_json;
+use crate::output::{write_json, write_json_line};
 use crate::render;
+
+/// The most records that `--run` shows.
+const MOST_RECORDS: usize = 200_000;
 
 /// Draw whole lives of an estate: how often it fails, for how long, and of what
 ///
@@ -54,7 +58,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     confidence: ConfidenceLevel,
     /// Stop as soon as the unavailability is known to so many per cent
-    #[arg(long, value_name = "PERCENT", conflicts_with = "shard")]
+    #[arg(long, value_name = "PERCENT", conflicts_with = "shard", value_parser = percent)]
     precision: Option<f64>,
     /// Where outages are too rare for plain lives: cycles from whole to whole, with failures made more frequent once one
     /// has struck, and weighed. Each run is a thousand cycles; `--years` does not matter
@@ -116,12 +120,12 @@ impl From<ConfidenceLevel> for Confidence {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let path = inputs::file(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
-    let estate = playable(&path, io)?;
+    let (estate, report) = playable_with_report(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;
     let length = if args.rare { rare::LENGTH } else { run_length(args.years)? };
     let study =
         SampledEstate::of(&estate, subject.watch, length).map_err(|unfit| cannot_sample(&path, unfit))?;
-    let described = describe(args, &path, &estate, &study, subject.text);
+    let described = describe(args, &path, (&estate, &report), &study, subject.text);
     if let Some(number) = args.run {
         return show_one_run(args, number, &study, &described, io);
     }
@@ -139,7 +143,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.rare {
         let drawn = simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
         let rare = RareV1::of(&described, options.confidence, &drawn.sum, drawn.complete)
-            .ok_or(Error::NothingLived { name: path })?;
+            .ok_or_else(|| no_runs(path, io))?;
         match args.format {
             SampleFormat::Json => write_json(&rare, io.out)?,
             SampleFormat::Text | SampleFormat::Lines => render::sample::rare(&rare, io.out)?,
@@ -149,12 +153,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let drawn = simulate::runs(&options, &study, io)?;
     if let Some(shard) = shard {
         let line = ShardV1::of(described, shard, drawn.complete, &drawn.sum);
-        serde_json::to_writer(&mut *io.out, &line).map_err(std::io::Error::from)?;
-        writeln!(io.out)?;
+        write_json_line(&line, io.out)?;
         return Ok(Exit::Ok);
     }
     let Some(sample) = SampleV1::of(&described, options.confidence, &drawn.sum, drawn.complete) else {
-        return Err(Error::NothingLived { name: path });
+        return Err(no_runs(path, io));
     };
     match args.format {
         SampleFormat::Json => write_json(&sample, io.out)?,
@@ -171,14 +174,40 @@ fn show_one_run(
     described: &StudyV1,
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
-    let (life, trace, last) = RunSimulator::of(study).simulate_with_trace(args.seed, number);
+    io.stop_when_interrupted();
+    let TracedRun { tally: life, trace, last, cut_at } =
+        RunSimulator::of(study).trace(args.seed, number, MOST_RECORDS, &io.stop);
+    let described =
+        &StudyV1 { length_ms: cut_at.map_or(described.length_ms, |at| at.0), ..described.clone() };
     let estate = study.scenario.in_force(last.estate);
     match args.format {
         SampleFormat::Lines => lines::write(estate, &trace, io.out)?,
-        SampleFormat::Json => write_json(&LifeV1::of(described, number, estate, &life, &trace), io.out)?,
+        SampleFormat::Json => write_json(
+            &LifeV1 { complete: cut_at.is_none(), ..LifeV1::of(described, number, estate, &life, &trace) },
+            io.out,
+        )?,
         SampleFormat::Text => render::sample::life(described, number, estate, (&life, &trace), io.out)?,
     }
+    if let Some(at) = cut_at {
+        let to = if args.format == SampleFormat::Text { &mut *io.out } else { &mut *io.err };
+        writeln!(
+            to,
+            "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MOST_RECORDS}",
+            trace.len()
+        )?;
+    }
     Ok(Exit::Ok)
+}
+
+fn percent(text: &str) -> Result<f64, String> {
+    let number = text.trim_end_matches('%').trim().replace(',', ".").parse::<f64>().ok();
+    number
+        .filter(|number| number.is_finite() && *number >= 0.0)
+        .ok_or_else(|| "write a percentage, such as 5".to_owned())
+}
+
+fn no_runs(name: String, io: &Io<'_>) -> Error {
+    if io.stop.load(Ordering::Relaxed) { Error::StoppedEarly { name } } else { Error::NothingLived { name } }
 }
 
 fn run_length(years: f64) -> Result<Millis, Error> {
@@ -223,11 +252,17 @@ fn cannot_sample(path: &str, unfit: CannotSample) -> Error {
     }
 }
 
-fn describe(args: &Args, path: &str, estate: &Estate, study: &SampledEstate, of: String) -> StudyV1 {
+fn describe(
+    args: &Args,
+    path: &str,
+    (estate, report): (&Estate, &Report),
+    study: &SampledEstate,
+    of: String,
+) -> StudyV1 {
     StudyV1 {
         path: path.to_owned(),
         estate: estate.name.clone(),
-        fingerprint: fingerprint(estate),
+        fingerprint: fingerprint::of(&report.sources),
         of,
         runs: args.runs,
         length_ms: study.length().0,
@@ -249,11 +284,4 @@ fn names_of(estate: &Estate, runs: &PackageRuns) -> [String; 2] {
         }
     };
     [estate.packages[runs.package].clone(), through]
-}
-
-/// A number made of everything that is in the estate.
-fn fingerprint(estate: &Estate) -> String {
-    let mut hasher = DefaultHasher::new();
-    format!("{estate:?}").hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
 }

@@ -2,7 +2,9 @@
 
 use callboard_validator::document::estate::EstateDocument;
 use callboard_validator::document::scenario::ScenarioDocument;
-use schemars::{Schema, schema_for};
+use callboard_validator::words::keywords::same_word;
+use schemars::transform::{RecursiveTransform, Transform};
+use schemars::{JsonSchema, Schema, schema_for};
 
 use super::rules::RulesV1;
 use crate::error::Error;
@@ -36,25 +38,25 @@ pub type NamedSchema = (&'static str, fn() -> Schema);
 
 /// Every schema there is, by name.
 pub const SCHEMAS: [NamedSchema; 19] = [
-    ("estate", || schema_for!(EstateDocument)),
-    ("scenario", || schema_for!(ScenarioDocument)),
-    ("findings", || schema_for!(FindingsV1)),
-    ("runs", || schema_for!(RunsV1<'_>)),
-    ("what-if", || schema_for!(WhatIfV1<'_>)),
-    ("sweep", || schema_for!(SweepV1)),
-    ("hops", || schema_for!(HopsV1)),
-    ("rules", || schema_for!(RulesV1)),
-    ("explain", || schema_for!(ExplainV1)),
-    ("placement", || schema_for!(PlacementV1)),
-    ("state", || schema_for!(StatesV1)),
-    ("verify", || schema_for!(VerifyV1)),
-    ("comparison", || schema_for!(ComparisonV1)),
-    ("diff", || schema_for!(DiffV1)),
-    ("lesson", || schema_for!(LessonV1)),
-    ("sample", || schema_for!(SampleV1)),
-    ("rare", || schema_for!(RareV1)),
-    ("life", || schema_for!(LifeV1)),
-    ("shard", || schema_for!(ShardV1)),
+    ("estate", schema_of::<EstateDocument>),
+    ("scenario", schema_of::<ScenarioDocument>),
+    ("findings", schema_of::<FindingsV1>),
+    ("runs", schema_of::<RunsV1<'static>>),
+    ("what-if", schema_of::<WhatIfV1<'static>>),
+    ("sweep", schema_of::<SweepV1>),
+    ("hops", schema_of::<HopsV1>),
+    ("rules", schema_of::<RulesV1>),
+    ("explain", schema_of::<ExplainV1>),
+    ("placement", schema_of::<PlacementV1>),
+    ("state", schema_of::<StatesV1>),
+    ("verify", schema_of::<VerifyV1>),
+    ("comparison", schema_of::<ComparisonV1>),
+    ("diff", schema_of::<DiffV1>),
+    ("lesson", schema_of::<LessonV1>),
+    ("sample", schema_of::<SampleV1>),
+    ("rare", schema_of::<RareV1>),
+    ("life", schema_of::<LifeV1>),
+    ("shard", schema_of::<ShardV1>),
 ];
 
 /// Prints one.
@@ -63,8 +65,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let wanted = args.name.trim();
     let (_, schema) = SCHEMAS
         .iter()
-        .find(|(name, _)| *name == wanted)
+        .find(|(name, _)| same_word(name, wanted.trim_end_matches("/1")))
         .ok_or_else(|| Error::none_of("schema", &args.name, &names))?;
     write_json(&schema(), io.out)?;
     Ok(Exit::Ok)
+}
+
+/// Without formats such as `uint32`, which no standard names and strict validators refuse.
+fn schema_of<T: JsonSchema>() -> Schema {
+    let without_format: fn(&mut Schema) = |schema| drop(schema.remove("format"));
+    let mut schema = schema_for!(T);
+    RecursiveTransform(without_format).transform(&mut schema);
+    schema
 }

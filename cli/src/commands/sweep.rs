@@ -55,7 +55,8 @@ pub struct Args {
     /// Overwrite files that are there already
     #[arg(long, requires = "counterexample")]
     force: bool,
-    /// The most states that are visited; what is left out then is said
+    /// The most states that are visited; what is left out then is said. More than the default raises the limits on memory and
+    /// work in proportion
     #[arg(long, value_name = "N", default_value_t = 1_000_000)]
     max_states: usize,
     /// Threads that share the work; it changes nothing but the time

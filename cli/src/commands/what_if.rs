@@ -10,8 +10,9 @@ use callboard_validator::asked::RequestedAction;
 use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
 use clap::ValueEnum;
 
-use super::cannot_simulate;
 use super::options::verbs::Verbs;
+use super::{cannot_simulate, warn_of_misreadings};
+use crate::analysis::difference::lasting_changes;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::lines;
@@ -83,6 +84,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         WhatIfFormat::Json => {
             write_json(&WhatIfV1::of(&name, &args.verbs.0, &chain, &played, args.diff), &mut out)?;
         }
+        WhatIfFormat::Lines if args.diff => {
+            lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?
+        }
         WhatIfFormat::Lines => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
         WhatIfFormat::Text if args.diff => {
             render::what_if::differences(&chain, &requested, &played, &mut out)?;
@@ -105,10 +109,14 @@ pub(super) fn chain(
     until: Option<Until<'_>>,
     io: &mut Io<'_>,
 ) -> Result<Chain, Error> {
-    what_if::read(io.files.as_ref(), name, asked, until).map_err(|refusal| match refusal {
-        WhatIfError::Words(said) => Error::Misspoken { said },
-        WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
-    })
+    let (chain, report) = what_if::read_with_warnings(io.files.as_ref(), name, asked, until).map_err(
+        |refusal| match refusal {
+            WhatIfError::Words(said) => Error::Misspoken { said },
+            WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
+        },
+    )?;
+    warn_of_misreadings(&report, &chain.scenario.estate, io)?;
+    Ok(chain)
 }
 
 /// Simulates it.

@@ -1,13 +1,21 @@
 //! Files on the disk, and standard input.
 
+mod names;
+pub(crate) mod repository;
+pub(crate) mod restricted;
+pub(crate) mod wildcards;
 pub(crate) mod write;
 
-use std::cell::OnceCell;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::fs;
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::{Files, LARGEST_FILE};
+use callboard_validator::files::{Files, OpenFile, Origin};
+use callboard_validator::source::input;
+
+pub use names::name_of;
+pub(crate) use names::{identity, path_of};
 
 /// The name of standard input.
 pub const STANDARD_INPUT: &str = "-";
@@ -18,63 +26,81 @@ pub struct DiskFiles;
 
 impl Files for DiskFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name == STANDARD_INPUT {
-            return read_some(std::io::stdin().lock(), 0);
-        }
-        let file = fs::File::open(name).map_err(|error| reason(Path::new(name), &error))?;
-        let data = file.metadata().ok();
-        if data.as_ref().is_some_and(fs::Metadata::is_dir) {
-            return Err("it is a folder".to_owned());
-        }
-        let expected = data.and_then(|data| usize::try_from(data.len()).ok());
-        read_some(file, expected.unwrap_or_default())
+        whole(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        if cfg!(windows) && is_device(name) {
-            return Err("it is a device or a pipe".to_owned());
-        }
+        whole(self, name, Origin::Named)
+    }
+
+    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
         let mut options = fs::OpenOptions::new();
-        options.read(true);
-        // Opening a pipe waits for whoever writes to it. Some files of the system make every reader wait.
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::custom_flags(
-            &mut options,
-            rustix::fs::OFlags::NONBLOCK.bits().cast_signed(),
-        );
-        let failed = |error: std::io::Error| reason(Path::new(name), &error);
-        let file = options.open(name).map_err(failed)?;
-        let about = file.metadata().map_err(failed)?;
-        if !about.is_file() {
-            return Err(not_a_file(&about).to_owned());
+        match origin {
+            Origin::Typed if name == STANDARD_INPUT => {
+                return Ok(OpenFile { bytes: Box::new(std::io::stdin().lock()), size: None });
+            }
+            Origin::Named if cfg!(windows) && is_device(name) => {
+                return Err("it is a device or a pipe".to_owned());
+            }
+            // Opening a pipe waits for whoever writes to it. Some files of the system make every reader wait.
+            #[cfg(unix)]
+            Origin::Named => {
+                std::os::unix::fs::OpenOptionsExt::custom_flags(
+                    &mut options,
+                    rustix::fs::OFlags::NONBLOCK.bits().cast_signed(),
+                );
+            }
+            _ => {}
         }
-        read_some(file, usize::try_from(about.len()).unwrap_or_default())
+        let path = path_of(name);
+        let file = options.read(true).open(&path).map_err(|error| reason(&path, &error))?;
+        let size = match file.metadata() {
+            Ok(about) if about.is_file() => Some(about.len()),
+            Ok(about) if about.is_dir() || origin == Origin::Named => {
+                return Err(not_a_file(&about).to_owned());
+            }
+            Err(error) if origin == Origin::Named => return Err(reason(&path, &error)),
+            _ => None,
+        };
+        Ok(OpenFile { bytes: Box::new(file), size })
     }
 }
 
-/// Files whose standard input is kept, so that it can be read again.
+/// [`Files::read`] for files that have an `open` of their own.
+pub(crate) fn whole(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, String> {
+    input::bytes(files, name, origin).map_err(|error| error.to_string())
+}
+
+/// Files whose standard input and pipes are kept, so that they can be read again.
 pub struct KeptInput<'a> {
     files: Box<dyn Files + 'a>,
-    input: OnceCell<Result<Vec<u8>, String>>,
+    pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
 }
 
 impl<'a> KeptInput<'a> {
     /// Keeps the standard input of these.
     pub fn new(files: Box<dyn Files + 'a>) -> Self {
-        KeptInput { files, input: OnceCell::new() }
+        KeptInput { files, pipes: RefCell::default() }
     }
 }
 
 impl Files for KeptInput<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        match name {
-            STANDARD_INPUT => self.input.get_or_init(|| self.files.read(name)).clone(),
-            _ => self.files.read(name),
-        }
+        whole(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        self.files.read_named(name)
+        whole(self, name, Origin::Named)
+    }
+
+    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+        let is_pipe =
+            || name == STANDARD_INPUT || fs::metadata(path_of(name)).is_ok_and(|about| !about.is_file());
+        if origin == Origin::Named || !is_pipe() {
+            return self.files.open(name, origin);
+        }
+        let mut pipes = self.pipes.borrow_mut();
+        pipes.entry(name.to_owned()).or_insert_with(|| self.files.read(name)).clone().map(OpenFile::from)
     }
 }
 
@@ -106,13 +132,6 @@ fn not_a_file(about: &fs::Metadata) -> &'static str {
     if about.is_dir() { "it is a folder" } else { "it is not a regular file" }
 }
 
-fn read_some(from: impl Read, expected: usize) -> Result<Vec<u8>, String> {
-    // One more, so that the end is found without growing.
-    let mut bytes = Vec::with_capacity(expected.min(LARGEST_FILE) + 1);
-    from.take(LARGEST_FILE as u64 + 1).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
-    Ok(bytes)
-}
-
 /// Every file below a folder whose name ends so, in the order of their paths, and every folder there that can't be read.
 /// Links to nowhere are passed over: editors leave them beside a file that is open.
 pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
@@ -142,11 +161,6 @@ pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
 
 fn leads_nowhere(path: &Path) -> bool {
     fs::metadata(path).is_err_and(|error| error.kind() == std::io::ErrorKind::NotFound)
-}
-
-/// A path as the validator and every output write it.
-pub fn name_of(path: &Path) -> String {
-    path.to_string_lossy().replace('\\', "/")
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
-use super::{Checked, SourcePosition, heading, tidy};
+use super::{Checked, SourcePosition, heading, in_repository};
 use crate::text::printable_lines;
 
 /// Writes a command for each finding. What several files share is said once. Rules that were not checked are seen
@@ -32,7 +32,7 @@ fn of_finding(finding: &Finding, name: &str, report: &Report) -> String {
         Severity::Info => "notice",
     };
     let spot = SourcePosition::of_finding(finding, report);
-    let mut properties = format!("file={}", property(tidy(spot.map_or(name, |spot| spot.path))));
+    let mut properties = format!("file={}", property(&in_repository(spot.map_or(name, |spot| spot.path))));
     if let Some(SourcePosition { start, .. }) = spot {
         properties.push_str(&format!(",line={},col={}", start.line, start.column));
     }

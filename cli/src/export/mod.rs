@@ -5,6 +5,7 @@ pub mod github;
 pub mod junit;
 pub mod junit_of_runs;
 pub mod lines;
+pub(crate) mod patch;
 pub mod sarif;
 
 use callboard_validator::finding::{Finding, Report, Severity};
@@ -13,6 +14,7 @@ use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Position};
 use clap::ValueEnum;
 
+use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
 use crate::output::findings::FindingsV1;
@@ -107,4 +109,9 @@ fn heading(code: &str) -> String {
 /// A path as the user's own tools write it.
 fn tidy(path: &str) -> &str {
     path.strip_prefix("./").unwrap_or(path)
+}
+
+/// A path as code scanning and annotations need it: from the top of the repository, wherever in it the job works.
+fn in_repository(path: &str) -> String {
+    repository::name_from_top(path).unwrap_or_else(|| tidy(path).to_owned())
 }

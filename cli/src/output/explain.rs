@@ -5,6 +5,7 @@ use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::reference::coverage::Source;
 use crate::reference::messages::{Code, Entry};
 
 /// `explain/1`.
@@ -18,6 +19,24 @@ pub struct ExplainV1 {
     rule: Option<RulePageV1>,
     /// What is known of a message or code, the best match first.
     matches: Vec<MatchV1>,
+    /// The source whose id was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    source: Option<SourceV1>,
+}
+
+/// A statement that rules rest on.
+#[derive(Debug, Serialize, JsonSchema)]
+struct SourceV1 {
+    /// Its id.
+    id: &'static str,
+    /// What it says.
+    says: &'static str,
+    /// What callboard does where sources disagree.
+    decided: Option<&'static str>,
+    /// How far to trust it.
+    grade: Option<&'static str>,
+    /// The rules that name it.
+    rules: Vec<RuleLineV1>,
 }
 
 /// A rule and its page.
@@ -90,10 +109,24 @@ impl ExplainV1 {
         ExplainV1 { rule: Some(page(rule)), ..ExplainV1::matches(query, []) }
     }
 
+    /// A source was.
+    pub fn source(query: &str, source: &Source) -> ExplainV1 {
+        let rules =
+            source.rules().map(|rule| RuleLineV1 { code: rule.code, summary: rule.summary }).collect();
+        let source = SourceV1 {
+            id: source.id,
+            says: source.says,
+            decided: source.decided,
+            grade: source.grade.map(|grade| grade.name()),
+            rules,
+        };
+        ExplainV1 { source: Some(source), ..ExplainV1::matches(query, []) }
+    }
+
     /// A message was.
     pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
         let matches = entries.into_iter().map(of_entry).collect();
-        ExplainV1 { schema: "explain/1", query: query.to_owned(), rule: None, matches }
+        ExplainV1 { schema: "explain/1", query: query.to_owned(), rule: None, matches, source: None }
     }
 }
 

@@ -7,6 +7,7 @@ pub mod explain;
 pub mod findings;
 pub mod graded;
 pub mod hops;
+mod json;
 pub mod lesson;
 pub mod placement;
 pub mod runs;
@@ -18,15 +19,5 @@ pub mod sweep;
 pub mod verify;
 pub mod what_if;
 
-use std::io::Write;
-
-use serde::Serialize;
-
-use crate::error::Error;
-
-/// Writes one JSON document.
-pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
-    serde_json::to_writer_pretty(&mut *out, value).map_err(std::io::Error::from)?;
-    writeln!(out)?;
-    Ok(())
-}
+pub use json::write_json;
+pub(crate) use json::write_json_line;

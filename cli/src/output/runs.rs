@@ -12,6 +12,7 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::run::Run;
 use callboard_sim::second_hop::{NOT_SUPPORTED, words};
 use callboard_sim::telling;
+use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -29,6 +30,9 @@ pub struct RunsV1<'a> {
     pub passed: usize,
     /// How many did not.
     pub failed: usize,
+    /// Why there is no run, where `--show-harm` has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
 }
 
 /// One run.
@@ -40,7 +44,8 @@ pub struct RunV1<'a> {
     pub path: String,
     /// `pass`, `fail` or `unknown`.
     pub verdict: &'static str,
-    /// Whether there was a run; false where Windows clustering would refuse the estate.
+    /// Whether there was a run; false where Windows clustering would refuse the estate, or `findings` say why the
+    /// scenario can't be read.
     pub played: bool,
     /// What validation found before the run.
     pub findings: Vec<FindingV1>,
@@ -63,6 +68,12 @@ pub struct RunV1<'a> {
     pub not_modelled: Vec<String>,
     /// How what is intended was found, per SSIS resource.
     pub intended: BTreeMap<String, String>,
+    /// The scenario's short name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<&'a str>,
+    /// What the scenario teaches.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lesson: Option<&'a str>,
 }
 
 /// An expectation.
@@ -192,7 +203,21 @@ impl<'a> RunsV1<'a> {
             runs: outcomes.iter().map(run).collect(),
             passed,
             failed: outcomes.len() - passed,
+            note: None,
         }
+    }
+
+    /// The same with the scenarios that can't be simulated, each with its report.
+    pub fn with_unreadable(mut self, unreadable: &[(String, Report)]) -> Self {
+        self.failed += unreadable.len();
+        self.runs.extend(unreadable.iter().map(|(path, report)| RunV1 {
+            title: path.clone(),
+            path: path.clone(),
+            verdict: "unknown",
+            findings: super::findings::findings(report),
+            ..RunV1::default()
+        }));
+        self
     }
 }
 
@@ -201,6 +226,8 @@ fn run(outcome: &Outcome) -> RunV1<'_> {
         title: outcome.title().to_owned(),
         path: outcome.path.clone(),
         verdict: outcome.verdict(),
+        id: outcome.id(),
+        lesson: outcome.lesson(),
         played: matches!(outcome.course, Course::Played(_)),
         findings: super::findings::findings(&outcome.report),
         expectations: outcome.judgements().iter().map(expectation).collect(),

@@ -134,6 +134,8 @@ pub struct LifeV1 {
     pub packages: Vec<LifePackageV1>,
     /// Everything that happened.
     pub trace: Vec<RecordV1>,
+    /// False when the run was interrupted or had too many records; `length_ms` is then how far it got.
+    pub complete: bool,
 }
 
 /// An interruption of a life.
@@ -184,6 +186,7 @@ impl LifeV1 {
         };
         LifeV1 {
             schema: "life/1",
+            complete: true,
             path: study.path.clone(),
             of: study.of.clone(),
             seed: study.seed,

@@ -8,6 +8,7 @@ use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::source::{Place, Source};
 
 use crate::io::Io;
+use crate::text::{is_hidden, without_commands};
 use crate::text::{plural, printable};
 
 /// Longer lines are named, not shown.
@@ -59,7 +60,7 @@ fn not_checked(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn Write) -> io::Result<()> {
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(WIDTH);
     for finding in report.findings.iter().filter(|finding| finding.severity >= from) {
-        writeln!(out, "{}\n", renderer.render(&groups(finding, report)))?;
+        writeln!(out, "{}\n", without_commands(&renderer.render(&groups(finding, report))))?;
     }
     Ok(())
 }
@@ -163,7 +164,7 @@ fn shown<'a>(
 
 /// Lines as they are drawn: with line feeds alone, and without the control characters that the renderer lets through.
 fn drawn(text: &str) -> String {
-    let commands = |c: char| matches!(c, '\u{80}'..='\u{9f}');
+    let commands = |c: char| !c.is_ascii() && is_hidden(c);
     text.replace("\r\n", "\n").replace(commands, "\u{fffd}")
 }
 

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use crate::output::hops::{HopV1, StepV1};
+use crate::text::is_hidden;
 
 /// Draws one way.
 pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
@@ -56,7 +57,7 @@ fn escaped(text: &str) -> String {
             '#' | ';' | '<' | '>' | '"' | '&' | '{' | '}' | '%' => {
                 escaped.push_str(&format!("#{};", u32::from(character)));
             }
-            control if control.is_control() => escaped.push(' '),
+            control if is_hidden(control) => escaped.push(' '),
             other => escaped.push(other),
         }
     }

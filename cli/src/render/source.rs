@@ -2,8 +2,6 @@
 
 use std::io::{self, Write};
 
-use callboard_validator::rules::RULES;
-
 use crate::reference::coverage::Source;
 
 /// Shows the statement and the rules that name it.
@@ -15,8 +13,7 @@ pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     if let Some(grade) = source.grade {
         writeln!(out, "\ngrade     {}", grade.name())?;
     }
-    let names_it = |named: &&str| *named == source.id || named.strip_prefix("wsfc:") == Some(source.id);
-    let rules: Vec<_> = RULES.iter().filter(|rule| rule.sources.iter().any(names_it)).collect();
+    let rules: Vec<_> = source.rules().collect();
     if !rules.is_empty() {
         writeln!(out, "\nrules")?;
         for rule in rules {

@@ -44,7 +44,7 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
     }
     for group in estate.groups.ids() {
         let name = printable(&estate.groups[group].name).into_owned();
-        let state = state_text(estate, world, Subject::Group(group));
+        let state = printable(&state_text(estate, world, Subject::Group(group))).into_owned();
         writeln!(out, "  group   {name} {state}{}", printable(&not_online(estate, world, group)))?;
     }
     for intended in &estate.intended {
@@ -70,7 +70,7 @@ fn not_online(estate: &Estate, world: &World, group: GroupId) -> String {
 /// What the SSIS service works with, which its resource state does not tell.
 fn service(estate: &Estate, world: &World, resource: ResourceId, out: &mut dyn Write) -> io::Result<()> {
     let name = printable(&estate.resources[resource].name).into_owned();
-    let state = state_text(estate, world, Subject::Resource(resource));
+    let state = printable(&state_text(estate, world, Subject::Resource(resource))).into_owned();
     let stale = if ssis::stale(estate, world, resource) == Some(true) {
         "; a restart would read something else"
     } else {

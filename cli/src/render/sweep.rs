@@ -96,7 +96,8 @@ fn line(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Resu
 fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npoints of failure, the worst first")?;
     if answer.points_of_failure.is_empty() {
-        writeln!(out, "  none: no single fault interrupts anything")?;
+        let which = if answer.complete { "" } else { " that was tried" };
+        writeln!(out, "  none: no single fault{which} interrupts anything")?;
     }
     for point in answer.points_of_failure.iter().take(MOST_POINTS) {
         let cost = cost(point);

@@ -1,10 +1,12 @@
 //! What every text needs, whoever reads it: safe characters, quotes, lines of a width.
 
+mod fingerprint;
 mod printable;
 pub mod prose;
 mod quoted;
 
-pub(crate) use printable::{is_hidden, plural};
+pub(crate) use fingerprint::fingerprint;
+pub(crate) use printable::{begins_command, is_hidden, plural, without_commands};
 pub use printable::{printable, printable_lines};
 pub(crate) use quoted::Quoted;
 pub use quoted::quoted_words;

@@ -1,26 +1,49 @@
-//! Names from files, shown so that a terminal and XML take them for text.
+//! Names from files, shown so that a terminal, a build server and XML take them for text.
 
 use std::borrow::Cow;
 
-/// A name from a file, safe for a terminal: control characters and bidirectional overrides become escapes.
+use callboard_validator::words::names::is_invisible;
+
+/// Text from a file, safe to print: whatever is invisible, or would command a terminal or a build server, becomes an escape.
 pub fn printable(text: &str) -> Cow<'_, str> {
-    if text.chars().any(is_hidden) { Cow::Owned(shown(text, is_hidden)) } else { Cow::Borrowed(text) }
+    shown(text, is_hidden)
 }
 
 /// The same, where lines and columns are wanted: line feeds and tabs stay.
 pub fn printable_lines(text: &str) -> String {
-    shown(text, |c| is_hidden(c) && !matches!(c, '\n' | '\t'))
+    shown(text, |c| is_hidden(c) && !matches!(c, '\n' | '\t')).into_owned()
 }
 
-/// Whether a character commands a terminal, turns the order of what follows, or is none at all (XML forbids it).
+/// The same for lines that have colors of our own, and no hidden characters from a file.
+pub(crate) fn without_commands(text: &str) -> Cow<'_, str> {
+    shown(text, |_| false)
+}
+
+/// Whether a character commands a terminal, can't be seen, or is none at all (XML forbids it).
 pub(crate) fn is_hidden(c: char) -> bool {
-    c.is_control()
-        || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{200e}' | '\u{200f}' | '\u{61c}')
-        || matches!(c, '\u{fffe}' | '\u{ffff}')
+    c.is_control() || !c.is_ascii() && (is_invisible(c) || matches!(c, '\u{fffe}' | '\u{ffff}'))
 }
 
-fn shown(text: &str, hidden: impl Fn(char) -> bool) -> String {
-    text.chars().map(|c| if hidden(c) { c.escape_unicode().to_string() } else { c.to_string() }).collect()
+/// Whether a command to a build server begins at this byte. `##[error]`, `##vso[...]` and `##teamcity[...]` count anywhere in a
+/// line, and `::error::` of GitHub Actions at its start, where wrapping may put any word.
+pub(crate) fn begins_command(text: &str, at: usize) -> bool {
+    match &text.as_bytes()[at..] {
+        [b'#', b'#', rest @ ..] => rest.iter().find(|byte| !byte.is_ascii_alphabetic()) == Some(&b'['),
+        [b':', b':', next, ..] => {
+            next.is_ascii_alphabetic() && text[..at].chars().next_back().is_none_or(char::is_whitespace)
+        }
+        _ => false,
+    }
+}
+
+fn shown(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
+    let (mut shown, mut done) = (String::new(), 0);
+    for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || begins_command(text, *at)) {
+        shown.push_str(&text[done..at]);
+        shown.extend(c.escape_unicode());
+        done = at + c.len_utf8();
+    }
+    if done == 0 { Cow::Borrowed(text) } else { Cow::Owned(shown + &text[done..]) }
 }
 
 /// One thing, or several.

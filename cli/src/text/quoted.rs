@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::is_hidden;
+use super::{begins_command, is_hidden};
 
 /// A value, quoted where it has to be.
 pub(crate) struct Quoted<'a>(pub(crate) &'a str);
@@ -10,15 +10,19 @@ pub(crate) struct Quoted<'a>(pub(crate) &'a str);
 impl fmt::Display for Quoted<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let is_plain = |c: char| !c.is_whitespace() && !matches!(c, '"' | '\\' | '=') && !is_hidden(c);
-        if !self.0.is_empty() && self.0.chars().all(is_plain) {
+        if !self.0.is_empty()
+            && self.0.char_indices().all(|(at, c)| is_plain(c) && !begins_command(self.0, at))
+        {
             return f.write_str(self.0);
         }
         f.write_str("\"")?;
-        for c in self.0.chars() {
+        for (at, c) in self.0.char_indices() {
             match c {
                 '"' | '\\' => write!(f, "\\{c}")?,
                 // Whatever ends a line somewhere is no plain space.
-                c if is_hidden(c) || (c.is_whitespace() && c != ' ') => write!(f, "{}", c.escape_unicode())?,
+                c if is_hidden(c) || begins_command(self.0, at) || (c.is_whitespace() && c != ' ') => {
+                    write!(f, "{}", c.escape_unicode())?
+                }
                 c => write!(f, "{c}")?,
             }
         }

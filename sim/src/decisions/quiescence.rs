@@ -17,7 +17,7 @@ pub enum Quiescence {
 
 /// How far a world is from rest; lines of the script that are still to come do not count.
 pub fn of(world: &World) -> Quiescence {
-    let due = world.queue.events().map(|event| match event {
+    let mut due = world.queue.events().map(|event| match event {
         Event::ScriptStepDue(_) => Quiescence::Settled,
         Event::RetryDue(_)
         | Event::FailbackWindowOpened(_)
@@ -26,5 +26,7 @@ pub fn of(world: &World) -> Quiescence {
         | Event::PackageFinished(_) => Quiescence::Waiting,
         _ => Quiescence::UnderWay,
     });
-    due.max().unwrap_or(Quiescence::Settled)
+    // Thousands of events may be due, and the first that is under way decides.
+    due.try_fold(Quiescence::Settled, |most, one| (one < Quiescence::UnderWay).then(|| most.max(one)))
+        .unwrap_or(Quiescence::UnderWay)
 }

@@ -39,6 +39,11 @@ impl WindowsVersion {
             .map(|(version, _)| version)
     }
 
+    /// The name an estate uses.
+    pub fn name(self) -> &'static str {
+        Self::ALL[self as usize].1
+    }
+
     /// Whether votes follow membership by default (`wsfc:W-Q-05`).
     pub fn has_dynamic_quorum(self) -> bool {
         self >= WindowsVersion::Ws2012
@@ -107,8 +112,7 @@ impl WindowsVersion {
 
 impl fmt::Display for WindowsVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = Self::ALL.into_iter().find(|(version, _)| version == self).map_or("", |(_, name)| name);
-        f.write_str(name)
+        f.write_str(self.name())
     }
 }
 

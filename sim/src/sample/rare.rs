@@ -6,6 +6,8 @@
 //! come before it is repaired, and until service is lost. What is lost in it counts with the likelihood of what happened
 //! under the true rates, over that under the accelerated ones: on average the same.
 
+use std::sync::atomic::AtomicBool;
+
 use crate::engine::canonical;
 use crate::history::record::{Detail, Step};
 use crate::model::time::{Millis, Timing};
@@ -75,7 +77,12 @@ impl<'a> Cycles<'a> {
 
     /// One run, by the seed of all of them and its number among them.
     pub fn run(&mut self, seed: u64, number: u64) -> RareTally {
-        let mut life = SimulatedRun::begin(self.study, self.start.clone(), seed, number);
+        self.run_unless_stopped(seed, number, &AtomicBool::new(false)).expect("nobody stops it")
+    }
+
+    /// The same; nothing once `stop` is set.
+    pub fn run_unless_stopped(&mut self, seed: u64, number: u64, stop: &AtomicBool) -> Option<RareTally> {
+        let mut life = SimulatedRun::begin(self.study, self.start.clone(), seed, number, stop);
         let mut tally = RareTally { runs: 1, ..RareTally::default() };
         let mut lost = 0.0;
         let mut goes_on = self.come_to_rest(&mut life);
@@ -91,7 +98,7 @@ impl<'a> Cycles<'a> {
         }
         tally.given_up += u64::from(!goes_on);
         tally.add_up((lost * PARTS).round() as u128, u128::from(life.now.since(begins).0));
-        tally
+        (!life.is_stopped()).then_some(tally)
     }
 
     /// Goes on until the cluster rests for the first time. Whether it came to that.

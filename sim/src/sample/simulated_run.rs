@@ -1,8 +1,11 @@
 //! One run.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use rand::SeedableRng;
 use rand_chacha::ChaCha12Rng;
 
+use super::tally::Tally;
 use crate::engine::canonical;
 use crate::engine::step::step_into;
 use crate::history::record::{Detail, Record, Step};
@@ -20,6 +23,25 @@ use crate::sample::work::Work;
 use crate::world::World;
 use crate::world::choices::Drawn;
 use crate::world::event::Event;
+
+/// For runs that nobody interrupts.
+static NEVER: AtomicBool = AtomicBool::new(false);
+
+/// A run keeps so many outages before it adds them up.
+const MOST_OUTAGES: usize = 1 << 16;
+
+/// A run with everything that happens in it.
+#[derive(Debug)]
+pub struct TracedRun {
+    /// What it has shown.
+    pub tally: LifeTally,
+    /// What happened.
+    pub trace: Vec<Record>,
+    /// How it ends.
+    pub last: World,
+    /// The moment at which it was cut short. All of the above holds up to then.
+    pub cut_at: Option<SimTime>,
+}
 
 /// Runs of one study, one after another.
 pub struct RunSimulator<'a> {
@@ -44,14 +66,34 @@ impl<'a> RunSimulator<'a> {
 
     /// One run, by the seed of all of them and its number among them.
     pub fn simulate(&mut self, seed: u64, number: u64) -> LifeTally {
-        let mut life = self.begin(seed, number);
+        let mut life = self.begin(seed, number, &NEVER);
         while life.go_on(&mut self.memo, &mut self.told) {}
-        life.end().0
+        life.end(self.study.scenario.horizon).0
     }
 
-    fn begin(&self, seed: u64, number: u64) -> SimulatedRun<'a> {
-        let work = Work::begin(&self.study.scenario.estate, &self.start, seed, number);
-        SimulatedRun { work, ..SimulatedRun::begin(self.study, self.start.clone(), seed, number) }
+    /// Adds one run to a sum, unless `stop` is set before it ends. Its memory doesn't grow with its outages.
+    pub fn add_unless_stopped(&mut self, seed: u64, number: u64, sum: &mut Tally, stop: &'a AtomicBool) {
+        let mut life = self.begin(seed, number, stop);
+        let mut with_earlier: Option<Tally> = None;
+        while life.go_on(&mut self.memo, &mut self.told) {
+            let outages = &mut life.log.tally.outages;
+            if outages.len() > MOST_OUTAGES {
+                // One stays, so that the run is not taken for flawless.
+                with_earlier.get_or_insert_with(|| sum.clone()).add_outages(&outages.split_off(1));
+            }
+        }
+        let (run, _) = life.end(self.study.scenario.horizon);
+        if !stop.load(Ordering::Relaxed) {
+            if let Some(with_earlier) = with_earlier {
+                *sum = with_earlier;
+            }
+            sum.add(&run);
+        }
+    }
+
+    fn begin(&self, seed: u64, number: u64, stop: &'a AtomicBool) -> SimulatedRun<'a> {
+        let work = Work::begin(&self.study.scenario.estate, &self.start, seed, number, stop);
+        SimulatedRun { work, ..SimulatedRun::begin(self.study, self.start.clone(), seed, number, stop) }
     }
 
     /// The same as [`RunSimulator::simulate`].
@@ -73,19 +115,29 @@ impl<'a> RunSimulator<'a> {
 
     /// The same run, with everything that happens in it, and how it ends.
     pub fn simulate_with_trace(&self, seed: u64, number: u64) -> (LifeTally, Vec<Record>, World) {
+        let run = self.trace(seed, number, usize::MAX, &NEVER);
+        (run.tally, run.trace, run.last)
+    }
+
+    /// The same, cut short after about so many records, or when `stop` is set.
+    pub fn trace(&self, seed: u64, number: u64, most: usize, stop: &'a AtomicBool) -> TracedRun {
         let mut told = Step::default();
-        let mut life = self.begin(seed, number);
-        life.work.tell();
+        let mut life = self.begin(seed, number, stop);
+        life.work.tell(most);
         let mut trace = Vec::new();
-        while life.go_on(&mut None, &mut told) {
+        let is_full = |trace: &[Record], life: &SimulatedRun<'_>| trace.len() + life.work.told() >= most;
+        while !is_full(&trace, &life) && life.go_on(&mut None, &mut told) {
             trace.append(&mut told.records);
         }
         let Progress::Played(world) = &life.course else { unreachable!("nothing is remembered") };
         let last = World::clone(world);
-        let (tally, mut packages) = life.end();
+        let cut_at = (is_full(&trace, &life) || life.is_stopped()).then_some(life.now);
+        let horizon = self.study.scenario.horizon;
+        let (tally, mut packages) = life.end(cut_at.unwrap_or(horizon));
+        let cut_at = cut_at.or((packages.len() >= most || stop.load(Ordering::Relaxed)).then_some(horizon));
         trace.append(&mut packages);
         trace.sort_by_key(|record| record.at);
-        (tally, trace, last)
+        TracedRun { tally, trace, last, cut_at }
     }
 }
 
@@ -100,6 +152,7 @@ enum Progress {
 pub(super) struct SimulatedRun<'a> {
     study: &'a SampledEstate,
     course: Progress,
+    stop: &'a AtomicBool,
     pub(super) nature: FailureSchedule<'a>,
     pub(super) random: ChaCha12Rng,
     /// What comes at moments that were drawn.
@@ -117,7 +170,13 @@ pub(super) struct SimulatedRun<'a> {
 }
 
 impl<'a> SimulatedRun<'a> {
-    pub(super) fn begin(study: &'a SampledEstate, start: World, seed: u64, number: u64) -> SimulatedRun<'a> {
+    pub(super) fn begin(
+        study: &'a SampledEstate,
+        start: World,
+        seed: u64,
+        number: u64,
+        stop: &'a AtomicBool,
+    ) -> SimulatedRun<'a> {
         let mut random = ChaCha12Rng::seed_from_u64(seed);
         random.set_stream(number);
         let nature = FailureSchedule::new(study, &mut random);
@@ -125,6 +184,7 @@ impl<'a> SimulatedRun<'a> {
         SimulatedRun {
             study,
             course: Progress::Played(Box::new(start)),
+            stop,
             nature,
             random,
             open: Vec::new(),
@@ -142,6 +202,7 @@ impl<'a> SimulatedRun<'a> {
     /// What is due next, in the cluster or of nature. Whether anything was, up to the end of the run.
     pub(super) fn go_on(&mut self, memo: &mut Option<Memo>, told: &mut Step) -> bool {
         match (&self.course, memo) {
+            _ if self.is_stopped() => false,
             (Progress::Rests(state), Some(memo)) => {
                 let state = *state;
                 self.end_rest(state, memo)
@@ -162,6 +223,9 @@ impl<'a> SimulatedRun<'a> {
         let scenario = &self.study.scenario;
         let Progress::Played(world) = &mut self.course else { return false };
         while self.nature.next() <= world.queue.next_due().unwrap_or(scenario.horizon) {
+            if self.stop.load(Ordering::Relaxed) {
+                return false;
+            }
             // What comes between a trigger and the next rest makes that rest another one.
             self.recorder = None;
             let at = self.nature.next();
@@ -318,6 +382,10 @@ impl<'a> SimulatedRun<'a> {
         self.course = Progress::Played(Box::new(world));
     }
 
+    pub(super) fn is_stopped(&self) -> bool {
+        self.stop.load(Ordering::Relaxed)
+    }
+
     /// Whether the cluster rests in a state that is known.
     pub(super) fn rests(&self) -> bool {
         matches!(self.course, Progress::Rests(_))
@@ -329,8 +397,7 @@ impl<'a> SimulatedRun<'a> {
     }
 
     /// What it has shown, and what is told of its packages.
-    fn end(mut self) -> (LifeTally, Vec<Record>) {
-        let horizon = self.study.scenario.horizon;
+    fn end(mut self, horizon: SimTime) -> (LifeTally, Vec<Record>) {
         self.log.end(horizon);
         let (work, told) = self.work.end(horizon);
         (LifeTally { steps: self.steps, work, ..self.log.tally }, told)

@@ -97,14 +97,18 @@ impl Tally {
         self.down.add(life.down);
         self.looked_well += u128::from(life.looked_well);
         self.steps += u128::from(life.steps);
+        self.add_outages(&life.outages);
+        self.work.iter_mut().zip(&life.work).for_each(|(work, life)| work.add(life));
+    }
+
+    pub(super) fn add_outages(&mut self, outages: &[(Millis, Option<u32>)]) {
         let nothing = self.causes.len() - 1;
-        for (length, cause) in &life.outages {
+        for (length, cause) in outages {
             self.outages.add(*length);
             let (count, together) = &mut self.causes[cause.map_or(nothing, |failure| failure as usize)];
             *count += 1;
             *together += u128::from(length.0);
         }
-        self.work.iter_mut().zip(&life.work).for_each(|(work, life)| work.add(life));
     }
 
     /// Adds what another has added up of the same estate.

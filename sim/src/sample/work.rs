@@ -3,6 +3,8 @@
 //! They decide nothing of what the cluster does. So no step of the engine is spent on them: which of them are lost, and
 //! which find no service, follows of when the service ran. At one moment packages come first, whatever ends or starts then.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
@@ -48,6 +50,9 @@ struct Runs<'a> {
     next: SimTime,
     under_way: Vec<PackageRun>,
     seen: LifeWork,
+    stop: &'a AtomicBool,
+    /// The most records that are told.
+    most_told: usize,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -59,22 +64,43 @@ struct PackageRun {
 
 impl<'a> Work<'a> {
     /// A run begins.
-    pub(in crate::sample) fn begin(estate: &'a Estate, world: &World, seed: u64, life: u64) -> Work<'a> {
+    pub(in crate::sample) fn begin(
+        estate: &'a Estate,
+        world: &World,
+        seed: u64,
+        life: u64,
+        stop: &'a AtomicBool,
+    ) -> Work<'a> {
         let begin = |(number, of): (usize, &'a PackageRuns)| {
             let mut random = ChaCha12Rng::seed_from_u64(seed);
             random.set_stream(life);
             random.set_word_pos((number as u128 + 1) << STRETCH);
             let next = SimTime::START + first(of.every, &mut random);
             let service = open_service(estate, world, of);
-            Runs { of, random, service, next, under_way: Vec::new(), seen: LifeWork::default() }
+            Runs {
+                of,
+                random,
+                service,
+                next,
+                under_way: Vec::new(),
+                seen: LifeWork::default(),
+                stop,
+                most_told: 0,
+            }
         };
         let runs = estate.rates.package_runs.iter().enumerate().map(begin).collect();
         Work { runs, told: None }
     }
 
     /// From now on what becomes of packages is told.
-    pub(in crate::sample) fn tell(&mut self) {
+    pub(in crate::sample) fn tell(&mut self, most: usize) {
         self.told = Some(Vec::new());
+        self.runs.iter_mut().for_each(|runs| runs.most_told = most);
+    }
+
+    /// How many records there are.
+    pub(in crate::sample) fn told(&self) -> usize {
+        self.told.as_ref().map_or(0, Vec::len)
     }
 
     /// What a step has changed, whose ends of services these are.
@@ -126,7 +152,7 @@ impl<'a> Work<'a> {
 impl Runs<'_> {
     /// Time passes, and nothing that packages depend on changes.
     fn go_on(&mut self, to: SimTime, told: &mut Option<Vec<Record>>) {
-        while self.next <= to {
+        while self.next <= to && !self.stop.load(Ordering::Relaxed) {
             let since = self.next;
             let finishes = since + draw(self.of.lasts, &mut self.random);
             self.next = since + draw(self.of.every, &mut self.random).max(Millis(1));
@@ -137,7 +163,9 @@ impl Runs<'_> {
                 }
                 None => {
                     self.seen.refused += 1;
-                    if let Some(told) = told {
+                    if let Some(told) = told
+                        && told.len() < self.most_told
+                    {
                         told.push(self.refusal(since));
                     }
                 }
@@ -195,7 +223,16 @@ mod tests {
         let of = PackageRuns { service, package: PackageId::from_index(0), every, lasts };
         let (random, next) = (ChaCha12Rng::seed_from_u64(0), SimTime(100));
         let seen = LifeWork::default();
-        test(&mut Runs { of: &of, random, service: Some(HERE()), next, under_way: Vec::new(), seen });
+        test(&mut Runs {
+            of: &of,
+            random,
+            service: Some(HERE()),
+            next,
+            under_way: Vec::new(),
+            seen,
+            stop: &AtomicBool::new(false),
+            most_told: usize::MAX,
+        });
     }
 
     #[test]

@@ -25,6 +25,9 @@ pub enum FaultTiming {
 /// The shortest pause after everything has come to rest.
 const PAUSE: Millis = Millis(1);
 
+/// The work of a step, beside what grows with the cluster.
+const STEP: u64 = 100;
+
 /// Why a course ended before its time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ended {
@@ -49,6 +52,8 @@ pub struct Course<'a> {
     pub(super) has_a_past: bool,
     told: Step,
     steps: usize,
+    /// The work that it has taken, in the unit of `limits.rs`.
+    pub(super) work: u64,
 }
 
 impl<'a> Course<'a> {
@@ -63,6 +68,7 @@ impl<'a> Course<'a> {
             has_a_past: false,
             told,
             steps: 0,
+            work: 0,
         }
     }
 
@@ -71,6 +77,7 @@ impl<'a> Course<'a> {
         self.world.clone_from(world);
         (self.choices, self.knobs, self.steps) = (choices, AssumptionSet::default(), 0);
         self.has_a_past = false;
+        self.work = 2 * STEP + world.resources.len() as u64;
     }
 
     /// A fault happens; when it did.
@@ -130,6 +137,7 @@ impl<'a> Course<'a> {
 
     fn step(&mut self) -> Result<(), Ended> {
         self.steps += 1;
+        self.work += STEP + (self.world.queue.len() + 4 * self.world.nodes.len()) as u64;
         if self.steps > step_limit(self.world.resources.len()) {
             return Err(Ended::Restless);
         }

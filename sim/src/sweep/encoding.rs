@@ -221,6 +221,11 @@ fn due(world: &World, parts: &mut Parts) {
 }
 
 impl Encoded {
+    /// What it takes of memory, in bytes.
+    pub(super) fn size(&self) -> usize {
+        self.bytes.capacity() + self.ends.capacity() * size_of::<u32>()
+    }
+
     /// Adds something else that tells states apart.
     pub fn add(&mut self, part: &impl Hash) {
         let mut parts = Parts { encoded: std::mem::take(self), times: None };

@@ -4,9 +4,11 @@ use super::course::{Course, Ended, FaultTiming};
 use super::encoding::Encoded;
 use super::exhaustive::Exhaustive;
 use super::judging::{Breach, Judging};
+use super::limits::{Allowance, rounded};
 use super::outcome_cache::Outcome;
 use super::path::{Link, Stage};
 use super::visited::Visited;
+use super::weak_points::keep_worst;
 use super::weak_points::{OutageWatch, WeakPoint};
 use super::{Mode, Sweep};
 use crate::model::assumptions::AssumptionSet;
@@ -36,6 +38,14 @@ pub(super) struct Found {
     pub merged: u64,
     /// Faults that an interchangeable one stands for.
     pub folded: u64,
+    /// States and faults that were left out at a limit.
+    pub unvisited: u64,
+    /// The work that it took.
+    pub work: u64,
+    /// What `states` take of memory.
+    memory: usize,
+    /// How often a promise was broken; `breaches` has the earliest of each.
+    times_broken: u64,
     /// What faults came to that may stand for others.
     pub(super) outcomes: Vec<(u16, Outcome)>,
 }
@@ -57,6 +67,7 @@ impl Found {
     /// A fault came to this, here or at a state that differs only in its past.
     pub(super) fn take(&mut self, outcome: Outcome) {
         self.knobs.extend(outcome.knobs);
+        self.work += outcome.work;
         self.strikes += u64::from(!outcome.is_refused);
         self.courses += u64::from(!outcome.is_refused);
         self.restless += u64::from(outcome.is_restless);
@@ -75,6 +86,8 @@ pub(super) struct FaultSetting<'a> {
     pub only_losses: bool,
     /// How many interchangeable faults the one that happens stands for.
     pub alike: usize,
+    /// What the job may take.
+    pub allowance: Allowance,
 }
 
 /// Plays every outcome of one fault. Where there is only one and nothing about it is special, what it was.
@@ -91,29 +104,38 @@ pub(super) fn inject_fault(
     let mut seen = Visited::default();
     let mut next = Some(Exhaustive::given(sweep.settings.textbook, &[]));
     let mut courses = 0;
+    // The faults after this one have chances too.
+    let most_work = found.work + place.allowance.chance.saturating_sub(found.work) / 3;
+    let mut distinct_points = found.weak_points.len();
     while let Some(choices) = next.take() {
-        if sweep.is_stopped() || courses == sweep.settings.most_states {
+        let is_spent = courses > 0 && (found.work > most_work || seen.bytes() > sweep.limits.chance);
+        if sweep.is_stopped() || courses == sweep.settings.most_states || is_spent {
             found.cut += 1;
-            return None;
+            break;
+        }
+        if found.weak_points.len() > 2 * distinct_points + sweep.watched.len() {
+            keep_worst(&mut found.weak_points);
+            distinct_points = found.weak_points.len();
         }
         course.begin_again(place.world, choices);
-        let breaches = found.breaches.len();
+        let breaches = found.times_broken;
         let played = striking.play(course, &mut seen, found);
         let is_alone = courses == 0 && course.choices.several() == 0;
         let is_refused = played == Err(Ended::Refused) && is_alone;
         let is_restless = played == Err(Ended::Restless);
-        if is_alone && found.breaches.len() == breaches {
+        if is_alone && found.times_broken == breaches {
             let knobs = if is_refused { AssumptionSet::default() } else { course.knobs };
-            let outcome = Outcome { is_refused, is_restless, knobs };
+            let outcome = Outcome { is_refused, is_restless, knobs, work: rounded(course.work) };
             found.take(outcome);
             return (!course.has_a_past).then_some(outcome);
         }
         found.restless += u64::from(is_restless);
         found.knobs.extend(course.knobs);
+        found.work += course.work;
         next = course.choices.next();
         courses += 1;
     }
-    found.strikes += 1;
+    found.strikes += u64::from(courses > 0);
     found.courses += courses as u64;
     None
 }
@@ -143,7 +165,7 @@ impl<'a> FaultInjection<'a> {
         self.offer(course, Stage::Struck, found);
         let mut observed = Observed { judging, watch, given, moments: 0, rested: false };
         course.finish_moment()?;
-        while !self.observe(course, &mut observed, seen, found) {
+        while !self.observe(course, &mut observed, seen, found) && !self.sweep.is_stopped() {
             course.next_moment()?;
         }
         Ok(())
@@ -162,12 +184,17 @@ impl<'a> FaultInjection<'a> {
         observed.moments += 1;
         let (at_rest, stage) = (course.is_at_rest(), Stage::Moments(observed.moments));
         for breach in observed.judging.observe(estate, course, at_rest) {
-            found.breaches.push((breach, self.link(course, stage)));
+            found.times_broken += 1;
+            keep_earliest(&mut found.breaches, breach, || self.link(course, stage));
         }
         if let Some(watch) = observed.watch.as_mut().filter(|_| !observed.rested) {
             watch.observe(estate, &course.world);
+            found.work += 2 * self.sweep.watched.len() as u64;
         }
-        if self.is_known(course, observed, seen) {
+        if self.is_known(course, observed, seen, &mut found.work) {
+            found
+                .weak_points
+                .extend(observed.watch.iter().flat_map(|watch| watch.so_far(self.fault, self.place.alike)));
             return true;
         }
         match (at_rest, observed.rested) {
@@ -206,6 +233,10 @@ impl<'a> FaultInjection<'a> {
         if !wanted || self.place.faults + 1 >= self.sweep.settings.faults {
             return;
         }
+        if found.memory > self.place.allowance.memory {
+            found.unvisited += 1;
+            return;
+        }
         let is_last = self.place.faults + 2 == self.sweep.settings.faults && self.sweep.settings.remember;
         let (state, present) = if is_last {
             let (state, present) = self.sweep.encoding.encode_both(&course.world);
@@ -213,16 +244,25 @@ impl<'a> FaultInjection<'a> {
         } else {
             (self.sweep.encoding.encode(&course.world), None)
         };
+        found.work += state.size() as u64;
         if self.sweep.settings.merge && is_visited(self.visited, &state, stage, self.only_losses) {
             found.merged += 1;
             return;
         }
         let (link, only_losses) = (self.link(course, stage), self.only_losses);
+        // With or without `present`, so that remembering changes nothing.
+        found.memory += 2 * state.size();
         found.states.push(ReachedState { link, only_losses, state, present });
     }
 
     /// Whether an earlier course has been in this state: what follows from here is then played already.
-    fn is_known(&self, course: &Course<'_>, observed: &Observed<'_>, seen: &mut Visited) -> bool {
+    fn is_known(
+        &self,
+        course: &Course<'_>,
+        observed: &Observed<'_>,
+        seen: &mut Visited,
+        work: &mut u64,
+    ) -> bool {
         let several = course.choices.several();
         if !self.sweep.settings.merge || several == 0 || several < observed.given {
             return false;
@@ -231,7 +271,9 @@ impl<'a> FaultInjection<'a> {
         let mut state = self.sweep.encoding.encode(&course.world);
         let watched = observed.watch.as_ref().map(|watch| watch.open(now));
         state.add(&(observed.judging.remaining(now), watched, observed.rested));
-        !seen.insert(&state, 0)
+        *work += state.size() as u64;
+        // A single course that never rests may fill the memory.
+        seen.bytes() <= self.sweep.limits.chance && !seen.insert(&state, 0)
     }
 }
 
@@ -253,4 +295,13 @@ pub(super) fn beside(stage: Stage, only_losses: bool) -> u32 {
 /// Whether a state is known, and about at least as many promises.
 pub(super) fn is_visited(visited: &Visited, state: &Encoded, stage: Stage, only_losses: bool) -> bool {
     visited.contains(state, &[beside(stage, true), beside(stage, only_losses)])
+}
+
+/// Of each promise the earliest breach is kept, with how it came about; of several as early, the first that was found.
+pub(super) fn keep_earliest<T>(kept: &mut Vec<(Breach, T)>, breach: Breach, how: impl FnOnce() -> T) {
+    match kept.iter_mut().find(|(known, _)| known.promise == breach.promise) {
+        Some(known) if breach.at < known.0.at => *known = (breach, how()),
+        Some(_) => {}
+        None => kept.push((breach, how())),
+    }
 }

@@ -13,6 +13,7 @@ mod explore;
 mod fault_injection;
 pub mod interchangeable;
 pub mod judging;
+mod limits;
 mod outcome_cache;
 pub mod path;
 mod trail;
@@ -55,7 +56,8 @@ pub struct Settings {
     pub mode: Mode,
     /// Whether chance takes its typical course, instead of every one.
     pub textbook: bool,
-    /// The most states that are visited, and the most courses that follow one fault at one state.
+    /// The most states that are visited, and the most courses that follow one fault at one state. Above the default, it
+    /// raises the limits on memory and work too.
     pub most_states: usize,
     /// How many threads share the work. It changes nothing but the time.
     pub threads: usize,
@@ -73,7 +75,7 @@ impl Default for Settings {
             faults: 1,
             mode: Mode::Both,
             textbook: false,
-            most_states: 1_000_000,
+            most_states: limits::USUAL_STATES,
             threads: 1,
             merge: true,
             fold: true,
@@ -86,6 +88,7 @@ impl Default for Settings {
 pub(crate) struct Sweep<'a> {
     scenario: &'a Scenario,
     settings: &'a Settings,
+    limits: limits::Limits,
     stop: &'a AtomicBool,
     look: &'a (dyn Fn(&World) + Sync),
     starts: Vec<Start>,
@@ -155,27 +158,15 @@ impl Exploration {
         self.broken.iter().find(|broken| broken.breach.promise == promise)
     }
 
-    /// Of what one level found, the earliest of each promise; what was found first where several are as early.
-    fn keep_earliest(&mut self, mut found: Vec<Broken>) {
-        found.sort_by_key(|broken| (broken.breach.promise, broken.breach.at));
-        found.dedup_by_key(|broken| broken.breach.promise);
+    /// Takes in the promises that one level has broken.
+    fn add_broken(&mut self, found: Vec<Broken>) {
         self.broken.extend(found);
         self.broken.sort_by_key(|broken| broken.breach.promise);
     }
 
     fn rank_weak_points(&mut self) {
-        self.weak_points.sort_by_key(|point| (point.fault, point.resource));
-        let mut all: Vec<WeakPoint> = Vec::new();
-        for point in self.weak_points.drain(..) {
-            match all.last_mut() {
-                Some(last) if (last.fault, last.resource) == (point.fault, point.resource) => {
-                    *last = last.or_worse(point);
-                }
-                _ => all.push(point),
-            }
-        }
-        all.sort_by_key(WeakPoint::rank);
-        self.weak_points = all;
+        weak_points::keep_worst(&mut self.weak_points);
+        self.weak_points.sort_by_key(WeakPoint::rank);
     }
 }
 
@@ -208,6 +199,7 @@ fn play(
         stop,
         look,
         starts: Vec::new(),
+        limits: limits::Limits::of(settings),
         watched: weak_points::watched(estate),
         twins: if settings.fold {
             interchangeable::InterchangeableParts::of(estate)

@@ -5,6 +5,8 @@
 //! rest and what decided it. A strike that broke a promise, left something to chance, found something when it looked
 //! at the past, or had a health check look at its own time stands for itself alone.
 
+use std::collections::BTreeMap;
+
 use super::fault_injection::beside;
 use super::path::Point;
 use super::visited::Pairs;
@@ -23,6 +25,8 @@ pub(super) struct Outcome {
     pub(super) is_restless: bool,
     /// The assumptions that decided something.
     pub(super) knobs: AssumptionSet,
+    /// The work that it took. It counts each time, since who finds it remembered depends on the threads.
+    pub(super) work: u64,
 }
 
 /// Strikes at states without their past.
@@ -32,6 +36,8 @@ pub(super) struct OutcomeCache {
     /// What each came to, by its number among the different outcomes: they are few.
     outcomes: Vec<u16>,
     different: Vec<Outcome>,
+    /// The numbers of the different outcomes, by their work.
+    by_work: BTreeMap<u64, Vec<usize>>,
 }
 
 impl OutcomeCache {
@@ -44,11 +50,13 @@ impl OutcomeCache {
     /// Remembers it.
     pub(super) fn add(&mut self, at: &Point, fault: u16, outcome: Outcome) {
         let Some(present) = at.present else { return };
-        let known = self.different.iter().position(|known| *known == outcome);
+        let alike = self.by_work.entry(outcome.work).or_default();
+        let known = alike.iter().copied().find(|known| self.different[*known] == outcome);
         let which = known.unwrap_or(self.different.len());
         let Ok(number) = u16::try_from(which) else { return };
         if known.is_none() {
             self.different.push(outcome);
+            alike.push(which);
         }
         if self.strikes.number(present.0, key(at, fault)).1 {
             self.outcomes.push(number);

@@ -37,6 +37,18 @@ impl WeakPoint {
     }
 }
 
+/// Leaves one point for each fault and resource: the worst.
+pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
+    points.sort_by_key(|point| (point.fault, point.resource));
+    points.dedup_by(|later, kept| {
+        let is_same = (later.fault, later.resource) == (kept.fault, kept.resource);
+        if is_same {
+            *kept = kept.or_worse(*later);
+        }
+        is_same
+    });
+}
+
 /// The resources that people wait for: SQL Server and services; in a group that has none of them, whatever nothing
 /// depends on.
 pub fn watched(estate: &Estate) -> Vec<ResourceId> {
@@ -105,6 +117,19 @@ impl<'a> OutageWatch<'a> {
             WeakPoint { fault, resource: *resource, outage, alike, wrong }
         });
         told.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect()
+    }
+
+    /// The outages that are over. A course that joins an earlier one shares its future, not these.
+    pub(super) fn so_far(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
+        let interrupted =
+            self.resources.iter().zip(&self.state).filter(|(_, state)| state.longest > Millis::ZERO);
+        interrupted.map(move |(resource, state)| WeakPoint {
+            fault,
+            resource: *resource,
+            outage: Some(state.longest),
+            alike,
+            wrong: None,
+        })
     }
 
     /// What of it the future depends on: how long each resource has been away, and whether it was ever there.

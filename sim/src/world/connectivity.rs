@@ -1,9 +1,6 @@
 //! Who hears whom, as a graph: components and cliques (`wsfc:W-RG-04`, `W-RG-05`). Pure.
 
-use petgraph::graph::{NodeIndex, UnGraph};
-use petgraph::visit::Bfs;
-
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{Id, NodeId, NodeSet};
 
 /// The members that `from` reaches over others that hear each other, itself included. `deaf_to` is whom a member does
 /// not hear.
@@ -11,22 +8,17 @@ pub fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> Nod
     if !members.contains(from) {
         return NodeSet::EMPTY;
     }
-    let unheard = |node: NodeId| deaf_to(node).intersection(members);
-    if members.iter().all(|node| unheard(node).is_empty()) {
-        return members;
+    let (mut unreached, mut frontier) = (members.difference(NodeSet::of(from)), NodeSet::of(from));
+    while let Some(node) = frontier.iter().next().filter(|_| !unreached.is_empty()) {
+        let heard: NodeSet = unreached
+            .difference(deaf_to(node))
+            .iter()
+            .filter(|other| !deaf_to(*other).contains(node))
+            .collect();
+        unreached = unreached.difference(heard);
+        frontier = frontier.difference(NodeSet::of(node)).union(heard);
     }
-    let mut graph = UnGraph::<NodeId, ()>::new_undirected();
-    let nodes: Vec<(NodeId, NodeIndex)> = members.iter().map(|node| (node, graph.add_node(node))).collect();
-    for (position, (a, here)) in nodes.iter().enumerate() {
-        for (b, there) in &nodes[position + 1..] {
-            if !unheard(*a).contains(*b) && !unheard(*b).contains(*a) {
-                graph.add_edge(*here, *there, ());
-            }
-        }
-    }
-    let start = nodes.iter().find(|(node, _)| *node == from).expect("it is a member").1;
-    let mut search = Bfs::new(&graph, start);
-    std::iter::from_fn(|| search.next(&graph)).map(|index| graph[index]).collect()
+    members.difference(unreached)
 }
 
 /// Cliques tried before the search ends with the largest found so far: more than any real cluster needs.
@@ -34,18 +26,40 @@ const MOST_CLIQUES: u32 = 200_000;
 
 /// The largest set of members that all hear each other; of equally large ones the one with the lowest ids.
 pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -> NodeSet {
-    let mut search = Search { hear, best: NodeSet::EMPTY, left: MOST_CLIQUES };
+    let mut peers = [NodeSet::EMPTY; NodeSet::CAPACITY];
+    for node in members.iter() {
+        peers[node.index()] = members
+            .iter()
+            .filter(|other| *other != node && hear(node, *other) && hear(*other, node))
+            .collect();
+    }
+    let mut search = Search { peers, best: NodeSet::EMPTY, left: MOST_CLIQUES };
     search.extend(NodeSet::EMPTY, members);
     search.best
 }
 
-struct Search<H> {
-    hear: H,
+struct Search {
+    /// Whom each node hears and is heard by.
+    peers: [NodeSet; NodeSet::CAPACITY],
     best: NodeSet,
     left: u32,
 }
 
-impl<H: Fn(NodeId, NodeId) -> bool> Search<H> {
+impl Search {
+    /// How many colors a greedy coloring needs: no clique among the nodes is larger.
+    fn colors(&self, mut uncolored: NodeSet) -> u32 {
+        let mut colors = 0;
+        while !uncolored.is_empty() {
+            colors += 1;
+            let mut free = uncolored;
+            while let Some(node) = free.iter().next() {
+                uncolored.remove(node);
+                free = free.intersection(uncolored).difference(self.peers[node.index()]);
+            }
+        }
+        colors
+    }
+
     /// Tries the lowest candidate first, so that of equally large cliques the lowest is found first.
     fn extend(&mut self, clique: NodeSet, candidates: NodeSet) {
         if clique.len() > self.best.len() {
@@ -53,16 +67,14 @@ impl<H: Fn(NodeId, NodeId) -> bool> Search<H> {
         }
         let mut rest = candidates;
         for node in candidates.iter() {
-            if self.left == 0 || clique.len() + rest.len() <= self.best.len() {
+            if self.left == 0 || clique.len() + self.colors(rest) <= self.best.len() {
                 return;
             }
             self.left -= 1;
             rest.remove(node);
             let mut with = clique;
             with.insert(node);
-            let hears = |other: &NodeId| (self.hear)(node, *other) && (self.hear)(*other, node);
-            let heard = rest.iter().filter(hears).collect();
-            self.extend(with, heard);
+            self.extend(with, rest.intersection(self.peers[node.index()]));
         }
     }
 }

@@ -81,7 +81,13 @@ impl Links {
 
     /// Whether two nodes can talk: some route between them carries heartbeats.
     pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
-        self.whole() || a == b || cluster.routes(a, b).into_iter().any(|route| self.carries(cluster, route))
+        if self.whole() || a == b {
+            return true;
+        }
+        let carries = |via| self.carries(cluster, Route { via, a: a.min(b), b: a.max(b) });
+        let mut shared =
+            cluster.networks_of(a).filter(|network| cluster.networks[*network].nodes.contains(b)).peekable();
+        if shared.peek().is_none() { carries(None) } else { shared.any(|network| carries(Some(network))) }
     }
 
     /// The nodes of a set that a node can talk to, itself included.

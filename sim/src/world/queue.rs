@@ -118,8 +118,10 @@ impl Queue {
 
     /// Calls off every event that `condemned` selects.
     pub fn cancel_all(&mut self, condemned: impl Fn(Event) -> bool) {
-        if !self.has(&condemned) {
-            return;
+        let Some(last) = self.occupied().iter().rposition(|due| condemned(due.event)) else { return };
+        // Most often it is one, and the heap need not be built again.
+        if !self.occupied()[..last].iter().any(|due| condemned(due.event)) {
+            return self.remove(usize::from(self.hollow) + last);
         }
         if std::mem::take(&mut self.hollow) {
             self.due.swap_remove(0);
@@ -132,8 +134,9 @@ impl Queue {
 
     /// The due events that `wanted` selects, soonest first.
     pub fn find(&self, wanted: impl Fn(Event) -> bool) -> Vec<(SimTime, Event)> {
-        let selected = self.in_order().into_iter().filter(|due| wanted(due.event));
-        selected.map(|due| (due_of(due.key), due.event)).collect()
+        let mut selected: Vec<&Due> = self.occupied().iter().filter(|due| wanted(due.event)).collect();
+        selected.sort_unstable_by_key(|due| due.key);
+        selected.into_iter().map(|due| (due_of(due.key), due.event)).collect()
     }
 
     /// How many events are due.

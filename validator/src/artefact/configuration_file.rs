@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::Problem;
 use super::service_configuration::{self, Folder, FolderKind, ServiceConfiguration};
-use crate::source::{Place, SourceId};
+use super::{Problem, ProblemClass, declared_encoding};
+use crate::source::{Place, Source, SourceId};
 
 /// A service configuration file, read.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,6 +25,26 @@ impl ConfigurationFile {
         let (configuration, problems) = service_configuration::read(source, text);
         let configuration = configuration.map(Arc::new);
         ConfigurationFile { name: name.to_owned(), source, configuration, problems: problems.into() }
+    }
+
+    /// Reads a file the way it is stored.
+    pub(crate) fn of(id: SourceId, source: &Source) -> Self {
+        let mut file = ConfigurationFile::read(&source.name, id, &source.text);
+        if let Some(problem) = declared_encoding::problem(id, source) {
+            file.problems = std::iter::once(problem).chain(file.problems.iter().cloned()).collect();
+            file.configuration = None;
+        }
+        file
+    }
+
+    /// A file that is something else altogether, said at the place that names it.
+    pub(crate) fn foreign(name: &str, source: SourceId, place: Place) -> Self {
+        let message = format!("`{name}` is not a configuration file of the SSIS service");
+        let help = Some(
+            "name a copy of `MsDtsSrvr.ini.xml`: its root element is `<DtsServiceConfiguration>`".to_owned(),
+        );
+        let problems = [Problem { class: ProblemClass::Malformed, place, message, help }].into();
+        ConfigurationFile { name: name.to_owned(), source, configuration: None, problems }
     }
 
     /// Why the service would reject it.

@@ -4,6 +4,7 @@
 //! disk. What the contents mean for a cluster is decided by the rules, not here.
 
 pub mod configuration_file;
+mod declared_encoding;
 mod problems;
 pub mod registry_export;
 pub mod registry_values;

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::{Problem, ProblemClass};
 use crate::source::{Place, SourceId};
+use crate::words::names::is_invisible;
 
 /// A hostile or binary file can be wrong on every line; nobody reads more than this, and memory stays bounded.
 pub(super) const MOST_PROBLEMS: usize = 200;
@@ -75,13 +76,6 @@ impl fmt::Display for Excerpt<'_> {
         }
         Ok(())
     }
-}
-
-/// Format characters that reorder or hide the text around them.
-fn is_invisible(character: char) -> bool {
-    matches!(character,
-        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
-        | '\u{feff}')
 }
 
 #[cfg(test)]

@@ -1,6 +1,4 @@
 //! Reader of `.reg` files as `reg export` and the registry editor write them.
-//!
-//! Strings that run over several lines are not supported: such a string is reported as not terminated.
 
 mod data;
 #[cfg(test)]
@@ -114,8 +112,15 @@ impl ExportParser<'_> {
             return self.malformed(0..0, format_args!("the file is empty"), ADVICE);
         };
         match self.text[line.clone()].trim_end_matches(BLANKS) {
-            "Windows Registry Editor Version 5.00" => {}
-            "REGEDIT4" => self.export.version = HeaderVersion::Regedit4,
+            VERSION_5 => {}
+            VERSION_4 => self.export.version = HeaderVersion::Regedit4,
+            "" => {
+                self.malformed(
+                    line,
+                    format_args!("the first line is empty, so Windows does not import the file"),
+                    ADVICE,
+                );
+            }
             other => {
                 self.malformed(
                     line,
@@ -135,6 +140,8 @@ impl ExportParser<'_> {
         let content = &self.text[line.clone()];
         match content.as_bytes().first() {
             None | Some(b';') => {}
+            // `copy a.reg+b.reg` joins exports with their headers, and ends with Ctrl-Z. An import passes over both.
+            _ if matches!(content.trim_start_matches('\u{feff}'), VERSION_5 | VERSION_4 | "\u{1a}") => {}
             Some(b'[') => self.key(line),
             Some(b'@') => self.value(None, line.start + 1, line),
             Some(b'"') => {
@@ -174,7 +181,10 @@ impl ExportParser<'_> {
             let message = format_args!("`{}` follows the key", Excerpt(&self.text[rest.clone()]));
             self.malformed(rest, message, "write nothing after the `]`");
         }
-        let path = Located::new(self.text[path.clone()].to_owned(), self.problems.place(path));
+        let path = Located::new(
+            self.text[path.clone()].trim_end_matches('\\').to_owned(),
+            self.problems.place(path),
+        );
         self.export.keys.push(ExportedKey { path, deleted, values: Vec::new() });
         self.under_key = UnderKey::Last;
     }
@@ -228,16 +238,38 @@ impl ExportParser<'_> {
                     from = special + 2;
                 }
                 following => {
-                    // What an import makes of it is not documented; a path with single backslashes was meant.
-                    value.push('\\');
+                    // An import drops the backslash, as Wine's tests of `reg import` show.
                     from = special + 1;
                     let escape = special..from + following.map_or(0, char::len_utf8);
-                    let message = format_args!("`{}` is not an escape", Excerpt(&self.text[escape.clone()]));
+                    let message = format_args!(
+                        "`{}` is not an escape: an import drops the backslash",
+                        Excerpt(&self.text[escape.clone()])
+                    );
                     let help = format_args!("write a backslash in a string as `\\\\`");
                     self.problems.report(ProblemClass::Suspicious, escape, message, help);
                 }
             }
         }
+    }
+
+    /// A string's span with the lines that continue it: an export writes a line break as it is. A quote in the middle of a later
+    /// line belongs to another value.
+    fn with_further_lines(&mut self, span: Range<usize>) -> Range<usize> {
+        let mut is_escaped = false;
+        let closing = self.text[span.start + 1..].bytes().position(|byte| {
+            let closes = byte == b'"' && !is_escaped;
+            is_escaped = byte == b'\\' && !is_escaped;
+            closes
+        });
+        let Some(end) = closing.map(|at| span.start + at + 2).filter(|end| *end > span.end) else {
+            return span;
+        };
+        let mut lines = Lines { text: self.text, next: end };
+        if lines.next().is_some_and(|rest| !trimmed(self.text, rest).is_empty()) {
+            return span;
+        }
+        self.lines = lines;
+        span.start..end
     }
 
     /// Whether nothing but a comment is left in a trimmed span.
@@ -249,6 +281,9 @@ impl ExportParser<'_> {
         self.problems.report(ProblemClass::Malformed, span, message, format_args!("{help}"));
     }
 }
+
+const VERSION_5: &str = "Windows Registry Editor Version 5.00";
+const VERSION_4: &str = "REGEDIT4";
 
 const BLANKS: [char; 3] = [' ', '\t', '\r'];
 

@@ -7,28 +7,7 @@ use crate::finding::{Findings, SkipReason};
 use crate::reader::Reader;
 use crate::rules::RULES;
 use crate::rules::rule::{Artefacts, Check};
-
-/// What a file is, told from its content.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum FileKind {
-    Configuration,
-    Registry,
-    Toml,
-}
-
-impl FileKind {
-    pub(super) fn of(name: &str, text: &str) -> FileKind {
-        let start = text.trim_start().trim_start_matches('\\');
-        let ends = |ending: &str| name.to_lowercase().ends_with(ending);
-        if start.starts_with("Windows Registry Editor") || start.starts_with("REGEDIT4") || ends(".reg") {
-            FileKind::Registry
-        } else if start.starts_with('<') || ends(".xml") {
-            FileKind::Configuration
-        } else {
-            FileKind::Toml
-        }
-    }
-}
+use crate::source::input::FileFormat;
 
 pub(super) fn check_configuration(name: &str, reader: &mut Reader<'_>) {
     if let Some(file) = reader.configuration(name, None) {
@@ -79,12 +58,12 @@ pub(super) fn check_together(names: &[String], reader: &mut Reader<'_>) {
     let mut exports: Vec<(String, RegistryExport)> = Vec::new();
     for name in names {
         let Some(source) = reader.text(name, None) else { continue };
-        match FileKind::of(name, &reader.sources.get(source).text) {
-            FileKind::Configuration => configurations.extend(reader.configuration(name, None)),
-            FileKind::Registry => {
+        match FileFormat::of(name, &reader.sources.get(source).text) {
+            FileFormat::Xml => configurations.extend(reader.configuration(name, None)),
+            FileFormat::Registry => {
                 exports.extend(reader.registry(name, None).map(|export| (name.clone(), export)));
             }
-            FileKind::Toml => {}
+            FileFormat::Toml | FileFormat::Json => {}
         }
     }
     // What is wrong with each file is said where it is judged alone.

@@ -19,18 +19,17 @@ use crate::lower;
 use crate::lower::lesson;
 use crate::lower::settings;
 use crate::reader::Reader;
-use crate::reader::size;
+use crate::reader::{recognition, size};
 use crate::rules::rule::Check;
 use crate::rules::{self, RULES};
 use crate::source::files::{Files, resolve};
+use crate::source::input::FileFormat;
 use crate::source::text;
 use crate::source::{Place, SourceId, Sources};
 use crate::survey::Survey;
 use crate::survey::script::{self, Script};
-use crate::syntax::decode::decode;
 use crate::syntax::overlay::lay_over;
 use crate::syntax::tree::{self, Node, Tree};
-use artefacts::FileKind;
 
 /// A scenario that can be played, and what is expected of its validation.
 #[derive(Debug, Clone)]
@@ -91,16 +90,16 @@ pub fn check_on(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut reader = Reader::new(files);
     reader.today = today;
     let Some(source) = reader.text(name, None) else { return report(reader, None, None) };
-    match FileKind::of(name, &reader.sources.get(source).text) {
-        FileKind::Configuration => {
+    match FileFormat::of(name, &reader.sources.get(source).text) {
+        FileFormat::Xml => {
             artefacts::check_configuration(name, &mut reader);
             report(reader, None, None)
         }
-        FileKind::Registry => {
+        FileFormat::Registry => {
             artefacts::check_registry(name, &mut reader);
             report(reader, None, None)
         }
-        FileKind::Toml => match reader.toml(name, None) {
+        FileFormat::Toml | FileFormat::Json => match reader.toml(name, None) {
             Some(tree) if lesson::is_lesson(&tree) => {
                 reader.complain(lesson::complaints(name, Place::new(source, 0..0), tree));
                 report(reader, None, None)
@@ -188,40 +187,48 @@ pub fn is_scenario_text(text: &str) -> bool {
     !complaints.is_empty() || is_scenario(&tree)
 }
 
-/// Keys of which every estate has one, and other programs' settings none.
-const ESTATE_KEYS: [&str; 12] = [
-    "cluster",
-    "node",
-    "nodes",
-    "group",
-    "resource",
-    "network",
-    "quorum",
-    "ssis",
-    "client",
-    "windows-server",
-    "sql-server",
-    "directory",
-];
-
 /// Whether a file found in a folder is of a kind that is read here, and not a `Cargo.toml` or a `pom.xml`. One that is
 /// damaged is taken for ours, so that somebody is told.
 pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
-    let Ok(text::Decoded { text, .. }) = text::decode(bytes) else { return true };
-    let mentions = |words: &[&str]| {
-        let (name, text) = (name.rsplit('/').next().unwrap_or(name).to_lowercase(), text.to_lowercase());
-        words.iter().any(|word| name.contains(word) || text.contains(word))
+    let mentions = |text: &str, words: &[&str]| {
+        let text = text.to_lowercase();
+        words.iter().any(|word| text.contains(word))
     };
-    match FileKind::of(name, &text) {
-        FileKind::Configuration => mentions(&["dtsserviceconfiguration", "msdtssrvr", ".ini.xml"]),
-        FileKind::Registry => mentions(&["microsoft sql server", "ssis", "msdts"]),
-        FileKind::Toml => {
+    let file = name.rsplit('/').next().unwrap_or(name);
+    let is_named_like_configuration = mentions(file, &["msdtssrvr", ".ini.xml"]);
+    let Ok(text::Decoded { text, .. }) = text::decode(bytes) else {
+        // macOS leaves a file `._NAME` beside each one that it copies to a share.
+        return !file.starts_with("._")
+            && (is_named_like_configuration || FileFormat::of(name, "") != FileFormat::Xml);
+    };
+    match FileFormat::of(name, &text) {
+        FileFormat::Xml => is_named_like_configuration || recognition::is_configuration(&text),
+        FileFormat::Registry => {
+            [file, &text].iter().any(|text| mentions(text, &["microsoft sql server", "ssis", "msdts"]))
+        }
+        FileFormat::Toml | FileFormat::Json => {
             let source = Sources::default().add("", text.as_str());
             let (tree, complaints) = tree::parse(source, &text);
             let is_damaged = complaints.iter().any(|complaint| complaint.code == "SYN001");
-            let is_estate = || ESTATE_KEYS.iter().any(|key| tree.get(key).is_some());
+            let is_estate = || recognition::has_key_of_estate(&tree);
             is_damaged || is_scenario(&tree) || lesson::is_lesson(&tree) || is_estate()
         }
+    }
+}
+
+/// Whether a file of any name is an estate, a scenario or an artefact, rather than a stored result.
+pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
+    let start = text::start(&bytes);
+    match FileFormat::of("", &start) {
+        FileFormat::Registry => true,
+        FileFormat::Json => false,
+        FileFormat::Toml if !name.to_lowercase().ends_with(".toml") => {
+            text::decode(bytes).is_ok_and(|file| {
+                let (tree, complaints) = tree::parse(Sources::default().add("", ""), &file.text);
+                complaints.is_empty() && (is_scenario(&tree) || recognition::has_key_of_estate(&tree))
+            })
+        }
+        FileFormat::Toml | FileFormat::Xml => is_ours(name, bytes),
     }
 }
 
@@ -229,8 +236,7 @@ fn estate_of(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
     if !size::is_readable(&tree, &mut reader) {
         return report(reader, None, None);
     }
-    let (document, complaints) = decode::<EstateDocument>(tree);
-    reader.complain(complaints);
+    let document = reader.document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);
     acknowledge::check_codes(&survey, &mut reader);
     let script = Script::default();
@@ -243,14 +249,12 @@ fn estate_of(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
 
 fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, Stage) {
     let change = tree.take("change");
-    let (document, complaints) = decode::<ScenarioDocument>(tree);
-    reader.complain(complaints);
+    let document = reader.document::<ScenarioDocument>(tree);
     let estate_tree = estate_tree(&document, source, change, &mut reader);
     let Some(estate_tree) = estate_tree.filter(|tree| size::is_readable(tree, &mut reader)) else {
         return (report(reader, None, None), Stage::Unreadable);
     };
-    let (estate_document, complaints) = decode::<EstateDocument>(estate_tree.clone());
-    reader.complain(complaints);
+    let estate_document = reader.document::<EstateDocument>(estate_tree.clone());
     let survey = Survey::build(estate_document, source, &mut reader);
     acknowledge::check_codes(&survey, &mut reader);
     let script = script::read(&document.script, &survey, &mut reader);
@@ -401,12 +405,13 @@ fn check_steps(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {
 
 /// Applies acknowledgements, puts findings in order, drops repetitions.
 fn report(
-    reader: Reader<'_>,
+    mut reader: Reader<'_>,
     survey: Option<&Survey>,
     estate: Option<callboard_sim::model::estate::Estate>,
 ) -> Report {
-    let Reader { sources, findings, mut not_checked, today, .. } = reader;
-    let mut findings = findings.into_findings();
+    let mut findings = std::mem::take(&mut reader.findings).into_findings();
+    findings.retain(|finding| !reader.misses_refused_key(finding));
+    let Reader { sources, mut not_checked, today, .. } = reader;
     if let Some(survey) = survey {
         for finding in &mut findings {
             acknowledge::apply(survey, today, finding);

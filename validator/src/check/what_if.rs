@@ -22,8 +22,8 @@ use crate::source::files::Files;
 use crate::survey::Survey;
 use crate::survey::script::asked::{self, COMMAND_LINE, RequestedAction};
 use crate::survey::script::{self, Line, Script};
-use crate::syntax::decode::decode;
 use crate::syntax::tree::Tree;
+use crate::words::keywords::same_word;
 
 /// The most lines: nobody types more.
 const MOST_LINES: usize = 1_000;
@@ -79,14 +79,23 @@ pub fn read(
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
 ) -> Result<Chain, WhatIfError> {
+    read_with_warnings(files, name, asked, until).map(|(chain, _)| chain)
+}
+
+/// The same, with a report of what was read although it may not be what was meant.
+pub fn read_with_warnings(
+    files: &dyn Files,
+    name: &str,
+    asked: &[RequestedAction],
+    until: Option<Until<'_>>,
+) -> Result<(Chain, Report), WhatIfError> {
     let mut reader = Reader::new(files);
     let Some((source, tree)) = estate_tree(&mut reader, name) else {
         return Err(WhatIfError::Estate(Box::new(check::estate(files, name))));
     };
-    let sets = asked.iter().any(|one| one.words.first().is_some_and(|verb| verb == "set"));
+    let sets = asked.iter().any(|one| one.words.first().is_some_and(|verb| same_word(verb, "set")));
     let kept = sets.then(|| tree.clone());
-    let (document, complaints) = decode::<EstateDocument>(tree);
-    reader.complain(complaints);
+    let document = reader.document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);
     acknowledge::check_codes(&survey, &mut reader);
     let refused = |reader: &Reader<'_>| match words(reader) {
@@ -108,9 +117,10 @@ pub fn read(
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    spoken
+    let chain = spoken
         .chain(estate, settings.unwrap_or_default(), &lowered, until)
-        .map_err(|wrong| WhatIfError::Words(vec![wrong]))
+        .map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
+    Ok((chain, check::report(reader, None, None)))
 }
 
 fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
@@ -125,7 +135,11 @@ fn words(reader: &Reader<'_>) -> Vec<InvalidArgument> {
         finding.severity == Severity::Error
             && finding.place.is_some_and(|place| reader.sources.get(place.source).name == COMMAND_LINE)
     };
-    let found = reader.findings.kept().filter(is_about_the_line);
+    let found = reader
+        .findings
+        .kept()
+        .filter(is_about_the_line)
+        .filter(|finding| !reader.misses_refused_key(finding));
     found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
         .collect()
@@ -141,7 +155,7 @@ struct ParsedActions {
 impl ParsedActions {
     fn read(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
         let mut spoken = ParsedActions { script: Script::default(), turns: Vec::new() };
-        for lines in asked::lines(asked, reader) {
+        for lines in asked::lines(asked, survey, reader) {
             let mut start = if spoken.turns.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
             let before = spoken.script.lines.len();
             for line in &lines {
@@ -224,6 +238,12 @@ impl ParsedActions {
 
 /// The horizon, and whether it is played to it or to rest.
 fn end(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), InvalidArgument> {
+    if last.0 > LATEST_HORIZON.0 {
+        return Err(InvalidArgument::new(
+            "`--at` or `lasts` is further away than 100 years",
+            "check its unit",
+        ));
+    }
     let Some(Until { option, text }) = until else { return Ok((last + PATIENCE, Ends::AtRest)) };
     match parse_time(text) {
         None => Err(InvalidArgument::new(

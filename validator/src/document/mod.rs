@@ -5,4 +5,5 @@ pub mod estate;
 pub mod lesson;
 pub mod recorded;
 pub mod scenario;
+pub(crate) mod spelling;
 pub mod values;

@@ -8,6 +8,9 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use crate::source::Located;
+use crate::words::keywords::yes_or_no;
+
+pub use crate::words::times::parse_time;
 
 /// A whole number in the vendor's unit and encoding, or text: a unit (`"15min"`) or an enumeration's name.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,48 +69,6 @@ impl fmt::Display for Quantity {
             Quantity::Text(text) => text.fmt(f),
         }
     }
-}
-
-/// `500ms`, `46.6s`, `15min`, `6h`, `1d`; several may follow each other: `1h 30min`.
-pub fn parse_time(text: &str) -> Option<Millis> {
-    let mut rest = text.trim();
-    let mut total: u64 = 0;
-    if rest.is_empty() {
-        return None;
-    }
-    while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-        let (number, after) = rest.split_at(digits);
-        let after = after.trim_start();
-        let letters = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
-        let (unit, after) = after.split_at(letters);
-        let unit = match unit {
-            "ms" => 1,
-            "s" | "sec" => 1_000,
-            "m" | "min" => 60_000,
-            "h" => 3_600_000,
-            "d" => 86_400_000,
-            "year" | "years" => 31_536_000_000,
-            _ => return None,
-        };
-        total = total.checked_add(scaled(number, unit)?)?;
-        rest = after.trim_start();
-    }
-    Some(Millis(total))
-}
-
-/// A decimal number times a unit, exact to the millisecond.
-pub(crate) fn scaled(number: &str, unit: u64) -> Option<u64> {
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
-    if fraction.len() > 9 || fraction.is_empty() {
-        return None;
-    }
-    let whole: u64 = whole.parse().ok()?;
-    let numerator: u64 = fraction.parse().ok()?;
-    let denominator = 10u64.pow(u32::try_from(fraction.len()).ok()?);
-    let part = numerator.checked_mul(unit)?;
-    (part % denominator == 0).then_some(())?;
-    whole.checked_mul(unit)?.checked_add(part / denominator)
 }
 
 /// A yes or no as Windows encodes it: 0, 1, or a boolean.
@@ -182,8 +143,10 @@ impl<'de> Deserialize<'de> for Share {
             }
 
             fn visit_str<E: de::Error>(self, text: &str) -> Result<Share, E> {
-                let percent =
-                    text.trim().strip_suffix('%').and_then(|number| number.trim().parse::<f64>().ok());
+                let percent = text
+                    .trim()
+                    .strip_suffix('%')
+                    .and_then(|number| number.trim().replace(',', ".").parse::<f64>().ok());
                 match percent {
                     Some(percent) if (0.0..=100.0).contains(&percent) => self.visit_f64(percent / 100.0),
                     _ => Err(E::invalid_value(de::Unexpected::Str(text), &self)),
@@ -306,6 +269,9 @@ impl<'de> Deserialize<'de> for Flag {
                 f.write_str("0, 1, true or false")
             }
 
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<Flag, E> {
+                yes_or_no(text).map(Flag).ok_or_else(|| E::invalid_value(de::Unexpected::Str(text), &self))
+            }
             fn visit_bool<E: de::Error>(self, value: bool) -> Result<Flag, E> {
                 Ok(Flag(value))
             }

@@ -35,8 +35,8 @@ impl Severity {
 
     /// The severity of that name; `warn` is accepted for `warning`.
     pub fn named(name: &str) -> Option<Severity> {
-        match name {
-            "info" => Some(Severity::Info),
+        match name.trim().to_lowercase().as_str() {
+            "info" | "information" | "note" => Some(Severity::Info),
             "warning" | "warn" => Some(Severity::Warning),
             "error" => Some(Severity::Error),
             _ => None,

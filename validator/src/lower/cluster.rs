@@ -13,9 +13,10 @@ use callboard_sim::model::version::WindowsVersion;
 use super::registry::Registry;
 use super::{Lowering, in_id_order};
 use crate::document::values::{Quantity, Unit};
-use crate::survey::registry::relative_to_hklm;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
+use crate::words::names::folded;
+use crate::words::registry;
 
 /// Default of `CrossSiteThreshold` (`wsfc.md` section 2).
 const CROSS_SITE_THRESHOLD: u64 = 20;
@@ -186,7 +187,8 @@ impl Lowering<'_, '_> {
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
         let written = self.survey.document.cluster.lower_quorum_priority_node_id.located()?;
         let node = self.survey.nodes.iter().position(|node| node.number == *written.value);
-        if node.is_none() {
+        // Windows shows 0 where no node is chosen.
+        if node.is_none() && *written.value != 0 {
             let message = format!("no node has the NodeID {}", written.value);
             let help = "NodeID is the position in the file unless `node-id` states it";
             self.reader.report("SYN006", written.value.to_string(), written.place, message).help(help);
@@ -290,11 +292,7 @@ impl Lowering<'_, '_> {
                 starts_up,
                 starts_paused,
                 registry: registry.values[index].clone(),
-                open_keys: document
-                    .open_keys
-                    .iter()
-                    .map(|key| relative_to_hklm(&key.value).unwrap_or(&key.value).to_owned())
-                    .collect(),
+                open_keys: document.open_keys.iter().map(|key| registry::key(&key.value)).collect(),
                 dcom: self.dcom(index),
             });
         }
@@ -319,7 +317,7 @@ impl Lowering<'_, '_> {
 
 /// Which of the subnets named so far this one is, ignoring case.
 fn number_of(subnets: &mut Vec<String>, name: &str) -> u16 {
-    let name = name.to_lowercase();
+    let name = folded(name);
     let position = subnets.iter().position(|known| *known == name).unwrap_or_else(|| {
         subnets.push(name);
         subnets.len() - 1

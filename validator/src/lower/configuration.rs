@@ -101,10 +101,13 @@ impl Lowering<'_, '_> {
             .folders
             .iter()
             .map(|folder| {
-                let location = folder.location.as_ref().map_or("", |location| location.value.trim());
+                let location = folder.location.as_ref().map_or("", |location| &location.value);
                 let store = match folder.kind {
-                    FolderKind::SqlServer => self.sql_server(location, instances),
-                    FolderKind::FileSystem => self.file_system(location),
+                    FolderKind::SqlServer => self.sql_server(location.trim(), instances),
+                    // With a line break it is the path of no folder (SSIS021).
+                    FolderKind::FileSystem => {
+                        self.file_system(location.replace(char::is_control, "¶").trim())
+                    }
                 };
                 TopLevelFolder {
                     name: folder.name.as_ref().map_or(String::new(), |name| name.value.clone()),

@@ -83,6 +83,19 @@ impl Lowering<'_, '_> {
                 stated.push(account);
             }
         }
+        let is_protected = |group: &String| same_name(&account_name(group), PROTECTED_USERS);
+        let protected =
+            self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
+        let mut users = HashSet::new();
+        for name in protected.map(|client| account_name(&client.user)) {
+            users.insert(folded(&name));
+            if names.insert(folded(&name)) {
+                stated.push(StatedAccount { name, ..StatedAccount::default() });
+            }
+        }
+        for account in &mut stated {
+            account.protected |= users.contains(&folded(&account.name));
+        }
         Domain::new(dns_name.filter(|name| !name.is_empty()), stated)
     }
 
@@ -109,7 +122,7 @@ impl Lowering<'_, '_> {
         let may_act = list(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
         let is_protected = |group: &String| same_name(group, PROTECTED_USERS);
         let (protected, groups): (Vec<_>, Vec<_>) =
-            list(&document.member_of).into_iter().partition(is_protected);
+            list(&document.member_of).iter().map(|group| account_name(group)).partition(is_protected);
         Some(StatedAccount {
             name: wanted,
             kind,

@@ -16,6 +16,7 @@ use crate::source::Located;
 use crate::survey::Survey;
 use crate::survey::script::{moment, store_name};
 use crate::syntax::nearest::nearest;
+use crate::words::keywords::{self, same_word};
 
 /// Expectations, and the moments they name.
 pub(super) struct Read {
@@ -78,8 +79,8 @@ pub(super) fn pattern(
 impl ExpectationReader<'_, '_> {
     fn promises(&mut self, written: Located<&String>) -> Option<PromisesExpectation> {
         let words = PromisesExpectation::NAMED.map(|(word, _)| word);
-        self.one_of(written, &words)?;
-        PromisesExpectation::NAMED.iter().find(|(word, _)| word == written.value).map(|(_, value)| *value)
+        let meant = self.one_of(written, &words)?;
+        PromisesExpectation::NAMED.iter().find(|(word, _)| *word == meant).map(|(_, value)| *value)
     }
 
     fn missing(&mut self, what: &str, place: crate::source::Place, keys: &str) {
@@ -133,7 +134,7 @@ impl ExpectationReader<'_, '_> {
         };
         let is_node = matches!(subject, Subject::Node(_));
         let (status, configuration) = if is_node { (words, None) } else { (None, words) };
-        let (state, node) = match state.split_once('@') {
+        let (state, node) = match state.split_once('@').or_else(|| state.split_once(" on ")) {
             Some((state, node)) => (state.trim(), Some(node.trim().to_owned())),
             None => (state, None),
         };
@@ -142,7 +143,9 @@ impl ExpectationReader<'_, '_> {
             Subject::Group(_) => &GROUP_STATES,
             Subject::Resource(_) => &RESOURCE_STATES,
         };
-        let Some(state) = known.iter().find(|name| name.eq_ignore_ascii_case(state)) else {
+        let Some(state) =
+            known.iter().find(|name| same_word(name, &state.to_lowercase().replace("partially", "partial")))
+        else {
             let help = match nearest(state, known.iter().copied()) {
                 Some(near) => format!("did you mean `{near}`?"),
                 None => format!("one of: {}", known.join(", ")),
@@ -182,7 +185,7 @@ impl ExpectationReader<'_, '_> {
     fn status(&mut self, words: Option<&str>, written: Located<&String>) -> Option<Option<&'static str>> {
         let Some(words) = words else { return Some(None) };
         let names = NodeStatus::ALL.map(NodeStatus::name);
-        let known = names.into_iter().find(|name| name.eq_ignore_ascii_case(words));
+        let known = names.into_iter().find(|name| same_word(name, words));
         if known.is_none() {
             let message = format!("`{words}` is no status of a node");
             let help = format!("one of: {}", names.join(", "));
@@ -202,8 +205,8 @@ impl ExpectationReader<'_, '_> {
         written: Located<&String>,
     ) -> Option<ConfigurationPattern> {
         let Some(words) = words else { return Some(ConfigurationPattern::AsIntended) };
-        let exact = Effective::ALL.iter().find(|effective| effective.name() == words);
-        match (words, exact) {
+        let exact = Effective::ALL.iter().find(|effective| same_word(effective.name(), words));
+        match (words.to_lowercase().as_str(), exact) {
             ("wrong configuration", _) => Some(ConfigurationPattern::Wrong),
             ("any configuration", _) => Some(ConfigurationPattern::Any),
             (_, Some(effective)) => Some(ConfigurationPattern::Exactly(effective.name())),
@@ -262,34 +265,34 @@ impl ExpectationReader<'_, '_> {
             Some(store) => Some(store_name(self.reader, store)?),
             None => None,
         };
-        self.one_of(verdict, &Verdict::ALL.map(Verdict::name))?;
-        if let Some(connect) = document.connect.located() {
-            self.one_of(connect, &CONNECTS)?;
-        }
-        if let Some(kdc) = document.kdc.located() {
-            let errors = KrbError::ALL.map(KrbError::name);
-            let words = [words::ALLOWED, words::REFUSED, words::NOT_ASKED];
-            self.one_of(kdc, &[words.as_slice(), errors.as_slice()].concat())?;
-        }
+        let verdict = self.one_of(verdict, &Verdict::ALL.map(Verdict::name))?;
+        let connect = match document.connect.located() {
+            Some(connect) => Some(self.one_of(connect, &CONNECTS)?),
+            None => None,
+        };
+        let errors = KrbError::ALL.map(KrbError::name);
+        let answers = [&[words::ALLOWED, words::REFUSED, words::NOT_ASKED], errors.as_slice()].concat();
+        let kdc = match document.kdc.located() {
+            Some(kdc) => Some(self.one_of(kdc, &answers)?),
+            None => None,
+        };
         self.moments.push(at);
-        let connect = document.connect.text().map(str::to_owned);
         let connect_text = connect.as_ref().map_or(String::new(), |connect| format!(", connect {connect}"));
-        let kdc = document.kdc.text().map(str::to_owned);
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
             at,
             client: self.ids.clients[index?],
             store,
-            verdict: verdict.value.clone(),
+            verdict: verdict.clone(),
             connect,
             kdc,
-            text: format!("client: {} at {at} is {}{connect_text}{kdc_text}", name.value, verdict.value),
+            text: format!("client: {} at {at} is {verdict}{connect_text}{kdc_text}", name.value),
         })
     }
 
-    fn one_of(&mut self, written: Located<&String>, known: &[&str]) -> Option<()> {
-        if known.contains(&written.value.as_str()) {
-            return Some(());
+    fn one_of(&mut self, written: Located<&String>, known: &[&str]) -> Option<String> {
+        if let Some(word) = keywords::one_of(written.value, known) {
+            return Some(word.to_owned());
         }
         let help = match nearest(written.value, known.iter().copied()) {
             Some(near) => format!("did you mean `{near}`?"),

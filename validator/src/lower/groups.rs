@@ -17,6 +17,7 @@ use crate::reader::names::unknown_name;
 use crate::source::Place;
 use crate::survey::same_name;
 use crate::syntax::field::Field;
+use crate::words::names::folded;
 
 /// `FailoverThreshold` that stands for "nodes - 1" (`wsfc:W-FO-04`).
 const DEFAULT_FAILOVER_THRESHOLD: u32 = u32::MAX;
@@ -98,7 +99,7 @@ impl Lowering<'_, '_> {
             default_owner: self.default_owner(document),
             group_start_delay: delay.unwrap_or(Millis::ZERO),
             failback: self.failback(document),
-            anti_affinity_class_names: classes.iter().map(|name| name.value.trim().to_lowercase()).collect(),
+            anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
             preferred_site: self.site(&document.preferred_site, "preferred-site"),
             set: set_of.get(&self.ids.groups[index]).copied(),
         }
@@ -169,7 +170,7 @@ impl Lowering<'_, '_> {
     /// A site's name, in releases that have sites.
     pub(super) fn site(&mut self, field: &Field<String>, key: &str) -> Option<String> {
         let known = self.since(WindowsVersion::Ws2016, field.place(), key);
-        let name = field.text().map(|name| name.trim().to_lowercase());
+        let name = field.text().map(folded);
         name.filter(|name| known && !name.is_empty())
     }
 

@@ -10,6 +10,7 @@ use crate::document::estate::PromiseDocument;
 use crate::document::values::Unit;
 use crate::source::{Located, Place};
 use crate::syntax::nearest::nearest;
+use crate::words::keywords::same_word;
 
 /// What a client can be promised, as files write it.
 const CAN: [(&str, RequestAction, StoreName); 6] = [
@@ -81,7 +82,7 @@ impl Lowering<'_, '_> {
         };
         let state = document.is.located()?;
         let pattern = match state.value.trim() {
-            AS_INTENDED => self.as_intended(subject, state)?,
+            word if same_word(word, AS_INTENDED) => self.as_intended(subject, state)?,
             _ => expectations::pattern(self.survey, &self.ids, self.reader, subject, state)?,
         };
         let text = format!("{} is {}", name.value, state.value.trim());
@@ -137,7 +138,7 @@ impl Lowering<'_, '_> {
     }
 
     fn promised_word(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
-        let known = words.iter().position(|word| word == written.value);
+        let known = words.iter().position(|word| same_word(word, written.value));
         if known.is_none() {
             let help = match nearest(written.value, words.iter().copied()) {
                 Some(near) => format!("did you mean `{near}`?"),

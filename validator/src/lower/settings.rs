@@ -13,7 +13,6 @@ use crate::source::SourceId;
 use crate::survey::Survey;
 use crate::survey::script::setting::Setting;
 use crate::survey::script::{Script, Step};
-use crate::syntax::decode::decode;
 use crate::syntax::tree::Tree;
 
 /// The most lines that set a property: each may be refused in the run, so each doubles the estates there can be.
@@ -71,8 +70,7 @@ fn settings_of(script: &Script) -> impl Iterator<Item = (usize, &Setting)> {
 }
 
 fn read(tree: Tree, source: SourceId, script: &Script, reader: &mut Reader<'_>) -> (Survey, Option<Estate>) {
-    let (document, complaints) = decode::<EstateDocument>(tree);
-    reader.complain(complaints);
+    let document = reader.document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, reader);
     let estate = lower::estate(&survey, script, reader).map(|(estate, _)| estate);
     (survey, estate)
@@ -94,6 +92,8 @@ fn check_same_things(
             let help = "a setting changes how things are, not which things there are";
             reader.report("SYN003", &property.value, property.place, message).help(help);
         }
+        // The value itself has been refused, with its own cause.
+        None if lower::is_blocked(reader) => {}
         None => {
             let message = format!("no cluster can have this value of `{}`", property.value);
             let help = "a provider is another resource of the same group, and nothing depends on itself";

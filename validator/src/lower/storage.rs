@@ -14,6 +14,8 @@ use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
 use crate::survey::paths::{PathKind, canonical, expand};
 use crate::survey::script::{Script, Step};
 use crate::syntax::nearest::nearest;
+use crate::words::keywords::{RIGHTS, plain};
+use crate::words::names::folded;
 
 /// What has been interned so far.
 #[derive(Default)]
@@ -55,11 +57,11 @@ impl Storage {
     pub(super) fn package(&mut self, name: &str) -> PackageId {
         let (packages, full) = (&mut self.packages, &mut self.full);
         let new = || intern(packages, name.to_owned(), full);
-        *self.package_ids.entry(name.to_lowercase()).or_insert_with(new)
+        *self.package_ids.entry(folded(name)).or_insert_with(new)
     }
 
     pub(super) fn known_package(&self, name: &str) -> Option<PackageId> {
-        self.package_ids.get(&name.to_lowercase()).copied()
+        self.package_ids.get(&folded(name)).copied()
     }
 
     fn store(&mut self, kind: StoreKind, packages: Vec<PackageId>) -> StoreId {
@@ -169,11 +171,11 @@ impl Lowering<'_, '_> {
 
     /// Each client's rights on a folder, in the order of client ids.
     fn rights(&mut self, folder: &FolderFacts) -> Vec<Option<Rights>> {
-        let known = ["List Folders", "Read", "Write", "Modify", "Full Control"];
+        let known: Vec<&str> = RIGHTS.iter().map(|row| row[0]).collect();
         for right in folder.grants.iter().flatten().flat_map(|(_, rights)| rights) {
-            if !known.iter().any(|name| name.eq_ignore_ascii_case(right)) {
+            if plain(right, RIGHTS).is_none() {
                 let message = format!("`{right}` is no right on a folder");
-                let help = match nearest(right, known) {
+                let help = match nearest(right, known.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("one of: {}", known.join(", ")),
                 };
@@ -181,12 +183,11 @@ impl Lowering<'_, '_> {
             }
         }
         let of_client = |client: usize| {
-            folder.grants.as_ref().map(|grants| {
-                let mine = grants
-                    .iter()
-                    .filter(|(who, _)| self.is_principal(client, who))
-                    .flat_map(|(_, rights)| rights);
-                mine.fold(Rights::default(), |sum, right| add(sum, right))
+            let held = folder.rights_of(|who| self.is_principal(client, who));
+            folder.grants.is_some().then_some(Rights {
+                list_folders: held.list,
+                read: held.read,
+                write: held.write,
             })
         };
         in_id_order(&self.ids.clients).into_iter().map(of_client).collect()
@@ -299,15 +300,5 @@ pub(super) fn is_instance(kind: &ResourceKind, virtual_name: &str, instance: &st
                 && crate::survey::same_name(instance_name, instance)
         }
         _ => false,
-    }
-}
-
-fn add(sum: Rights, right: &str) -> Rights {
-    let is = |name: &str| right.eq_ignore_ascii_case(name);
-    let all = is("Modify") || is("Full Control");
-    Rights {
-        list_folders: sum.list_folders || all || is("List Folders"),
-        read: sum.read || all || is("Read"),
-        write: sum.write || all || is("Write"),
     }
 }

@@ -5,8 +5,9 @@ use std::ops::RangeInclusive;
 use callboard_sim::model::transfer::{Figure, Transfer};
 
 use super::Lowering;
-use crate::document::values::{Quantity, Unit, scaled};
+use crate::document::values::{Quantity, Unit};
 use crate::syntax::field::Field;
+use crate::words::times::scaled;
 
 const BYTES: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
 const BITS_PER_SECOND: [(&str, u64); 4] =
@@ -67,8 +68,9 @@ impl Lowering<'_, '_> {
 
 fn parse(text: &str, units: &[(&str, u64)]) -> Option<u64> {
     let text = text.trim();
-    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
+    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
     let (number, unit) = text.split_at(digits);
+    let unit = unit.to_lowercase().replace("bit/s", "bps").replace("bit", "bps");
     let (_, factor) = units.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit.trim()))?;
     scaled(number, *factor)
 }

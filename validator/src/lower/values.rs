@@ -10,6 +10,7 @@ use crate::document::values::{Flag, Quantity, Spread, Unit};
 use crate::source::Located;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
+use crate::words::keywords::{self, same_word};
 
 impl Lowering<'_, '_> {
     /// A length of time in the vendor's unit; the range counts that unit.
@@ -56,7 +57,7 @@ impl Lowering<'_, '_> {
     /// One of some words, ignoring case.
     pub(super) fn word<T: Copy>(&mut self, field: &Field<String>, words: &[(&str, T)], default: T) -> T {
         let Some(written) = field.located() else { return default };
-        let known = words.iter().find(|(word, _)| word.eq_ignore_ascii_case(written.value.trim()));
+        let known = words.iter().find(|(word, _)| same_word(word, written.value));
         match known {
             Some((_, value)) => *value,
             None => {
@@ -92,7 +93,8 @@ impl Lowering<'_, '_> {
     /// A challenge for a disk takes two renewals, where nothing else is stated (`wsfc:W-Q-17m`).
     fn follow_disk_arb_interval(&mut self, assumptions: &mut Assumptions) {
         let name = Assumption::DiskChallengeWait.name();
-        let stated = self.survey.document.assumptions.0.iter().any(|(knob, _)| knob.value == name);
+        let stated =
+            self.survey.document.assumptions.0.iter().any(|(knob, _)| keywords::key(&knob.value) == name);
         if !stated && self.survey.document.cluster.disk_arb_interval.0.is_some() {
             let wait = self.disk_arb_interval().times(2).0.to_string();
             assumptions.set(Assumption::DiskChallengeWait, &wait).expect("a number of milliseconds");
@@ -103,7 +105,7 @@ impl Lowering<'_, '_> {
     pub(super) fn assumptions(&mut self) -> Assumptions {
         let mut assumptions = Assumptions::default();
         for (name, value) in &self.survey.document.assumptions.0 {
-            let Some(knob) = Assumption::named(&name.value) else {
+            let Some(knob) = Assumption::named(&keywords::key(&name.value)) else {
                 let message = format!("no assumption is named `{}`", name.value);
                 let names: Vec<&str> = KNOBS.iter().map(|info| info.name).collect();
                 let help = match nearest(&name.value, names.iter().copied()) {
@@ -115,7 +117,11 @@ impl Lowering<'_, '_> {
             };
             let text = match (knob.info().domain, value.value.time(Unit::Milliseconds)) {
                 (AllowedValues::Time(_), Some(time)) => time.0.to_string(),
-                _ => value.value.to_string(),
+                (AllowedValues::Words(words), _) => {
+                    let written = value.value.to_string();
+                    keywords::one_of(&written, words).map_or(written, str::to_owned)
+                }
+                (AllowedValues::Time(_), None) => value.value.to_string(),
             };
             if let Err(expected) = assumptions.set(knob, &text) {
                 let message = format!("`{}` is no value of `{}`", value.value, name.value);

@@ -1,9 +1,11 @@
 //! Reads files by name: decodes bytes, parses artefacts, and turns whatever is wrong into findings.
 
+mod document;
 pub(crate) mod names;
+pub(crate) mod recognition;
 pub(crate) mod size;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 
@@ -11,14 +13,17 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::{self, RegistryExport};
 use crate::artefact::registry_values::{RegistryValues, values};
 use crate::artefact::{Problem, ProblemClass, text};
+use crate::document::estate::EstateDocument;
 use crate::finding::ledger::Ledger;
 use crate::finding::{Finding, NotChecked, Severity, codes};
-use crate::source::files::{Files, LARGEST_FILE};
+use crate::source::files::{Files, LARGEST_FILE, Origin};
+use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::{Place, SourceId, Sources};
 use crate::syntax::Complaint;
+use crate::syntax::decode::decode;
 use crate::syntax::tree::{self, Tree};
 
-/// The most that is read in one job, in bytes.
+/// The most that is read in one job, in bytes of estates. A format with a higher limit counts that much less.
 const MOST_BYTES: usize = 4 * LARGEST_FILE;
 
 /// What has been read so far. Each file is read once.
@@ -33,9 +38,9 @@ pub struct Reader<'a> {
     /// The day against which dates are judged, when one is given.
     pub today: Option<Date>,
     texts: BTreeMap<String, Option<SourceId>>,
-    registries: BTreeMap<String, Option<RegistryExport>>,
     registry_values: BTreeMap<String, Option<RegistryValues>>,
     bytes_left: usize,
+    refused_keys: BTreeSet<&'static str>,
     configurations: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
@@ -49,9 +54,9 @@ impl<'a> Reader<'a> {
             not_checked: Vec::new(),
             today: None,
             texts: BTreeMap::new(),
-            registries: BTreeMap::new(),
             registry_values: BTreeMap::new(),
             bytes_left: MOST_BYTES,
+            refused_keys: BTreeSet::new(),
             configurations: BTreeMap::new(),
         }
     }
@@ -93,9 +98,14 @@ impl<'a> Reader<'a> {
     }
 
     fn decode(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
-        let read = if asked_at.is_some() { self.files.read_named(name) } else { self.files.read(name) };
-        let bytes = match read {
+        let origin = if asked_at.is_some() { Origin::Named } else { Origin::Typed };
+        let bytes = match input::bytes(self.files, name, origin) {
             Ok(bytes) => bytes,
+            Err(why @ ReadError::TooLarge(_)) => {
+                self.report("SYN008", name, asked_at, format!("`{name}` cannot be read: {why}"))
+                    .help("give the file that was meant");
+                return None;
+            }
             Err(why) => {
                 let help = match asked_at {
                     Some(_) => "correct the path: it is relative to the file that names it",
@@ -105,16 +115,13 @@ impl<'a> Reader<'a> {
                 return None;
             }
         };
-        if bytes.len() > LARGEST_FILE {
-            let message =
-                format!("`{name}` has {} bytes, the most that is read is {LARGEST_FILE}", bytes.len());
-            self.report("SYN008", name, asked_at, message).help("give the file that was meant");
-            return None;
-        }
-        self.bytes_left = match self.bytes_left.checked_sub(bytes.len()) {
+        let share = bytes.len() / (FileFormat::of("", &text::start(&bytes)).limit() / LARGEST_FILE);
+        self.bytes_left = match self.bytes_left.checked_sub(share) {
             Some(left) => left,
             None => {
-                let message = format!("`{name}` and the files before it have more than {MOST_BYTES} bytes");
+                let message = format!(
+                    "`{name}` and the files before it are together more than four times as large as a file may be"
+                );
                 self.report("SYN008", name, asked_at, message).help("describe one cluster per estate");
                 return None;
             }
@@ -124,7 +131,7 @@ impl<'a> Reader<'a> {
             Err(undecodable) => {
                 let message =
                     format!("`{name}` is not text at byte {}: {}", undecodable.offset, undecodable.reason);
-                let help = "export it again as UTF-8 or as UTF-16 with a byte order mark";
+                let help = "save it as UTF-8, or export it again";
                 self.report("SYN004", name, asked_at, message).help(help);
                 None
             }
@@ -134,7 +141,26 @@ impl<'a> Reader<'a> {
     /// Parses a TOML file.
     pub fn toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
         let source = self.text(name, asked_at)?;
-        let (tree, complaints) = tree::parse(source, &self.sources.get(source).text);
+        let text = &self.sources.get(source).text;
+        let format = FileFormat::of("", text);
+        if format != FileFormat::Toml {
+            let help = match format {
+                FileFormat::Json => "stored runs are read by `callboard diff`, shards by `callboard merge`",
+                _ => "name the estate that points at this file, or check it with `callboard validate`",
+            };
+            let message = format!("`{name}` is {}; estates and scenarios are TOML", format.name());
+            self.report("SYN001", name, asked_at.unwrap_or(Place::new(source, 0..0)), message).help(help);
+            return None;
+        }
+        let (tree, complaints) = tree::parse(source, text);
+        // A scenario may state nearly all of its estate as a change.
+        let has_foreign_parts =
+            || !complaints.is_empty() || !decode::<EstateDocument>(tree.clone()).1.is_empty();
+        if asked_at.is_some() && !recognition::is_estate(&tree) && has_foreign_parts() {
+            self.report("SYN001", name, asked_at, format!("`{name}` is not an estate"))
+                .help("name a TOML file with `windows-server` and `[[node]]`");
+            return None;
+        }
         let readable = complaints.iter().all(|complaint| complaint.code != "SYN001");
         self.complain(complaints);
         readable.then_some(tree)
@@ -142,18 +168,24 @@ impl<'a> Reader<'a> {
 
     /// Parses a registry export; what is wrong with it is SYN010.
     pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
-        if let Some(known) = self.registries.get(name) {
-            return known.clone();
+        let source = self.text(name, asked_at)?;
+        let text = &self.sources.get(source).text;
+        if !recognition::is_export(text) {
+            let instead = match text.trim_start() {
+                "" => ": it is empty",
+                start if start.starts_with("HKEY_") => ": it looks like the output of `reg query`",
+                _ => "",
+            };
+            let place = asked_at.unwrap_or(Place::new(source, 0..0));
+            self.report("SYN010", name, place, format!("`{name}` is not a registry export{instead}"))
+                .help("make one with `reg export KEY FILE.reg`");
+            return None;
         }
-        let export = self.text(name, asked_at).map(|source| {
-            let (export, problems) = registry_export::read(source, &self.sources.get(source).text);
-            for problem in problems {
-                self.report_problem("SYN010", name, problem);
-            }
-            export
-        });
-        self.registries.insert(name.to_owned(), export.clone());
-        export
+        let (export, problems) = registry_export::read(source, text);
+        for problem in problems {
+            self.report_problem("SYN010", name, problem);
+        }
+        Some(export)
     }
 
     /// The values of a registry export.
@@ -162,7 +194,6 @@ impl<'a> Reader<'a> {
             return known.clone();
         }
         let values = self.registry(name, asked_at).as_ref().map(values);
-        self.registries.remove(name);
         self.registry_values.insert(name.to_owned(), values.clone());
         values
     }
@@ -172,9 +203,17 @@ impl<'a> Reader<'a> {
         if let Some(known) = self.configurations.get(name) {
             return known.clone();
         }
-        let file = self
-            .text(name, asked_at)
-            .map(|source| ConfigurationFile::read(name, source, &self.sources.get(source).text));
+        let file = self.text(name, asked_at).map(|id| {
+            let source = self.sources.get(id);
+            match asked_at {
+                Some(place)
+                    if !source.text.trim().is_empty() && !recognition::is_configuration(&source.text) =>
+                {
+                    ConfigurationFile::foreign(name, id, place)
+                }
+                _ => ConfigurationFile::of(id, source),
+            }
+        });
         self.configurations.insert(name.to_owned(), file.clone());
         file
     }

@@ -27,7 +27,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(version) = survey.intended_version(resource) else { continue };
         if survey.configuration_values(resource, version).is_empty() {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "no node's registry export has the entry");
+            findings.not_checked(
+                name,
+                SkipReason::Unknown,
+                "the path of the configuration file is not known for any node",
+            );
         }
         let mut judged: Vec<String> = Vec::new();
         for found in survey.configuration_values(resource, version) {

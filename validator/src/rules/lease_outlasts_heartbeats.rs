@@ -49,5 +49,5 @@ fn patience(survey: &Survey, windows: WindowsVersion) -> u64 {
     let cluster = &survey.document.cluster;
     let delay = cluster.same_subnet_delay.value().and_then(|delay| delay.time(Unit::Milliseconds));
     let threshold = cluster.same_subnet_threshold.value().copied().map(u64::from);
-    threshold.unwrap_or(windows.same_subnet_threshold()) * delay.map_or(DELAY, |delay| delay.0)
+    threshold.unwrap_or(windows.same_subnet_threshold()).saturating_mul(delay.map_or(DELAY, |delay| delay.0))
 }

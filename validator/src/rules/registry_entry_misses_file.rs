@@ -9,7 +9,7 @@ use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
-use crate::survey::paths::{PathKind, canonical, expand, file_name, has_drive};
+use crate::survey::paths::{self, PathKind, Volumes, canonical, file_name};
 use crate::survey::registry::{RegistryValue, values};
 use crate::survey::ssis::ConfigurationValue;
 
@@ -200,7 +200,7 @@ fn judge_alone(value: &RegistryValue, is_key: bool, findings: &mut Findings<'_>)
         Some("it is empty: event 274, and the service uses the file that setup installed")
     } else if data.contains('"') {
         Some("it contains quotation marks: the path stands bare")
-    } else if !has_drive(&expand(data)) && !data.starts_with(r"\\") {
+    } else if paths::kind(data, &Volumes::new()) == PathKind::Relative {
         Some("it is not a full path")
     } else if data.ends_with(['\\', '/']) || !file_name(data).contains('.') {
         Some("it names a folder, not a file")

@@ -1,8 +1,9 @@
 //! How the validator gets at files without touching a disk: it asks by name.
 
 use std::collections::BTreeMap;
+use std::io::{Cursor, Read};
 
-/// The largest file that is read, in bytes.
+/// The largest estate, scenario or configuration file that is read, in bytes.
 pub const LARGEST_FILE: usize = 32 * 1024 * 1024;
 
 /// How the names of files begin that ship with the program. What such a file names lies in the library too.
@@ -17,6 +18,38 @@ pub trait Files {
     /// than files, such as pipes, this refuses what could keep the program waiting.
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
         self.read(name)
+    }
+
+    /// Opens a file, to be read in pieces. Whoever has files of any size overrides this.
+    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+        match origin {
+            Origin::Typed => self.read(name),
+            Origin::Named => self.read_named(name),
+        }
+        .map(OpenFile::from)
+    }
+}
+
+/// Where the name of a file comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// The user typed it: it may be a pipe.
+    Typed,
+    /// Another file says it, or a folder holds it.
+    Named,
+}
+
+/// A file of which nothing has been read yet.
+pub struct OpenFile<'a> {
+    /// Its content.
+    pub bytes: Box<dyn Read + 'a>,
+    /// Its size, where that is known in advance.
+    pub size: Option<u64>,
+}
+
+impl From<Vec<u8>> for OpenFile<'_> {
+    fn from(bytes: Vec<u8>) -> Self {
+        OpenFile { size: Some(bytes.len() as u64), bytes: Box::new(Cursor::new(bytes)) }
     }
 }
 
@@ -43,12 +76,13 @@ pub fn resolve(base: &str, relative: &str) -> String {
     if relative.starts_with('/') || relative.get(1..2) == Some(":") || relative.starts_with(SHIPPED) {
         return relative;
     }
-    let base = base.replace('\\', "/");
+    // Elsewhere a backslash can be part of the name of the file that was read.
+    let base = if cfg!(windows) { base.replace('\\', "/") } else { base.to_owned() };
     let (library, base) = match base.strip_prefix(SHIPPED) {
         Some(path) => (SHIPPED, path),
         None => ("", base.as_str()),
     };
-    let rooted = base.starts_with('/');
+    let root = ["//", "/"].into_iter().find(|root| base.starts_with(root)).unwrap_or_default();
     let folder = base.rsplit_once('/').map_or("", |(folder, _)| folder);
     let mut parts: Vec<&str> = Vec::new();
     for part in folder.split('/').chain(relative.split('/')) {
@@ -60,7 +94,7 @@ pub fn resolve(base: &str, relative: &str) -> String {
             other => parts.push(other),
         }
     }
-    format!("{library}{}{}", if rooted { "/" } else { "" }, parts.join("/"))
+    format!("{library}{root}{}", parts.join("/"))
 }
 
 #[cfg(test)]
@@ -70,6 +104,7 @@ mod tests {
     #[test]
     fn names_are_relative_to_the_file_that_says_them() {
         assert_eq!(resolve("scenarios/s01.toml", "../estates/k2.toml"), "estates/k2.toml");
+        assert_eq!(resolve("//files/share/e.toml", "n1.reg"), "//files/share/n1.reg");
         assert_eq!(resolve("s01.toml", "k2/n1.reg"), "k2/n1.reg");
         assert_eq!(resolve("/a/b/c.toml", "../x.reg"), "/a/x.reg");
         assert_eq!(resolve("a/c.toml", "/abs/x.reg"), "/abs/x.reg");

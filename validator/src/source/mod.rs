@@ -1,6 +1,7 @@
 //! The files that were read, and places in them.
 
 pub mod files;
+pub mod input;
 pub(crate) mod limits;
 pub mod text;
 
@@ -148,6 +149,11 @@ impl Sources {
     /// The file that was read first.
     pub fn first(&self) -> Option<SourceId> {
         (!self.0.is_empty()).then_some(SourceId(0))
+    }
+
+    /// All files.
+    pub fn iter(&self) -> impl Iterator<Item = &Source> {
+        self.0.iter()
     }
 
     /// The names of all files.

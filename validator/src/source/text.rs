@@ -1,8 +1,15 @@
 //! From the bytes of a file to its text.
 
 use std::fmt;
+use std::ops::Range;
 
-use memchr::memchr;
+use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use memchr::{memchr, memmem};
+
+use super::input::FileFormat;
+
+/// So many bytes tell what a file is.
+pub(super) const START: usize = 1024;
 
 /// The text of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,6 +31,8 @@ pub enum Encoding {
     Utf16Le,
     /// UTF-16, high byte first.
     Utf16Be,
+    /// The code page that an XML declaration names; without one Windows-1252, the "ANSI" of a western Windows.
+    CodePage,
 }
 
 /// Why bytes are not text.
@@ -54,18 +63,80 @@ pub fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
         Encoding::Utf8Bom => [MARK, text].concat().into_bytes(),
         Encoding::Utf16Le => units(u16::to_le_bytes),
         Encoding::Utf16Be => units(u16::to_be_bytes),
+        Encoding::CodePage => declared_code_page(text).unwrap_or(WINDOWS_1252).encode(text).0.into_owned(),
     }
 }
 
-/// Decodes a file by its byte order mark, or by the look of its first bytes.
+/// Decodes a file by its byte order mark, by the look of its first bytes, or by the code page that its format allows.
 pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
+    if let Some(reason) = no_text(&bytes) {
+        return Err(Undecodable { reason: reason.to_owned(), offset: 0 });
+    }
     let (encoding, mark) = detect(&bytes);
+    if encoding == Encoding::Utf8
+        && let Some(text) = in_code_page(&bytes)
+    {
+        return Ok(Decoded { text, encoding: Encoding::CodePage });
+    }
     let text = match encoding {
-        Encoding::Utf8 | Encoding::Utf8Bom => utf8(bytes, mark),
+        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => utf8(bytes, mark),
         Encoding::Utf16Le => utf16(&bytes, mark, u16::from_le_bytes),
         Encoding::Utf16Be => utf16(&bytes, mark, u16::from_be_bytes),
     }?;
     Ok(Decoded { text, encoding })
+}
+
+/// What people hand over in place of a text, by its first bytes.
+fn no_text(bytes: &[u8]) -> Option<&'static str> {
+    match bytes {
+        [b'r', b'e', b'g', b'f', _, _, _, 0, ..] => {
+            Some("a registry hive, as `reg save` writes it, where `reg export` is needed")
+        }
+        [b'P', b'K', 3, 4, ..] => Some("a ZIP archive or an Office document"),
+        [0x1f, 0x8b, ..] => Some("a gzip archive"),
+        [0xff, 0xfe, 0, 0, _, ..] | [0, 0, 0xfe, 0xff, ..] => Some("the encoding UTF-32"),
+        _ => None,
+    }
+}
+
+/// The text of an export or of XML that is not UTF-8. XML that should be is read all the same, to say what the service does.
+fn in_code_page(bytes: &[u8]) -> Option<String> {
+    if bytes.is_ascii() || memchr(0, bytes).is_some() {
+        return None;
+    }
+    let start = start(bytes);
+    let is_ansi = || {
+        matches!(FileFormat::of("", &start), FileFormat::Xml | FileFormat::Registry)
+            && str::from_utf8(bytes).is_err()
+    };
+    let page = declared_code_page(&start).or_else(|| is_ansi().then_some(WINDOWS_1252))?;
+    page.decode_without_bom_handling_and_without_replacement(bytes).map(Into::into)
+}
+
+/// Where an XML declaration names its encoding.
+pub(crate) fn declared_encoding(text: &str) -> Option<Range<usize>> {
+    let declaration = text.starts_with("<?xml").then(|| text.split('>').next())??;
+    let key = declaration.find("encoding")?;
+    let start = key + declaration[key..].find(['"', '\''])? + 1;
+    Some(start..start + declaration[start..].find(['"', '\''])?)
+}
+
+fn declared_code_page(text: &str) -> Option<&'static encoding_rs::Encoding> {
+    let declared = encoding_rs::Encoding::for_label(text[declared_encoding(text)?].as_bytes())?;
+    (declared.output_encoding() != UTF_8).then_some(declared)
+}
+
+/// The first characters of a file, as far as they can be read.
+pub(crate) fn start(bytes: &[u8]) -> String {
+    unicode_form(bytes).decode(&bytes[..bytes.len().min(START)]).0.into_owned()
+}
+
+pub(super) fn unicode_form(bytes: &[u8]) -> &'static encoding_rs::Encoding {
+    match detect(bytes).0 {
+        Encoding::Utf16Le => UTF_16LE,
+        Encoding::Utf16Be => UTF_16BE,
+        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => UTF_8,
+    }
 }
 
 /// The encoding and the length of the byte order mark.
@@ -88,16 +159,23 @@ fn utf8(mut bytes: Vec<u8>, mark: usize) -> Result<String, Undecodable> {
     let text = String::from_utf8(bytes);
     let invalid = text.as_ref().err().map(|error| mark + error.utf8_error().valid_up_to());
     if let Some(nul) = nul.filter(|nul| invalid.is_none_or(|invalid| *nul < invalid)) {
-        return Err(Undecodable { reason: "a NUL byte, so this is not a text file".into(), offset: nul });
+        let reason = "a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does";
+        return Err(Undecodable { reason: reason.into(), offset: nul });
     }
     text.map_err(|error| {
         let offset = error.utf8_error().valid_up_to();
-        let reason = format!("byte 0x{:02x} is not UTF-8", error.as_bytes()[offset]);
+        let line = memchr::memchr_iter(b'\n', &error.as_bytes()[..offset]).count() + 1;
+        let reason = format!("byte 0x{:02x} in line {line} is not UTF-8", error.as_bytes()[offset]);
         Undecodable { reason, offset: mark + offset }
     })
 }
 
 fn utf16(bytes: &[u8], mark: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
+    if let Some(offset) = memmem::find(bytes, b"\0\r\n\0") {
+        let reason =
+            "UTF-16 damaged by a conversion of line endings (in .gitattributes, mark such files as `binary`)";
+        return Err(Undecodable { reason: reason.into(), offset });
+    }
     let units = bytes[mark..].chunks_exact(2);
     if !units.remainder().is_empty() {
         let reason = "the UTF-16 text is cut in the middle of a character".into();
@@ -175,7 +253,10 @@ mod tests {
         assert_eq!(offset(b"ab\xe4c\0"), 2);
         assert_eq!(offset(b"ab\0c\xe4"), 2);
         assert_eq!(offset(b"\xef\xbb\xbfa\xff"), 4);
-        assert_eq!(decode(b"a\xe4".to_vec()).unwrap_err().to_string(), "byte 0xe4 is not UTF-8 at byte 1");
+        assert_eq!(
+            decode(b"a\xe4".to_vec()).unwrap_err().to_string(),
+            "byte 0xe4 in line 1 is not UTF-8 at byte 1"
+        );
     }
 
     proptest! {

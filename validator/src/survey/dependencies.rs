@@ -8,6 +8,7 @@ use petgraph::graph::DiGraph;
 use super::Survey;
 use crate::document::values::Dependencies;
 use crate::source::{Located, Place};
+use crate::words::lists;
 
 /// An expression: an AND of parts, each an OR of names.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -41,18 +42,24 @@ impl Expression {
                 parts: names.iter().map(|name| vec![provider(name.clone())]).collect(),
                 error: None,
             },
-            Dependencies::Expression(text) => match parse(text) {
-                Ok(parts) => Expression {
-                    parts: parts
-                        .into_iter()
-                        .map(|part| {
-                            part.into_iter().map(|name| provider(Located::new(name, written.place))).collect()
-                        })
-                        .collect(),
-                    error: None,
-                },
-                Err(why) => Expression { parts: Vec::new(), error: Some(Located::new(why, written.place)) },
-            },
+            Dependencies::Expression(text) => {
+                match plain_names(text, &find).map_or_else(|| parse(text), Ok) {
+                    Ok(parts) => Expression {
+                        parts: parts
+                            .into_iter()
+                            .map(|part| {
+                                part.into_iter()
+                                    .map(|name| provider(Located::new(name, written.place)))
+                                    .collect()
+                            })
+                            .collect(),
+                        error: None,
+                    },
+                    Err(why) => {
+                        Expression { parts: Vec::new(), error: Some(Located::new(why, written.place)) }
+                    }
+                }
+            }
         }
     }
 }
@@ -64,6 +71,15 @@ enum Token {
     Close,
     And,
     Or,
+}
+
+/// Names without the brackets of an expression, where each is that of a resource.
+fn plain_names(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<Vec<Vec<String>>> {
+    if text.contains('[') && !text.contains(',') {
+        return None;
+    }
+    let names = lists::names(text, |name| find(name).is_some());
+    names.into_iter().map(|name| find(name).map(|_| vec![name.to_owned()])).collect()
 }
 
 /// `([a] or [b]) and [c]`; an empty text is no dependency.

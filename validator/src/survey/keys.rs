@@ -4,6 +4,7 @@ use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::version::{LITERALS, SqlVersion};
 
 use super::registry::relative_to_hklm;
+pub(crate) use crate::words::registry::key as relative;
 
 /// What a checkpoint's key is.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,17 +57,9 @@ pub(crate) fn refused(key: &str) -> Option<&'static str> {
     trimmed.starts_with('\\').then_some("begins with a backslash: the call fails")
 }
 
-/// A key without hive and leading backslashes.
-pub(crate) fn relative(key: &str) -> String {
-    let trimmed = key.trim().trim_start_matches('\\');
-    let rest = relative_to_hklm(trimmed).unwrap_or(trimmed);
-    let of_drive = rest.get(..5).is_some_and(|start| start.eq_ignore_ascii_case("hklm:"));
-    undoubled(if of_drive { &rest[5..] } else { rest }).trim_start_matches('\\').to_owned()
-}
-
 /// Whether two texts name one key.
 pub(crate) fn same(a: &str, b: &str) -> bool {
-    let normal = |key: &str| relative(key).trim_end_matches('\\').to_lowercase();
+    let normal = |key: &str| relative(key).to_lowercase();
     normal(a) == normal(b)
 }
 

@@ -25,9 +25,13 @@ use callboard_sim::model::version::{Literals, SqlVersion, WindowsVersion};
 
 use crate::document::estate::{ClientDocument, EstateDocument};
 use crate::source::{Located, Place};
+use crate::words::{accounts, names};
 use dependencies::{DependencyProblem, Expression};
 use files::{FileFacts, FolderFacts};
 use registry::{CheckpointFacts, RegistryValues};
+
+pub use crate::words::names::{folded, same_name};
+pub use crate::words::resource_types::ResourceType;
 
 /// The literals that rules expect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -205,7 +209,7 @@ pub struct GroupFacts {
 impl GroupFacts {
     /// Whether it is the core group.
     pub fn is_core(&self) -> bool {
-        self.name.value.eq_ignore_ascii_case("Cluster Group")
+        same_name(&self.name.value, "Cluster Group")
     }
 }
 
@@ -259,72 +263,9 @@ pub struct ResourceFacts {
     pub depends_on: Expression,
 }
 
-/// A resource type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the variants are display names")]
-pub enum ResourceType {
-    PhysicalDisk,
-    IpAddress,
-    NetworkName,
-    SqlServer,
-    SqlServerAgent,
-    GenericService,
-    FileShareWitness,
-    CloudWitness,
-    GenericApplication,
-    FileServer,
-    DistributedTransactionCoordinator,
-    AvailabilityGroup,
-    DistributedNetworkName,
-    Other,
-}
-
 /// The former name.
 #[deprecated = "use `ResourceType`"]
 pub use ResourceType as Kind;
-
-impl ResourceType {
-    /// The types that mean something here, with their display names.
-    pub const NAMED: [(ResourceType, &'static str); 18] = [
-        (ResourceType::PhysicalDisk, "Physical Disk"),
-        (ResourceType::IpAddress, "IP Address"),
-        (ResourceType::IpAddress, "IPv6 Address"),
-        (ResourceType::IpAddress, "IPv6 Tunnel Address"),
-        (ResourceType::IpAddress, "Disjoint IPv4 Address"),
-        (ResourceType::IpAddress, "Disjoint IPv6 Address"),
-        (ResourceType::NetworkName, "Network Name"),
-        (ResourceType::SqlServer, "SQL Server"),
-        (ResourceType::SqlServerAgent, "SQL Server Agent"),
-        (ResourceType::GenericService, "Generic Service"),
-        (ResourceType::FileShareWitness, "File Share Witness"),
-        (ResourceType::CloudWitness, "Cloud Witness"),
-        (ResourceType::GenericApplication, "Generic Application"),
-        (ResourceType::FileServer, "File Server"),
-        (ResourceType::FileServer, "File Share"),
-        (ResourceType::DistributedTransactionCoordinator, "Distributed Transaction Coordinator"),
-        (ResourceType::AvailabilityGroup, "SQL Server Availability Group"),
-        (ResourceType::DistributedNetworkName, "Distributed Network Name"),
-    ];
-
-    /// Whether it is played with a behaviour of its own, rather than as something that comes online and goes offline.
-    pub fn is_modelled(self) -> bool {
-        !matches!(
-            self,
-            ResourceType::GenericApplication
-                | ResourceType::FileServer
-                | ResourceType::DistributedTransactionCoordinator
-                | ResourceType::AvailabilityGroup
-                | ResourceType::DistributedNetworkName
-                | ResourceType::Other
-        )
-    }
-
-    /// The type of that display name, ignoring case.
-    pub fn named(name: &str) -> ResourceType {
-        let same = |(_, known): &&(ResourceType, &str)| known.eq_ignore_ascii_case(name.trim());
-        ResourceType::NAMED.iter().find(same).map_or(ResourceType::Other, |(kind, _)| *kind)
-    }
-}
 
 /// A client.
 #[derive(Debug, Clone)]
@@ -346,24 +287,15 @@ pub struct ClientFacts {
 impl ClientFacts {
     /// Whether a name in an access list stands for the client's user or one of the user's groups.
     pub fn is_meant_by(&self, name: &str) -> bool {
-        let everyone = [
-            "Everyone",
-            "Authenticated Users",
-            r"NT AUTHORITY\Authenticated Users",
-            "Users",
-            r"BUILTIN\Users",
-        ];
-        let domain = self.user.split_once('\\').map(|(domain, _)| format!(r"{domain}\Domain Users"));
-        everyone.iter().any(|all| same_name(all, name))
-            || domain.is_some_and(|users| same_name(&users, name))
-            || self.principals.iter().any(|principal| same_name(principal, name))
+        accounts::includes(name, &self.user)
+            || self.principals.iter().any(|group| accounts::names(name, group))
     }
 }
 
 impl Survey {
-    /// The node of a name.
+    /// The node of a name, or of its DNS name.
     pub fn node(&self, name: &str) -> Option<usize> {
-        self.node_names.get(name)
+        self.node_names.get(name).or_else(|| self.node_names.get(names::computer(name)))
     }
 
     /// The cluster network of a name.
@@ -449,19 +381,5 @@ impl Survey {
     /// Whether nothing stands in the way of lowering.
     pub fn is_sound(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
-    }
-}
-
-/// A name as it is compared, for tables of names.
-pub fn folded(name: &str) -> String {
-    name.trim().to_lowercase()
-}
-
-/// Windows compares names of nodes, groups and resources without regard to case.
-pub fn same_name(a: &str, b: &str) -> bool {
-    let (a, b) = (a.trim(), b.trim());
-    match a.is_ascii() && b.is_ascii() {
-        true => a.eq_ignore_ascii_case(b),
-        false => a.to_lowercase() == b.to_lowercase(),
     }
 }

@@ -1,7 +1,8 @@
 //! What the permissions of a package folder let somebody do, in the words of the documented steps.
 
 use super::files::FolderFacts;
-use super::same_name;
+use crate::words::accounts;
+use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
 
 /// Rights on a folder (`seed:085`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -17,9 +18,12 @@ pub struct Rights {
 impl Rights {
     /// What one word of a grant stands for; Modify and Full Control contain the others.
     pub fn of(word: &str) -> Rights {
-        let is = |name: &str| same_name(name, word);
-        let all = is("Modify") || is("Full Control");
-        Rights { list: all || is("List Folders"), read: all || is("Read"), write: all || is("Write") }
+        let (list, read, write) = match plain(word, RIGHTS) {
+            Some("Modify" | "Full Control") => (true, true, true),
+            Some(READ_AND_EXECUTE) => (true, true, false),
+            right => (right == Some("List Folders"), right == Some("Read"), right == Some("Write")),
+        };
+        Rights { list, read, write }
     }
 
     fn and(self, other: Rights) -> Rights {
@@ -47,10 +51,7 @@ impl Rights {
 
     /// Whether a name in a list of permissions stands for an account, or for everybody.
     pub fn is_for(name: &str, account: &str) -> bool {
-        ["Everyone", "Authenticated Users", r"NT AUTHORITY\Authenticated Users"]
-            .iter()
-            .any(|all| same_name(all, name))
-            || same_name(name, account)
+        accounts::includes(name, account)
     }
 }
 

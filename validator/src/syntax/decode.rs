@@ -12,12 +12,19 @@ use super::nearest::nearest;
 use super::tree::{Node, Table, Tree};
 use super::{Complaint, Complaints};
 use crate::source::{Located, Place};
+use crate::words::keywords;
 
 /// Decodes a document; its texts are those of the tree.
 pub fn decode<T: DeserializeOwned + Default>(tree: Tree) -> (T, Vec<Complaint>) {
+    let (document, complaints) = decode_in_detail(tree);
+    (document, complaints.into_list())
+}
+
+/// The same, with the keys whose values were refused.
+pub(crate) fn decode_in_detail<T: DeserializeOwned + Default>(tree: Tree) -> (T, Complaints) {
     let complaints = RefCell::new(Complaints::default());
     let document = T::deserialize(TreeDeserializer { tree, complaints: &complaints }).unwrap_or_default();
-    (document, complaints.into_inner().into_list())
+    (document, complaints.into_inner())
 }
 
 /// An error on its way up; it has been complained about where it arose.
@@ -65,29 +72,53 @@ impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Number::Integer(number) => number.fmt(f),
-            Number::Float(number) => number.fmt(f),
+            Number::Float(number) => write!(f, "{number:?}"),
         }
     }
 }
 
 impl At<'_> {
     fn reported<T>(self, result: Result<T, DecodeError>) -> Result<T, DecodeError> {
-        result.map_err(|error| {
-            if !error.reported {
-                self.complaints.borrow_mut().push("SYN003", self.place, || {
-                    let number = self.number.filter(|_| error.message.ends_with("expected a string"));
-                    let quoted = number.map(|number| format!("write it in quotes: `\"{number}\"`"));
-                    (plain(&error.message), quoted)
-                });
+        result.map_err(|error| self.report(error))
+    }
+
+    fn report(self, error: DecodeError) -> DecodeError {
+        if !error.reported {
+            let mut complaints = self.complaints.borrow_mut();
+            let key = complaints.key;
+            complaints.refused_keys.insert(key);
+            complaints
+                .push("SYN003", self.place, || (plain(&error.message), self.advice(key, &error.message)));
+        }
+        DecodeError { reported: true, ..error }
+    }
+
+    fn advice(self, key: &str, message: &str) -> Option<String> {
+        match (key, self.number) {
+            ("windows-server" | "sql-server", _) => {
+                Some("write the year of the release in quotes, such as `\"2016\"`".to_owned())
             }
-            DecodeError { reported: true, ..error }
-        })
+            ("failback-window-start" | "failback-window-end", _) => {
+                Some("write a whole hour, 0 to 23".to_owned())
+            }
+            (_, Some(number)) if message.ends_with("expected a string") => {
+                Some(format!("write it in quotes: `\"{number}\"`"))
+            }
+            (_, Some(Number::Float(number)))
+                if message.ends_with("or text") || message.contains("length of time") =>
+            {
+                Some(format!(
+                    "a fraction needs a unit and quotes, such as `\"{number}s\"` or `\"{number}h\"`"
+                ))
+            }
+            _ => None,
+        }
     }
 
     fn check_keys(self, entries: &Table, known: &'static [&'static str]) {
         for (key, _) in entries.iter().filter(|(key, _)| !known.contains(&key.value.as_str())) {
             self.complaints.borrow_mut().push("SYN002", key.place, || {
-                let help = match nearest(&key.value, known.iter().copied()) {
+                let help = match nearest(&keywords::key(&key.value), known.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("known here: {}", known.join(", ")),
                 };
@@ -98,6 +129,52 @@ impl At<'_> {
 }
 
 impl<'a> TreeDeserializer<'a> {
+    /// Takes `"5"` and `5.0` for the number that they are.
+    fn take_for_number(&mut self) {
+        let number = match &self.tree.node {
+            Node::String(text) => keywords::number(text),
+            Node::Float(number) => keywords::number(&number.to_string()),
+            _ => None,
+        };
+        if let Some(number) = number {
+            self.tree.node = Node::Integer(number);
+        }
+    }
+
+    /// The items of a list. One text is a list of one; anything else is reported, and the rest of the file is read on.
+    fn into_items(self) -> Items<'a> {
+        let at = self.at();
+        let items = match self.tree.node {
+            Node::Array(items) => items,
+            Node::String(_) => vec![self.tree],
+            other => {
+                let hint = if matches!(other, Node::Table(_)) {
+                    ": its header needs double brackets, `[[...]]`"
+                } else {
+                    ""
+                };
+                at.report(de::Error::custom(format!("expected an array, found {}{hint}", other.kind())));
+                Vec::new()
+            }
+        };
+        Items { at, items: items.into_iter() }
+    }
+
+    /// The entries of a table. Anything else is reported, and the rest of the file is read on.
+    fn into_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
+        let at = self.at();
+        let entries = match self.tree.node {
+            Node::Table(entries) => entries,
+            other => {
+                at.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
+                at.complaints.borrow_mut().refused_keys.extend(known);
+                Vec::new()
+            }
+        };
+        at.check_keys(&entries, known);
+        TableEntries { at, entries: entries.into_iter(), value: None, known: Some(known) }
+    }
+
     fn at(&self) -> At<'a> {
         let number = match self.tree.node {
             Node::Integer(number) => Some(Number::Integer(number)),
@@ -110,7 +187,8 @@ impl<'a> TreeDeserializer<'a> {
 
 /// serde's wording in the words of TOML: what was expected, then what was found.
 fn plain(message: &str) -> String {
-    const WORDS: [(&str, &str); 10] = [
+    const WORDS: [(&str, &str); 11] = [
+        ("i64", "a whole number"),
         ("a sequence", "an array"),
         ("sequence", "an array"),
         ("a map", "a table"),
@@ -184,21 +262,51 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         if name == LOCATED {
             return visitor.visit_map(PlaceThenValue { of: Some(self), part: 0 });
         }
+        self.at().reported(visitor.visit_map(self.into_entries(fields)))
+    }
+
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
+        visitor.visit_seq(self.into_items())
+    }
+
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
         let at = self.at();
-        let result = match self.tree.node {
+        visitor.visit_map(match self.tree.node {
             Node::Table(entries) => {
-                at.check_keys(&entries, fields);
-                let entries = entries.into_iter();
-                visitor.visit_map(TableEntries { at, entries, value: None, known: Some(fields) })
+                TableEntries { at, entries: entries.into_iter(), value: None, known: None }
             }
-            other => Err(de::Error::custom(format!("expected a table, found {}", other.kind()))),
+            _ => self.into_entries(&[]),
+        })
+    }
+
+    fn deserialize_bool<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
+        let meant = match &self.tree.node {
+            Node::String(text) => keywords::yes_or_no(text),
+            Node::Integer(number) => keywords::yes_or_no(&number.to_string()),
+            _ => None,
         };
-        at.reported(result)
+        if let Some(yes) = meant {
+            self.tree.node = Node::Boolean(yes);
+        }
+        self.deserialize_any(visitor)
+    }
+
+    fn deserialize_i64<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
+        self.take_for_number();
+        self.deserialize_any(visitor)
+    }
+
+    fn deserialize_u16<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
+        self.deserialize_i64(visitor)
+    }
+
+    fn deserialize_u32<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
+        self.deserialize_i64(visitor)
     }
 
     serde::forward_to_deserialize_any! {
-        bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char str string bytes byte_buf
-        unit unit_struct seq tuple tuple_struct map enum ignored_any
+        i8 i16 i32 i128 u8 u64 u128 f32 f64 char str string bytes byte_buf
+        unit unit_struct tuple tuple_struct enum ignored_any
     }
 }
 
@@ -215,7 +323,8 @@ impl<'de> SeqAccess<'de> for Items<'_> {
         seed: S,
     ) -> Result<Option<S::Value>, DecodeError> {
         let complaints = self.at.complaints;
-        self.items.next().map(|tree| seed.deserialize(TreeDeserializer { tree, complaints })).transpose()
+        // A wrong item has been reported. It ends its list, not the document.
+        Ok(self.items.next().and_then(|tree| seed.deserialize(TreeDeserializer { tree, complaints }).ok()))
     }
 
     fn size_hint(&self) -> Option<usize> {
@@ -230,17 +339,26 @@ struct TableEntries<'a> {
     known: Option<&'static [&'static str]>,
 }
 
+impl TableEntries<'_> {
+    /// The next key that the document has.
+    fn next_known(&mut self) -> Option<Located<String>> {
+        loop {
+            let (key, value) = self.entries.next()?;
+            if let Some(known) = self.known {
+                let Some(name) = known.iter().find(|name| **name == key.value) else { continue };
+                self.at.complaints.borrow_mut().key = name;
+            }
+            self.value = Some(value);
+            return Some(key);
+        }
+    }
+}
+
 impl<'de> MapAccess<'de> for TableEntries<'_> {
     type Error = DecodeError;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
-        let known = self.known;
-        let wanted = |key: &str| known.is_none_or(|known| known.contains(&key));
-        let Some((key, value)) = self.entries.by_ref().find(|(key, _)| wanted(&key.value)) else {
-            return Ok(None);
-        };
-        self.value = Some(value);
-        seed.deserialize(KeyDeserializer(key)).map(Some)
+        self.next_known().map(|key| seed.deserialize(KeyDeserializer(key))).transpose()
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {

@@ -3,12 +3,13 @@
 pub mod decode;
 pub mod field;
 pub mod json;
+mod mistakes;
 pub mod nearest;
 pub mod overlay;
 mod regular;
 pub mod tree;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::limits::MOST_FINDINGS;
 use crate::source::{Place, SourceId};
@@ -38,6 +39,10 @@ impl Complaint {
 #[derive(Debug, Default)]
 pub(crate) struct Complaints {
     formed: Vec<Complaint>,
+    /// The key whose value is being decoded.
+    key: &'static str,
+    /// Keys that are there, with a value of the wrong kind.
+    pub(crate) refused_keys: BTreeSet<&'static str>,
     counts: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
 }
 

@@ -4,6 +4,8 @@ use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::tree::{Node, Table, Tree};
 use super::{Complaint, Complaints};
+use crate::words::accounts;
+use crate::words::names::folded;
 
 /// Keys that only a change uses.
 const REMOVE: &str = "remove";
@@ -87,11 +89,11 @@ fn lay_things(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints
 
 /// What names a thing in a list: its name, its path, or the resource and key of a checkpoint.
 fn identity(thing: &Tree) -> Option<String> {
-    let text = |key: &str| thing.get(key).and_then(Tree::text).map(str::to_lowercase);
+    let text = |key: &str| thing.get(key).and_then(Tree::text).map(folded);
     text("name")
-        .or_else(|| text("path"))
+        .or_else(|| text("path").map(|path| path.replace('/', "\\").trim_end_matches('\\').to_owned()))
         .or_else(|| Some(format!("{}\n{}", text("resource")?, text("key").unwrap_or_default())))
-        .or_else(|| text("to"))
+        .or_else(|| text("to").map(|to| folded(&accounts::plain_spelling(&to))))
 }
 
 fn unset(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {

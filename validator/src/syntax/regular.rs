@@ -45,6 +45,11 @@ pub(super) fn read(text: &str, piece: usize, values: &mut Values) -> Option<Tabl
     Some(reading.root.into_table())
 }
 
+/// Whether a text goes on without a header for longer than any estate does.
+pub(super) fn has_huge_piece(text: &str) -> bool {
+    pieces(text, PIECE).any(|piece| piece.len() > 32 * PIECE)
+}
+
 /// A text in pieces that begin with headers. What looks like a header within an array or a text leaves a piece that
 /// does not end well, which is irregular.
 fn pieces(text: &str, piece: usize) -> impl Iterator<Item = Range<usize>> {

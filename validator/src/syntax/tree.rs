@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
-use super::{Complaint, Complaints, regular};
+use super::{Complaint, Complaints, mistakes, regular};
 use crate::source::limits::cut_to;
 use crate::source::{Located, Place, SourceId};
 
@@ -103,6 +103,7 @@ impl Tree {
 /// Reads a whole file. Syntax errors are complaints; what could be understood is in the tree.
 pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
     let mut values = Values::new(source);
+    let text = if regular::has_huge_piece(text) { until_enough_errors(text) } else { text };
     let table = match regular::read(text, regular::PIECE, &mut values) {
         Some(table) => table,
         None => {
@@ -124,14 +125,42 @@ pub fn parse_value(text: &str, place: Place) -> Option<Tree> {
 
 /// Reads with the parser that recovers from errors.
 fn read_any(text: &str, values: &mut Values) -> Table {
-    let (table, errors) = DeTable::parse_recoverable(text);
+    let (table, errors) = DeTable::parse_recoverable(until_enough_errors(text));
+    let mut lines = Vec::new();
     for error in errors.iter().take(MOST_COMPLAINTS) {
-        let place = values.place(error.span().unwrap_or(0..0));
-        let help = "nothing else here is judged until this is TOML; Windows paths go in single quotes";
-        values.complaints.push("SYN001", place, || (one_line(error.message()), Some(help.to_owned())));
+        let span = error.span().unwrap_or(0..0);
+        let start =
+            memchr::memrchr(b'\n', &text.as_bytes()[..span.start.min(text.len())]).map_or(0, |end| end + 1);
+        // Further errors of a line follow from its first.
+        if !lines.contains(&start) {
+            lines.push(start);
+            let line: String = text[start..].chars().take_while(|c| *c != '\n').take(LONGEST_TEXT).collect();
+            let (message, help) = mistakes::of_line(&line, &one_line(error.message()));
+            values.complaints.push("SYN001", values.place(span), || (message, Some(help)));
+        }
     }
     drop(errors);
     values.table(table.into_inner())
+}
+
+/// The start of a text that has more errors than are reported, else all of it. The parser keeps every error, at hundreds of
+/// bytes each, so they are counted piece by piece first.
+fn until_enough_errors(text: &str) -> &str {
+    let errors = |text: &str| DeTable::parse_recoverable(text).1.len();
+    let (mut start, mut suspected) = (0, 0);
+    while let Some(end) = (start + regular::PIECE..text.len()).find(|end| text.is_char_boundary(*end)) {
+        suspected += errors(&text[start..end]);
+        // A piece that begins within a value has errors that the file has not. Looking from the start settles it, and is
+        // rare enough to keep the work in proportion.
+        if suspected > end / 8 {
+            if errors(&text[..end]) > 4 * MOST_COMPLAINTS {
+                return &text[..end];
+            }
+            suspected = 0;
+        }
+        start = end;
+    }
+    text
 }
 
 const MOST_COMPLAINTS: usize = 50;

@@ -1,6 +1,9 @@
 //! What differs between two end states.
 
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_validator::words::names::{folded, same_name};
 
 use super::{EndState, Resource};
 
@@ -45,7 +48,13 @@ impl Difference {
     /// Of things that both have.
     pub fn between(a: &EndState, b: &EndState) -> Difference {
         let mut difference = Difference::default();
-        for (name, (a, b)) in common(&a.resources, &b.resources).filter(|(_, (a, b))| a != b) {
+        if a == b {
+            return difference;
+        }
+        let is_same = |a: &Resource, b: &Resource| {
+            (&a.state, &a.effective) == (&b.state, &b.effective) && same_name(&a.node, &b.node)
+        };
+        for ([name, _], (a, b)) in common(&a.resources, &b.resources).filter(|(_, (a, b))| !is_same(a, b)) {
             let change = Change { object: name.clone(), a: a.text(), b: b.text() };
             match (a.works(), b.works()) {
                 (false, true) => difference.starts.push(change),
@@ -53,7 +62,7 @@ impl Difference {
                 _ => difference.changes.push(change),
             }
         }
-        for (name, (a, b)) in common(&a.clients, &b.clients).filter(|(_, (a, b))| a != b) {
+        for ([name, _], (a, b)) in common(&a.clients, &b.clients).filter(|(_, (a, b))| a != b) {
             difference.clients.push(Change { object: name.clone(), a: a.clone(), b: b.clone() });
         }
         difference.outages = outages(a, b);
@@ -69,23 +78,36 @@ impl Difference {
 /// A resource without an outage was away for no time.
 fn outages(a: &EndState, b: &EndState) -> Vec<Outage> {
     let length = |course: &EndState, name: &str| course.outages.get(name).copied().unwrap_or(Some(0));
-    let told = common(&a.resources, &b.resources).map(|(name, _): (&String, (&Resource, &Resource))| {
-        Outage { object: name.clone(), a_ms: length(a, name), b_ms: length(b, name) }
+    let told = common(&a.resources, &b.resources).map(|([name, in_b], _)| Outage {
+        object: name.clone(),
+        a_ms: length(a, name),
+        b_ms: length(b, in_b),
     });
     told.filter(|outage| outage.a_ms != outage.b_ms).collect()
 }
 
-fn common<'m, V>(
+/// What both have, whatever the letter case, with its name in each.
+pub(super) fn common<'m, V>(
     a: &'m BTreeMap<String, V>,
     b: &'m BTreeMap<String, V>,
-) -> impl Iterator<Item = (&'m String, (&'m V, &'m V))> {
-    a.iter().filter_map(|(name, of_a)| Some((name, (of_a, b.get(name)?))))
+) -> impl Iterator<Item = ([&'m String; 2], (&'m V, &'m V))> {
+    let by_folded =
+        LazyCell::new(|| b.iter().map(|entry| (folded(entry.0), entry)).collect::<BTreeMap<_, _>>());
+    let mut in_order = b.iter().peekable();
+    a.iter().filter_map(move |(name, of_a)| {
+        while in_order.next_if(|(other, _)| *other < name).is_some() {}
+        let (in_b, of_b) = in_order
+            .next_if(|(other, _)| *other == name)
+            .or_else(|| by_folded.get(&folded(name)).copied())?;
+        Some(([name, in_b], (of_a, of_b)))
+    })
 }
 
 /// Names that only one side has: first those of `a`, then those of `b`.
 pub fn alone<'m, V>(a: &'m BTreeMap<String, V>, b: &'m BTreeMap<String, V>) -> (Vec<&'m str>, Vec<&'m str>) {
     let only = |these: &'m BTreeMap<String, V>, those: &BTreeMap<String, V>| {
-        these.keys().filter(|name| !those.contains_key(*name)).map(String::as_str).collect()
+        let those: BTreeSet<String> = those.keys().map(|name| folded(name)).collect();
+        these.keys().filter(|name| !those.contains(&folded(name))).map(String::as_str).collect()
     };
     (only(a, b), only(b, a))
 }

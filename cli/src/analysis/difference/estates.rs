@@ -14,6 +14,7 @@ use callboard_sim::ssis::{self, Effective};
 use callboard_sim::sweep::vocabulary::{self, TooMany};
 use callboard_validator::written;
 
+use super::compare::common;
 use super::comparison::Comparison;
 use super::{EndState, Resource};
 
@@ -27,8 +28,7 @@ pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
     let (mut a, mut b) = (idle(a), idle(b));
     let mut comparison = Comparison::of("estates");
     let mut undisturbed = None;
-    for (when, fault) in &faults_a {
-        let Some(other) = faults_b.get(when) else { continue };
+    for ([when, _], (fault, other)) in common(&faults_a, &faults_b) {
         let ends = (after(&mut a, fault.as_ref()), after(&mut b, other.as_ref()));
         comparison.compare(when, &ends.0, &ends.1);
         undisturbed = undisturbed.or_else(|| fault.is_none().then_some(ends));
@@ -37,7 +37,7 @@ pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
     comparison.add_unmatched("", &faults_a, &faults_b);
     comparison.add_unmatched("resource ", &of_a.resources, &of_b.resources);
     comparison.add_unmatched("client ", &of_a.clients, &of_b.clients);
-    if !of_a.resources.keys().any(|name| of_b.resources.contains_key(name)) {
+    if common(&of_a.resources, &of_b.resources).next().is_none() {
         comparison.compared = 0;
     }
     Ok(comparison)
@@ -74,15 +74,15 @@ pub fn after(chain: &mut Chain, fault: Option<&Action>) -> EndState {
 
 fn of_run(estate: &Estate, run: &Run) -> EndState {
     let world = &run.last;
-    let mut end = EndState::default();
-    for (id, resource) in estate.resources.pairs() {
+    let resources = estate.resources.pairs().map(|(id, resource)| {
         let at_rest = Resource {
             state: world.resources[id].state.name().to_owned(),
             node: estate.cluster.nodes[world.owner_of(estate, id)].name.clone(),
             effective: ssis::effective(estate, world, id).map(Effective::name).map(str::to_owned),
         };
-        end.resources.insert(resource.name.clone(), at_rest);
-    }
+        (resource.name.clone(), at_rest)
+    });
+    let mut end = EndState { resources: resources.collect(), ..EndState::default() };
     for (id, client) in estate.clients.pairs() {
         for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "file-system")] {
             let request = Request { action: RequestAction::List, store, package: None };

@@ -4,7 +4,10 @@
 pub mod compare;
 pub mod comparison;
 pub mod estates;
+mod lasting;
 pub mod runs;
+
+pub(crate) use lasting::lasting_changes;
 
 use std::collections::BTreeMap;
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use super::compare::common;
 use super::comparison::Comparison;
 use super::{EndState, Resource};
 
@@ -68,23 +69,29 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
         (a, b) = (renamed(a), renamed(b));
     }
     let mut comparison = Comparison::of("runs");
-    for (title, of_a) in &a {
-        if let Some(of_b) = b.get(title) {
-            comparison.compare(title, of_a, of_b);
-        }
+    for ([title, _], (of_a, of_b)) in common(&a, &b) {
+        comparison.compare(title, of_a, of_b);
     }
     comparison.add_unmatched("run ", &a, &b);
     comparison
 }
 
-/// The end states of a JSON text by title; of several runs of one title the last. The error says why it is none of ours.
+/// The end states of a JSON text by title; further runs of one title are numbered. The error says why it is none of ours.
 pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     let runs = match serde_json::from_str(json) {
         Ok(Output::Runs { runs }) => runs,
         Ok(Output::WhatIf { run }) => vec![*run],
         Err(why) => return Err(format!("it is neither runs/1 nor what-if/1: {why}")),
     };
-    Ok(runs.into_iter().map(|run| (run.title.clone(), end_state(run))).collect())
+    let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    let titled = runs.into_iter().map(|run| {
+        let title = match seen.entry(run.title.clone()).and_modify(|count| *count += 1).or_insert(1) {
+            1 => run.title.clone(),
+            count => format!("{} ({count})", run.title),
+        };
+        (title, end_state(run))
+    });
+    Ok(titled.collect())
 }
 
 fn end_state(run: Run) -> EndState {

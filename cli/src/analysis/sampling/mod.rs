@@ -1,5 +1,6 @@
 //! Samples: many simulated runs, shared among the cores, until they are enough or somebody interrupts.
 
+pub(crate) mod fingerprint;
 pub mod shard_range;
 pub mod simulate;
 pub mod subject;

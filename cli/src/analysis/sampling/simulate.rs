@@ -20,6 +20,9 @@ pub use SamplingOptions as Terms;
 #[deprecated(note = "renamed to `runs`")]
 pub use runs as lives;
 
+/// Each thread has a cache of its own: more than this would cost memory and gain nothing.
+const THREADS_PER_CORE: usize = 4;
+
 /// How many runs, and how they are drawn.
 #[derive(Debug, Clone)]
 pub struct SamplingOptions {
@@ -52,16 +55,16 @@ pub fn runs(
         let found = estimate::unavailability(tally, study.length(), parts, options.confidence);
         found.is_some_and(|found| options.are_met_by(found.high - found.mean, found.mean))
     };
-    let (cache, stop) = (&CacheSize::default(), io.stop.clone());
+    let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, Tally> {
         let (mut runs, mut own) = (RunSimulator::of(study), 0);
         Box::new(move |number, tally| {
-            tally.add(&runs.simulate(options.seed, number));
+            runs.add_unless_stopped(options.seed, number, tally, stop);
             cache.update(&mut own, runs.memory());
         })
     };
     let nothing = Tally::of_nothing(study.causes().count(), study.scenario.estate.rates.package_runs.len());
-    draw(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop: &stop }, cache, io)
+    draw(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
 
 /// Simulates cycles from recovery to recovery, with failures more frequent than they are.
@@ -76,16 +79,18 @@ pub fn cycles(
         let found = tally.share(parts);
         found.is_some_and(|(share, error)| options.are_met_by(options.confidence.normal() * error, share))
     };
-    let (cache, stop) = (&CacheSize::default(), io.stop.clone());
+    let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, RareTally> {
         let (mut cycles, mut own) = (Cycles::of(study).expect("it was fit a moment ago"), 0);
         Box::new(move |number, tally| {
-            tally.merge(&cycles.run(options.seed, number));
+            if let Some(run) = cycles.run_unless_stopped(options.seed, number, stop) {
+                tally.merge(&run);
+            }
             cache.update(&mut own, cycles.memory());
         })
     };
     let nothing = RareTally::default();
-    let pool = WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop: &stop };
+    let pool = WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop };
     Ok(draw(options, &pool, cache, io))
 }
 
@@ -111,7 +116,7 @@ fn draw<S: Sum>(
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
     let request = Request {
         lives: options.lives.clone(),
-        threads: options.threads.unwrap_or_else(cores),
+        threads: options.threads.map_or_else(cores, |threads| threads.min(THREADS_PER_CORE * cores())),
         may_end: options.precision.is_some(),
     };
     let (started, mut shown) = (Instant::now(), false);

@@ -4,6 +4,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::sample::watch::Availability;
 use callboard_validator::syntax::nearest::nearest;
+use callboard_validator::words::lists;
+use callboard_validator::words::names::same_name;
 
 use crate::error::Error;
 
@@ -34,7 +36,11 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
     }
     let parts: Vec<Part> = match names.is_empty() {
         true => roles(estate),
-        false => names.iter().map(|name| part(estate, name)).collect::<Result<_, _>>()?,
+        false => names
+            .iter()
+            .flat_map(|list| lists::names(list, |name| part(estate, name).is_ok()))
+            .map(|name| part(estate, name))
+            .collect::<Result<_, _>>()?,
     };
     let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) = parts.into_iter().unzip();
     let (glue, kind) = if any { (" or ", "any of ") } else { (" and ", "") };
@@ -60,7 +66,7 @@ fn roles(estate: &Estate) -> Vec<Part> {
 }
 
 fn part(estate: &Estate, name: &str) -> Result<Part, Error> {
-    let same = |other: &str| other.to_lowercase() == name.to_lowercase();
+    let same = |other: &str| same_name(other, name);
     if let Some(group) = estate.groups.iter().find(|group| same(&group.name)) {
         return Ok((group.name.clone(), group.resources.clone()));
     }

@@ -97,13 +97,22 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
                     if from >= lives.end || stop.load(Ordering::Relaxed) {
                         break;
                     }
-                    let to = (from + BLOCK).min(lives.end);
-                    (from..to).for_each(|number| simulate(number, &mut own));
+                    let to = from.saturating_add(BLOCK).min(lives.end);
+                    (from..to)
+                        .take_while(|_| !stop.load(Ordering::Relaxed))
+                        .for_each(|number| simulate(number, &mut own));
                     simulated.fetch_add(to - from, Ordering::Relaxed);
                 }
                 sum.lock().expect("no thread panics while it adds").merge(&own);
             };
-            let workers: Vec<_> = (0..threads.max(1)).map(|_| scope.spawn(work)).collect();
+            let useful = usize::try_from((lives.end - lives.start).div_ceil(BLOCK)).unwrap_or(usize::MAX);
+            // Where the system has no more threads to give, those that there are do the work.
+            let workers: Vec<_> = (0..threads.max(1).min(useful))
+                .map_while(|_| thread::Builder::new().spawn_scoped(scope, work).ok())
+                .collect();
+            if workers.is_empty() {
+                work();
+            }
             while workers.iter().any(|worker| !worker.is_finished()) {
                 let so_far = simulated.load(Ordering::Relaxed);
                 thread::park_timeout(REPORT_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));

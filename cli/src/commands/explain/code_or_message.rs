@@ -1,8 +1,10 @@
 //! `explain CODE-OR-MESSAGE`.
 
 use callboard_validator::files::SHIPPED;
+use callboard_validator::finding::Severity;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
+use callboard_validator::source::text::decode;
 use callboard_validator::syntax::nearest::nearest;
 
 use crate::commands::Format;
@@ -43,18 +45,27 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     let query = query(&args.words, io)?;
-    if let (Some(name), Format::Text) = (query.trim().strip_prefix(SHIPPED), args.format) {
-        return print(name, io);
+    if let Some(name) = query.trim().strip_prefix(SHIPPED) {
+        return match args.format {
+            Format::Text => print(name, io),
+            Format::Json => Err(Error::Usage {
+                what: "--format json",
+                help: "a shipped file is printed as it is".to_owned(),
+            }),
+        };
     }
-    if let Some(rule) = by_code(query.trim()).or_else(|| by_name(query.trim())) {
+    if let Some(rule) = rule_in(&query) {
         match args.format {
             Format::Json => write_json(&ExplainV1::rule(&query, rule), io.out)?,
             Format::Text => render::page::render(rule, io.out)?,
         }
         return Ok(Exit::Ok);
     }
-    if let (Some(source), Format::Text) = (Source::named(query.trim()), args.format) {
-        render::source::render(&source, io.out)?;
+    if let Some(source) = Source::named(query.trim()) {
+        match args.format {
+            Format::Json => write_json(&ExplainV1::source(&query, &source), io.out)?,
+            Format::Text => render::source::render(&source, io.out)?,
+        }
         return Ok(Exit::Ok);
     }
     if is_like_a_code(query.trim()) {
@@ -89,7 +100,26 @@ fn query(words: &[String], io: &Io<'_>) -> Result<String, Error> {
     if query != STANDARD_INPUT {
         return Ok(query);
     }
-    Ok(String::from_utf8_lossy(&inputs::read(STANDARD_INPUT, io)?).into_owned())
+    // A message in the code page of a console is still found by its other words.
+    let bytes = inputs::read(STANDARD_INPUT, io)?;
+    Ok(decode(bytes.clone())
+        .map_or_else(|_| String::from_utf8_lossy(&bytes).into_owned(), |decoded| decoded.text))
+}
+
+/// The rule that is asked for: by its name, by its code however it is spelled, or by a finding as callboard printed it.
+fn rule_in(query: &str) -> Option<&'static Rule> {
+    let words: Vec<&str> =
+        query.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let spelled = || by_code(&words.concat());
+    // In a message of Windows, SSIS001 may be the name of a server.
+    let follows_severity =
+        || words.windows(2).find_map(|pair| Severity::named(pair[0]).and_then(|_| by_code(pair[1])));
+    let anywhere = || words.iter().find_map(|word| by_code(word)).filter(|_| find(query).is_empty());
+    by_name(query.trim())
+        .or_else(spelled)
+        .or_else(|| by_code(words.first()?))
+        .or_else(follows_severity)
+        .or_else(anywhere)
 }
 
 /// The rule of a code.

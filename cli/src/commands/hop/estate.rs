@@ -7,6 +7,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
 use callboard_sim::second_hop::table::{MOST_ROWS, Row, Selection, table};
 use callboard_sim::second_hop::target::Target;
+use callboard_validator::words::lists;
+use callboard_validator::words::names::{folded, same_name};
 use clap::ValueEnum;
 
 use super::Kdc;
@@ -81,25 +83,22 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 fn follow(estate: &Estate, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
     let mut selection = Selection { as_stated: args.as_stated, ..Selection::default() };
-    for wanted in &args.clients {
-        let found = estate.clients.ids().find(|client| {
-            let client = &estate.clients[*client];
-            client.name.eq_ignore_ascii_case(wanted.trim())
-        });
-        selection.clients.push(found.ok_or_else(|| {
+    let client = |name: &str| estate.clients.find(|client| same_name(&client.name, name));
+    for wanted in args.clients.iter().flat_map(|list| lists::names(list, |name| client(name).is_some())) {
+        selection.clients.push(client(wanted).ok_or_else(|| {
             let names: Vec<&str> = estate.clients.iter().map(|client| client.name.as_str()).collect();
             Error::none_of("seat", wanted, &names)
         })?);
     }
     let all = Target::all(estate);
-    for wanted in &args.targets {
-        let folded = wanted.to_lowercase();
-        let found: Vec<Target> = all
-            .iter()
-            .copied()
-            .filter(|target| target.name(estate).to_lowercase().contains(&folded))
-            .filter(|target| !selection.targets.contains(target))
-            .collect();
+    let stores = |text: &str| -> Vec<Target> {
+        let fits = |target: &Target| {
+            folded(&target.name(estate)).contains(folded(text).replace('/', "\\").trim_end_matches('\\'))
+        };
+        all.iter().copied().filter(fits).collect()
+    };
+    for wanted in args.targets.iter().flat_map(|list| lists::names(list, |text| !stores(text).is_empty())) {
+        let mut found = stores(wanted);
         if found.is_empty() {
             let names: Vec<String> = all.iter().map(|target| target.name(estate)).collect();
             return Err(Error::none_of(
@@ -108,6 +107,7 @@ fn follow(estate: &Estate, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
                 &names.iter().map(String::as_str).collect::<Vec<_>>(),
             ));
         }
+        found.retain(|target| !selection.targets.contains(target));
         selection.targets.extend(found);
     }
     table(estate, args.mode.0, &selection).ok_or_else(|| {

@@ -1,5 +1,6 @@
 //! Options that several commands share.
 
+pub(crate) mod files;
 pub mod selection;
 pub mod verbs;
 
@@ -20,11 +21,14 @@ pub enum Format {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FailOn {
     /// Only errors.
+    #[value(alias = "errors")]
     #[default]
     Error,
     /// Warnings too.
+    #[value(aliases = ["warn", "warnings"])]
     Warning,
     /// Anything.
+    #[value(aliases = ["information", "note"])]
     Info,
 }
 

@@ -6,8 +6,9 @@ use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rule::{Check, Rule};
 use callboard_validator::rules::RULES;
 use callboard_validator::syntax::nearest::nearest;
-use globset::{GlobBuilder, GlobMatcher};
+use globset::{GlobBuilder, GlobSet};
 
+use crate::disk::wildcards;
 use crate::error::Error;
 
 /// What a user wants to hear about.
@@ -23,6 +24,9 @@ pub struct Selection {
     /// Do not report these rules where the finding stands in such a file; a pattern without `/` is that of a file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
+    /// Leave out the warnings and notes that the estate accepts with [[acknowledge]]; GitHub makes an alert of each
+    #[arg(long)]
+    hide_acknowledged: bool,
 }
 
 impl Selection {
@@ -39,7 +43,11 @@ impl Selection {
         findings.retain(|finding| {
             let path = finding.place.map_or(name, |place| &sources.get(place.source).name);
             let wanted = self.names(finding.code) || self.cannot_do_without(finding);
-            let ignored = self.ignores(finding.code) || self.ignores_in(path, finding.code);
+            let ignored = self.ignores(finding.code)
+                || self.ignores_in(path, finding.code)
+                || self.hide_acknowledged
+                    && finding.acknowledged.is_some()
+                    && finding.severity < Severity::Error;
             wanted && !ignored || is_unread(finding)
         });
         not_checked.retain(|skipped| {
@@ -103,19 +111,23 @@ impl FromStr for Codes {
     }
 }
 
+/// Patterns are compiled by recursion.
+const MOST_BRACES: usize = 64;
+
 /// Codes, and the files in which they do not count.
 #[derive(Debug, Clone)]
 struct PerFileIgnore {
-    files: GlobMatcher,
+    files: GlobSet,
+    /// Whether the pattern is that of a file name, without folders.
+    name_alone: bool,
     codes: Vec<Codes>,
 }
 
 impl PerFileIgnore {
     fn is_about(&self, path: &str) -> bool {
         let path = path.strip_prefix("./").unwrap_or(path);
-        let name_alone = !self.files.glob().glob().contains('/');
         let file_name = path.rsplit_once('/').map_or(path, |(_, name)| name);
-        self.files.is_match(if name_alone { file_name } else { path })
+        self.files.is_match(if self.name_alone { file_name } else { path })
     }
 }
 
@@ -128,14 +140,19 @@ impl FromStr for PerFileIgnore {
             .filter(|(glob, _)| !glob.trim().is_empty())
             .ok_or("write a pattern, a colon and codes, such as `old/*.toml:SSIS022`")?;
         let glob = glob.replace('\\', "/");
-        let files = GlobBuilder::new(glob.strip_prefix("./").unwrap_or(&glob))
+        let glob = glob.strip_prefix("./").unwrap_or(&glob);
+        if glob.matches('{').count() > MOST_BRACES {
+            return Err(format!("a pattern has at most {MOST_BRACES} pairs of braces"));
+        }
+        let files = GlobBuilder::new(glob)
             .literal_separator(true)
+            .case_insensitive(true)
             .build()
-            .map_err(|error| error.to_string())?
-            .compile_matcher();
+            .and_then(wildcards::compile)
+            .map_err(|error| error.to_string())?;
         let codes = codes
             .split(',')
             .map(|code| code.parse::<Codes>().map_err(|why| format!("`{}`: {why}", code.trim())));
-        Ok(PerFileIgnore { files, codes: codes.collect::<Result<_, _>>()? })
+        Ok(PerFileIgnore { files, name_alone: !glob.contains('/'), codes: codes.collect::<Result<_, _>>()? })
     }
 }

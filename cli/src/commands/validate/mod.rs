@@ -13,7 +13,7 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
-use crate::disk::name_of;
+use crate::disk::{identity, name_of};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::{self, Checked, FindingsFormat};
@@ -55,7 +55,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return show_harm::run(code, args.format.try_into()?, io);
     }
     let rules = args.selection.rules()?;
-    let targets = Targets::of(&args.paths, io)?;
+    let targets = Targets::of(&inputs::expanded(&args.paths), io)?;
     let (names, mut reports, all_read) = check_all(&targets, args.today, io.files.as_ref())?;
     for (name, report) in names.iter().zip(&mut reports) {
         args.selection.apply(name, report);
@@ -70,6 +70,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.suggest {
         suggest::run(&reports, args.write, io)?;
         return Ok(exit);
+    }
+    // JUnit has a verdict for each file, and SARIF counts repetitions.
+    if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
+        drop_repetitions(&mut reports);
     }
     let checked = Checked { names: &names, reports: &reports, rules: &rules, fail_on };
     export::write(args.format, checked, io)?;
@@ -119,11 +123,12 @@ fn check_all(
 ) -> Result<(Vec<String>, Vec<Report>, bool), Error> {
     let mut names: Vec<String> = Vec::new();
     let mut reports: Vec<Report> = Vec::new();
-    let mut read: BTreeSet<String> = BTreeSet::new();
+    let (mut read, mut checked) = (BTreeSet::new(), BTreeSet::new());
     let mut alone: Vec<String> = Vec::new();
     let mut all_read = true;
     for name in targets.asked.iter().chain(&targets.beside) {
-        if read.contains(name) {
+        // An estate is judged for itself, whatever a scenario changes of it.
+        if is_artefact(name) && read.contains(&identity(name)) || !checked.insert(identity(name)) {
             continue;
         }
         let is_typed = !targets.in_folders.contains(name);
@@ -136,7 +141,7 @@ fn check_all(
             None => {}
         }
         if !is_artefact(name) {
-            read.extend(report.sources.names().map(str::to_owned));
+            read.extend(report.sources.names().map(identity));
         }
         names.push(name.clone());
         reports.push(report);
@@ -145,6 +150,31 @@ fn check_all(
         last.take_in(check::check_together(files, &alone));
     }
     Ok((names, reports, all_read))
+}
+
+/// Leaves each finding once, although every scenario reads its estate again: with the estate, where that was checked itself.
+fn drop_repetitions(reports: &mut [Report]) {
+    let mut reports: Vec<&mut Report> = reports.iter_mut().collect();
+    let names_an_estate =
+        |report: &Report| report.sources.names().skip(1).any(|name| inputs::ends_with(name, &["toml"]));
+    reports.sort_by_key(|report| names_an_estate(report));
+    let mut seen = BTreeSet::new();
+    for Report { findings, sources, .. } in reports {
+        let files: Vec<PathBuf> = sources.names().map(identity).collect();
+        findings.retain(|finding| {
+            finding.place.is_none_or(|place| {
+                let file = files[place.source.number() as usize].clone();
+                seen.insert((
+                    file,
+                    place.start,
+                    finding.code,
+                    finding.severity,
+                    finding.object.clone(),
+                    finding.message.clone(),
+                ))
+            })
+        });
+    }
 }
 
 /// Whether a name is that of a configuration file or a registry export.

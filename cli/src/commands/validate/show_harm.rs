@@ -18,7 +18,11 @@ pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     match rule.harm {
         Harm::Scenario(path) => play(rule, path, format, io),
         Harm::None(why) => {
-            writeln!(io.out, "{}: there is nothing to play: {why}", rule.code)?;
+            let note = format!("{}: there is nothing to play: {why}", rule.code);
+            match format {
+                Format::Text => writeln!(io.out, "{note}")?,
+                Format::Json => write_json(&RunsV1 { note: Some(note), ..RunsV1::of(&[]) }, io.out)?,
+            }
             Ok(Exit::Ok)
         }
     }

@@ -1,35 +1,32 @@
 //! `validate --suggest` and `--write`.
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use callboard_validator::artefact::text::{decode, encode};
 use callboard_validator::finding::Report;
 use callboard_validator::suggestion::{Corrected, corrected};
-use similar::TextDiff;
 
-use crate::disk::STANDARD_INPUT;
 use crate::disk::write::{self, CHANGED, NewContent};
+use crate::disk::{STANDARD_INPUT, identity, path_of};
 use crate::error::Error;
+use crate::export::patch;
 use crate::inputs;
 use crate::io::Io;
 use crate::text::{plural, printable};
 
-/// How many lines around a change are shown.
-const CONTEXT: usize = 3;
-
 /// Prints what the suggestions of the reports make of the files, as a patch; with `write` the files are changed.
 pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
     if write {
-        let read = reports.iter().flat_map(|report| report.sources.names());
-        inputs::clean(read.map(Path::new), io)?;
+        let read: Vec<PathBuf> =
+            reports.iter().flat_map(|report| report.sources.names()).map(path_of).collect();
+        inputs::clean(read.iter().map(PathBuf::as_path), io)?;
     }
     let mut files: Vec<Corrected> = Vec::new();
     // One file may have been read under several names.
     let mut known: BTreeMap<PathBuf, usize> = BTreeMap::new();
     for file in reports.iter().flat_map(|report| corrected(report, |_| true)) {
-        let place = Path::new(&file.name).canonicalize().unwrap_or_else(|_| file.name.clone().into());
+        let place = identity(&file.name);
         match known.get(&place).map(|index| &files[*index]) {
             None => {
                 known.insert(place, files.len());
@@ -54,7 +51,15 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         if write {
             writeln!(io.out, "changed {}", printable(&file.name))?;
         } else {
-            print(file, io.out)?;
+            let before =
+                io.files.read_named(&file.name).unwrap_or_else(|_| encode(&file.before, file.encoding));
+            if patch::write(file, [&before, &stored_like(&before, file)?], io.out)? == patch::Form::Binary {
+                writeln!(
+                    io.err,
+                    "`{}` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't",
+                    printable(&file.name)
+                )?;
+            }
         }
     }
     let findings = || reports.iter().flat_map(|report| &report.findings);
@@ -76,14 +81,6 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     Ok(())
 }
 
-/// A unified diff, as `patch` reads it.
-fn print(file: &Corrected, out: &mut dyn Write) -> io::Result<()> {
-    let diff = TextDiff::from_lines(&file.before, &file.after);
-    let mut unified = diff.unified_diff();
-    let unified = unified.context_radius(CONTEXT).header(&file.name, &file.name);
-    write!(out, "{unified}")
-}
-
 /// What is to be written, if the file still has the text that was checked.
 fn change(file: &Corrected, is_asked_for: bool) -> Result<NewContent, Error> {
     let refused = |why: String| Error::Unwritable { name: file.name.clone(), why };
@@ -91,18 +88,29 @@ fn change(file: &Corrected, is_asked_for: bool) -> Result<NewContent, Error> {
         return Err(refused("it came from standard input".to_owned()));
     }
     inputs::refuse_shipped(&file.name)?;
-    let path = PathBuf::from(&file.name);
+    let path = path_of(&file.name);
     let before = write::present(&path, is_asked_for).map_err(refused)?;
     let before = before.ok_or_else(|| refused("there is no such file".to_owned()))?;
     let is_as_read = decode(before.clone()).is_ok_and(|now| now.text == file.before);
     if !is_as_read {
         return Err(refused(CHANGED.to_owned()));
     }
+    Ok(NewContent { path, bytes: stored_like(&before, file)?, replaces: Some(before), is_asked_for })
+}
+
+/// The corrected text in the encoding that the file has.
+fn stored_like(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
     let mut bytes = encode(&file.after, file.encoding);
     // UTF-16 is written with a mark, and read without one too.
     const MARKS: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];
     if MARKS.iter().any(|mark| bytes.starts_with(mark) && !before.starts_with(mark)) {
         bytes.drain(..2);
     }
-    Ok(NewContent { path, bytes, replaces: Some(before), is_asked_for })
+    match decode(bytes.clone()).is_ok_and(|stored| stored.text == file.after) {
+        true => Ok(bytes),
+        false => Err(Error::Unwritable {
+            name: file.name.clone(),
+            why: "its code page lacks a character of the correction".to_owned(),
+        }),
+    }
 }

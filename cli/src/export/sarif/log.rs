@@ -126,6 +126,9 @@ pub(super) struct Outcome {
 pub(super) struct Fingerprints {
     #[serde(rename = "finding/v1")]
     pub(super) finding: String,
+    /// The same, under the only name that GitHub reads.
+    #[serde(rename = "primaryLocationLineHash")]
+    pub(super) line: String,
 }
 
 #[derive(Debug, Serialize)]

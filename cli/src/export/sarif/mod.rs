@@ -11,8 +11,10 @@ use callboard_validator::rules::RULES;
 use callboard_validator::source::Place;
 
 use self::log::*;
-use self::text::{fingerprint, message, uri};
+use self::text::{message, uri};
+use super::in_repository;
 use super::{Checked, SourcePosition, heading};
+use crate::text::fingerprint;
 
 const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
@@ -108,7 +110,8 @@ fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> Ou
         }],
         related_locations: related(finding, report),
         partial_fingerprints: Fingerprints {
-            finding: fingerprint(&[finding.code, path, &finding.object, &finding.message]),
+            finding: fingerprint(&[finding.code, &in_repository(path), &finding.object]),
+            line: String::new(),
         },
         occurrence_count: 1,
         suppressions: suppressions(finding),
@@ -132,7 +135,7 @@ fn add(result: Outcome, results: &mut Vec<Outcome>, seen: &mut BTreeMap<String, 
     }
 }
 
-/// Results that say the same about the same thing in one file are told apart by their order, not by their lines.
+/// Results of one rule about the same thing in one file are told apart by their order, not by their lines.
 fn tell_apart(results: &mut [Outcome]) {
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     for result in results {
@@ -140,6 +143,7 @@ fn tell_apart(results: &mut [Outcome]) {
         let count = known.entry(print.clone()).or_default();
         *count += 1;
         print.push_str(&format!(":{count}"));
+        result.partial_fingerprints.line = print.clone();
     }
 }
 
@@ -176,7 +180,7 @@ fn physical(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocati
 }
 
 fn artifact(name: &str) -> ArtifactLocation {
-    ArtifactLocation { uri: uri(name) }
+    ArtifactLocation { uri: uri(&in_repository(name)) }
 }
 
 fn notification(skipped: &NotChecked, name: &str, rules: &[&Rule]) -> Notification {

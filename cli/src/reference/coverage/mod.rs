@@ -9,6 +9,7 @@ mod tensions;
 use std::collections::BTreeMap;
 
 use callboard_validator::finding::Grade;
+use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 
 use crate::library;
@@ -151,6 +152,12 @@ pub struct Source {
 }
 
 impl Source {
+    /// The rules that rest on it.
+    pub(crate) fn rules(&self) -> impl Iterator<Item = &'static Rule> {
+        let names_it = |named: &&str| *named == self.id || named.strip_prefix("wsfc:") == Some(self.id);
+        RULES.iter().copied().filter(move |rule| rule.sources.iter().any(names_it))
+    }
+
     /// The source of that id, ignoring case.
     pub fn named(id: &str) -> Option<Source> {
         let is = |known: &str| known.eq_ignore_ascii_case(id);

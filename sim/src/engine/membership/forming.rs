@@ -1,5 +1,7 @@
 //! Nodes that wait form the cluster together (`wsfc:W-NODE-03`, `W-Q-18`, `W-Q-19`, `W-GRP-05`).
 
+use std::cell::OnceCell;
+
 use super::{joining, votes};
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
@@ -33,7 +35,7 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
         let what = RecordKind::FormingRefused { node, held: 0, votes };
         return cx.record(Some(node), what, Reason::MayOnlyJoin);
     }
-    let waiting = waiting_with(cx, node);
+    let (_, waiting) = waiting_with(cx, node, waiting(cx));
     let votes = cx.world.votes;
     let held = votes.held_by(waiting, witness_helps(cx));
     if held >= votes.needed() {
@@ -49,31 +51,41 @@ fn witness_helps(cx: &StepContext<'_>) -> bool {
     cx.world.witness_reachable && cx.estate.cluster.witness.is_some_and(in_time)
 }
 
-/// The nodes that wait and all hear each other, without those that may only join.
-fn waiting_with(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
+/// The nodes that wait, without those that may only join.
+fn waiting(cx: &StepContext<'_>) -> NodeSet {
     let waits = |node: &NodeId| {
         cx.world.nodes[*node].cluster == ClusterService::Waiting
             && !cx.world.nodes[*node].prevent_quorum
             && cx.world.links.has_adapter(&cx.estate.cluster, *node)
     };
-    let waiting: NodeSet = cx.world.nodes.ids().filter(waits).collect();
-    let cluster = &cx.estate.cluster;
-    let connect = |a, b| cx.world.links.connect(cluster, a, b);
-    let deaf_to = |a| waiting.iter().filter(|b| !connect(a, *b)).collect();
-    let reached = connectivity::component(node, waiting, deaf_to);
-    match cx.world.links.whole() {
-        true => reached,
-        false => connectivity::largest_clique(reached, connect),
+    cx.world.nodes.ids().filter(waits).collect()
+}
+
+/// Those of the waiting nodes that a node reaches, and those of them that all hear each other.
+fn waiting_with(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSet, NodeSet) {
+    let links = &cx.world.links;
+    if !waiting.contains(node) {
+        return (NodeSet::EMPTY, NodeSet::EMPTY);
     }
+    if links.whole() {
+        return (waiting, waiting);
+    }
+    let known: [OnceCell<NodeSet>; NodeSet::CAPACITY] = std::array::from_fn(|_| OnceCell::new());
+    let heard =
+        |by: NodeId| *known[by.index()].get_or_init(|| links.reached(&cx.estate.cluster, by, waiting));
+    let reached = connectivity::component(node, waiting, |by| waiting.difference(heard(by)));
+    (reached, connectivity::largest_clique(reached, |a, b| heard(a).contains(b)))
 }
 
 /// Forming needs a majority of the last committed weights (`wsfc:W-Q-19`).
 pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
-    for node in cx.world.nodes.ids() {
-        let waiting = waiting_with(cx, node);
+    let mut left = waiting(cx);
+    while let Some(node) = left.iter().next().filter(|_| cx.world.view.is_empty()) {
+        let (reached, waiting) = waiting_with(cx, node, left);
+        left = left.difference(reached);
         let held = cx.world.votes.held_by(waiting, witness_helps(cx));
         let newest = !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
-        if !waiting.is_empty() && newest && cx.world.view.is_empty() && held >= cx.world.votes.needed() {
+        if newest && held >= cx.world.votes.needed() {
             form(cx, waiting, Reason::QuorumReached);
         }
     }

@@ -23,8 +23,9 @@ pub(super) const REGROUP_TICKS: u64 = 2;
 pub(super) fn component(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let members = partition.view.intersection(partition.nodes);
-    let missed = cx.world.missed.values().fold(NodeSet::EMPTY, |all, missed| all.union(*missed));
-    if members.contains(node) && missed.intersection(members).is_empty() {
+    if members.contains(node)
+        && cx.world.missed.values().all(|missed| missed.intersection(members).is_empty())
+    {
         return members;
     }
     connectivity::component(node, members, |member| cx.world.missed(member))
@@ -86,6 +87,11 @@ pub(crate) fn keep_going(cx: &mut StepContext<'_>) {
         return;
     }
     let missing: NodeSet = cx.world.missed.ids().collect();
+    let leader = |event| match event {
+        Event::RegroupSettled(of) | Event::WitnessArbitrated(of) => Some(of),
+        _ => None,
+    };
+    let mut under_way: Option<NodeSet> = None;
     let mut left = missing.intersection(cx.world.alive());
     while let Some(node) = left.iter().next() {
         left.remove(node);
@@ -94,11 +100,8 @@ pub(crate) fn keep_going(cx: &mut StepContext<'_>) {
         left = left.difference(reached);
         let misses_one = |member| !cx.world.missed(member).intersection(partition.view).is_empty();
         let open = missing.intersection(reached).iter().any(misses_one);
-        let under_way = |event| match event {
-            Event::RegroupSettled(of) | Event::WitnessArbitrated(of) => reached.contains(of),
-            _ => false,
-        };
-        if open && !cx.world.queue.has(under_way) {
+        let leaders = || cx.world.queue.events().filter_map(leader).collect();
+        if open && under_way.get_or_insert_with(leaders).intersection(reached).is_empty() {
             begin(cx, node);
         }
     }

@@ -54,8 +54,10 @@ impl Memo {
     pub(super) fn state(&mut self, form: World) -> Option<StateId> {
         let mut hasher = DefaultHasher::new();
         form.hash(&mut hasher);
-        let alike = self.by_hash.entry(hasher.finish()).or_default();
-        if let Some(known) = alike.iter().find(|id| self.states[id.0 as usize].form == form) {
+        let hash = hasher.finish();
+        if let Some(known) =
+            self.by_hash.get(&hash).into_iter().flatten().find(|id| self.states[id.0 as usize].form == form)
+        {
             return Some(*known);
         }
         let size = form.size();
@@ -64,7 +66,7 @@ impl Memo {
         }
         self.kept += size;
         let id = StateId(u32::try_from(self.states.len()).expect("states are few"));
-        alike.push(id);
+        self.by_hash.entry(hash).or_default().push(id);
         self.states.push(State { form, ends: BTreeMap::new() });
         Some(id)
     }

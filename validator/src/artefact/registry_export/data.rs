@@ -6,6 +6,7 @@ use super::{ExportParser, ExportedData, HeaderVersion, trimmed};
 use crate::artefact::ProblemClass;
 use crate::artefact::problems::Excerpt;
 use crate::source::Located;
+use crate::words::names::after;
 
 const REG_SZ: u32 = 1;
 const REG_EXPAND_SZ: u32 = 2;
@@ -20,6 +21,7 @@ impl ExportParser<'_> {
     /// Reads `right`, the trimmed rest of the line; `named` is what stands left of it.
     pub(super) fn data(&mut self, named: Range<usize>, right: Range<usize>) -> Option<Located<ExportedData>> {
         if self.text[right.clone()].starts_with('"') {
+            let right = self.with_further_lines(right);
             let string = self.string(right.clone())?;
             self.nothing_after(string.place.span().end..right.end)?;
             return Some(string.map(ExportedData::Sz));
@@ -32,7 +34,7 @@ impl ExportParser<'_> {
             None
         } else if content == "-" {
             Some(Located::new(ExportedData::Deleted, self.problems.place(word)))
-        } else if let Some(digits) = after_word(content, "dword:") {
+        } else if let Some(digits) = after(content, "dword:") {
             self.dword(digits.trim(), word)
         } else if let Some((kind, digits)) = hex_kind(content) {
             self.hex(kind, word.end - digits.len()..word.end, word.start)
@@ -63,7 +65,7 @@ impl ExportParser<'_> {
 
     /// Reads bytes from `segment` and the lines that continue it; the data as a whole starts at `start`.
     fn hex(&mut self, kind: u32, mut segment: Range<usize>, start: usize) -> Option<Located<ExportedData>> {
-        let mut bytes = HexBytes { bytes: Vec::new(), comma: None, byte_may_follow: true, sound: true };
+        let mut bytes = HexBytes { bytes: Vec::new(), byte_may_follow: true, sound: true };
         loop {
             let continued = self.text[segment.clone()].ends_with('\\');
             let digits = segment.start..segment.end - usize::from(continued);
@@ -78,10 +80,6 @@ impl ExportParser<'_> {
                 return None;
             };
             segment = next;
-        }
-        if let (true, Some(comma)) = (bytes.byte_may_follow, bytes.comma) {
-            self.malformed(comma..comma + 1, format_args!("no byte follows the last `,`"), HEX);
-            return None;
         }
         if !bytes.sound {
             return None;
@@ -101,7 +99,6 @@ impl ExportParser<'_> {
                     self.malformed(comma..comma + 1, format_args!("no byte stands before the `,`"), HEX);
                 }
                 bytes.byte_may_follow = true;
-                bytes.comma = Some(comma);
             }
             from += token.len() + 1;
             if span.is_empty() {
@@ -147,8 +144,11 @@ impl ExportParser<'_> {
 
     fn interpreted(&mut self, kind: u32, bytes: Vec<u8>, span: Range<usize>) -> Option<ExportedData> {
         match kind {
-            REG_SZ => self.characters(&bytes, span).map(ExportedData::Sz),
-            REG_EXPAND_SZ => self.characters(&bytes, span).map(ExportedData::ExpandSz),
+            REG_SZ | REG_EXPAND_SZ => self.characters(&bytes, span).map(|mut text| {
+                // A string ends at its first NUL, whatever else the buffer held.
+                text.truncate(text.find('\0').unwrap_or(text.len()));
+                if kind == REG_SZ { ExportedData::Sz(text) } else { ExportedData::ExpandSz(text) }
+            }),
             REG_MULTI_SZ => self.characters(&bytes, span).map(|list| {
                 let strings = list.split('\0').map(str::to_owned);
                 ExportedData::MultiSz(if list.is_empty() { Vec::new() } else { strings.collect() })
@@ -164,12 +164,9 @@ impl ExportParser<'_> {
     /// The text in `bytes`, without the NULs at its end.
     fn characters(&mut self, bytes: &[u8], span: Range<usize>) -> Option<String> {
         let text = match self.export.version {
+            // The file does not name its code page: as for its text, the western one is taken.
             HeaderVersion::Regedit4 => {
-                // The code page is not in the file, so only ASCII is certain.
-                String::from_iter(bytes.iter().map(|byte| match byte {
-                    0..0x80 => char::from(*byte),
-                    _ => char::REPLACEMENT_CHARACTER,
-                }))
+                encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned()
             }
             HeaderVersion::Version5 => {
                 let units = bytes.chunks_exact(2);
@@ -195,22 +192,14 @@ impl ExportParser<'_> {
 /// Bytes read so far, across the lines of one value.
 struct HexBytes {
     bytes: Vec<u8>,
-    /// The last comma.
-    comma: Option<usize>,
     /// Whether this is the start, or just right of a comma.
     byte_may_follow: bool,
     sound: bool,
 }
 
-/// What follows `word` in any case.
-fn after_word<'a>(content: &'a str, word: &str) -> Option<&'a str> {
-    let (start, rest) = content.split_at_checked(word.len())?;
-    start.eq_ignore_ascii_case(word).then_some(rest)
-}
-
 /// The registry type and the bytes of `hex:` or `hex(n):`.
 fn hex_kind(content: &str) -> Option<(u32, &str)> {
-    let rest = after_word(content, "hex")?;
+    let rest = after(content, "hex")?;
     if let Some(digits) = rest.strip_prefix(':') {
         return Some((REG_BINARY, digits));
     }

@@ -16,7 +16,7 @@ const NAME: &str = "Name";
 pub(super) struct OpenFolder {
     pub(super) at: Range<usize>,
     /// `None` when the type was reported as wrong; then either location is taken.
-    kind: Option<FolderKind>,
+    pub(super) kind: Option<FolderKind>,
     name_seen: bool,
     location_seen: bool,
     /// Elements that are nearly one of the folder's; whether that one is missing shows at its end.

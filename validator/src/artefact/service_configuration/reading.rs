@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::folder::{Misspelt, OpenFolder};
 use super::nearest::nearest;
-use super::{Folder, ServiceConfiguration};
+use super::{Folder, FolderKind, ServiceConfiguration};
 use crate::artefact::problems::{Excerpt, MOST_PROBLEMS, Problems};
 use crate::artefact::xml::{ESCAPED_BRACKETS, Element, Event, Namespace, XmlError};
 use crate::artefact::{Problem, ProblemClass};
@@ -196,11 +196,34 @@ impl ConfigurationParser {
             Field::Shutdown => self.shutdown(&text, span),
             Field::Name => self.folder_name(text, span),
             Field::Location => {
+                self.check_one_line(&text, &span);
                 let location = Located::new(text, self.problems.place(span));
                 if let Some(folder) = &mut self.folder {
                     folder.location = Some(location);
                 }
             }
+        }
+    }
+
+    /// .NET keeps the line breaks with which an editor lays a value out, and no path has any.
+    fn check_one_line(&mut self, location: &str, span: &Range<usize>) {
+        if let Some(kind) = self.folder.as_ref().and_then(|folder| folder.kind)
+            && location.contains(char::is_control)
+        {
+            let class = match kind {
+                FolderKind::FileSystem => ProblemClass::Incomplete,
+                FolderKind::SqlServer => ProblemClass::Suspicious,
+            };
+            let element = kind.location_element();
+            let message = format_args!(
+                "`<{element}>` has a line break or a tab, which the service reads as part of the value"
+            );
+            self.problems.report(
+                class,
+                span.clone(),
+                message,
+                format_args!("write the value and both tags on one line"),
+            );
         }
     }
 

@@ -3,6 +3,7 @@
 use toml_edit::{Array, DocumentMut, InlineTable, Item, TableLike, value};
 
 use super::edit::{EstateEdit, EstateTable, EstateValue};
+use crate::words::lists;
 
 /// The text with the edits made. An edit whose table is not there is left out; `None` when the text is no TOML.
 pub(super) fn edited(text: &str, edits: &[&EstateEdit]) -> Option<String> {
@@ -10,10 +11,25 @@ pub(super) fn edited(text: &str, edits: &[&EstateEdit]) -> Option<String> {
     for edit in edits {
         apply(&mut document, edit);
     }
-    let after = document.to_string();
-    let returns = text.matches("\r\n").count();
-    let of_windows = returns > 0 && returns == text.matches('\n').count();
-    Some(if of_windows { after.replace("\r\n", "\n").replace('\n', "\r\n") } else { after })
+    Some(with_line_endings_of(text, &document.to_string()))
+}
+
+/// `toml_edit` ends every line with a line feed. Here each line gets back the ending that it had; a new one gets its neighbor's.
+fn with_line_endings_of(before: &str, after: &str) -> String {
+    let (old, new): (Vec<&str>, Vec<&str>) = (before.lines().collect(), after.lines().collect());
+    let ended = before.split_inclusive('\n').filter(|line| line.ends_with('\n'));
+    let endings: Vec<&str> = ended.map(|line| if line.ends_with("\r\n") { "\r\n" } else { "\n" }).collect();
+    let mut text = String::with_capacity(after.len() + new.len());
+    for change in similar::capture_diff_slices(similar::Algorithm::Patience, &old, &new) {
+        for (line, was) in new[change.new_range()].iter().zip(change.old_range().start..) {
+            text.push_str(line);
+            text.push_str(endings.get(was).or(endings.last()).unwrap_or(&"\n"));
+        }
+    }
+    if !before.ends_with('\n') {
+        text.truncate(text.trim_end_matches(['\r', '\n']).len());
+    }
+    text
 }
 
 fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
@@ -96,6 +112,9 @@ fn depend(table: &mut dyn TableLike, on: &str) {
             let written = expression.value().trim();
             let joined = match written {
                 "" => format!("[{on}]"),
+                names if !names.contains('[') => {
+                    format!("[{}] and [{on}]", lists::items(names).join("] and ["))
+                }
                 // A bare OR list needs parentheses as soon as something follows it.
                 only if !only.contains('(') && only.to_lowercase().contains("] or [") => {
                     format!("({only}) and [{on}]")

@@ -18,6 +18,8 @@ use crate::syntax::field::Field;
 
 /// More packages than this nobody schedules on one service.
 const MOST_PACKAGES: usize = 1000;
+/// A run keeps each package that is under way.
+const MOST_AT_ONCE: u64 = 3_000_000;
 
 /// What a package's schedule may say.
 struct Schedule {
@@ -41,12 +43,20 @@ const LASTS: Schedule = Schedule {
 
 impl RatesLowering<'_, '_> {
     pub(super) fn all_package_runs(&mut self, runs: &[Located<PackageRunDocument>]) -> Vec<PackageRuns> {
-        let Some(first_too_many) = runs.get(MOST_PACKAGES) else {
-            return runs.iter().filter_map(|runs| self.package_runs(runs)).collect();
+        let lowered: Vec<PackageRuns> =
+            runs.iter().take(MOST_PACKAGES).filter_map(|runs| self.package_runs(runs)).collect();
+        let at_once: u64 = lowered.iter().map(|runs| runs.lasts.nominal().0 / runs.every.nominal().0).sum();
+        let (place, message) = match runs.get(MOST_PACKAGES) {
+            Some(beyond) => (
+                beyond.place,
+                format!("there are {} package runs, the most that is sampled is {MOST_PACKAGES}", runs.len()),
+            ),
+            None if at_once > MOST_AT_ONCE => (
+                runs[0].place,
+                format!("{at_once} packages would run at once, the most that is sampled is {MOST_AT_ONCE}"),
+            ),
+            None => return lowered,
         };
-        let message =
-            format!("there are {} package runs, the most that is sampled is {MOST_PACKAGES}", runs.len());
-        let place = first_too_many.place;
         self.reader.report("SYN008", "package-run", place, message).help("leave out what cannot matter");
         Vec::new()
     }

@@ -7,6 +7,7 @@ use crate::source::files::resolve;
 use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
 use crate::survey::paths::{self, PathKind};
 use crate::syntax::field::Field;
+use crate::words::accounts;
 
 impl Survey {
     pub(super) fn take_files(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
@@ -52,8 +53,11 @@ impl Survey {
             let grants = (!folder.value.grant.is_empty()).then(|| {
                 let rights =
                     |grant: &GrantDocument| grant.rights.iter().map(|right| right.value.clone()).collect();
-                let who = |grant: &GrantDocument| grant.to.text().unwrap_or("").to_owned();
-                folder.value.grant.iter().map(|grant| (who(&grant.value), rights(&grant.value))).collect()
+                let each = |grant: &GrantDocument| -> Vec<(String, Vec<String>)> {
+                    let to = accounts::several(grant.to.text().unwrap_or_default());
+                    to.into_iter().map(|who| (accounts::plain_spelling(who), rights(grant))).collect()
+                };
+                folder.value.grant.iter().flat_map(|grant| each(&grant.value)).collect()
             });
             self.folders.push(FolderFacts { at: self.whereabouts(at, &path.value), path, packages, grants });
         }

@@ -1,11 +1,14 @@
 //! The words of a command line that ask for a verb, read as the line of a script that they are: the verb, its targets,
 //! and its arguments as `key=value`. They become the same document that a file would, so a verb has one meaning.
 
+use callboard_sim::model::verb::VERBS;
+
 use crate::document::scenario::ScriptDocument;
 use crate::reader::Reader;
 use crate::source::{Located, Place, SourceId};
-use crate::syntax::decode::decode;
+use crate::survey::Survey;
 use crate::syntax::tree::{Node, Table, Tree, parse_value};
+use crate::words::{keywords, lists};
 
 /// The name of the command line among the sources: files that it names are seen from the working folder.
 pub(crate) const COMMAND_LINE: &str = "command line";
@@ -27,7 +30,12 @@ pub type Asked = RequestedAction;
 const VALUES: [&str; 3] = ["between", "force", "value"];
 
 /// The lines that each is: one for every target, all at the same moment.
-pub(crate) fn lines(asked: &[RequestedAction], reader: &mut Reader<'_>) -> Vec<Vec<Located<ScriptDocument>>> {
+pub(crate) fn lines(
+    asked: &[RequestedAction],
+    survey: &Survey,
+    reader: &mut Reader<'_>,
+) -> Vec<Vec<Located<ScriptDocument>>> {
+    let asked: Vec<RequestedAction> = asked.iter().map(|one| plainly(one, survey)).collect();
     let mut text = String::new();
     let spans: Vec<WordSpans> = asked.iter().map(|one| WordSpans::note(one, &mut text)).collect();
     let source = reader.sources.add(COMMAND_LINE, text);
@@ -36,6 +44,49 @@ pub(crate) fn lines(asked: &[RequestedAction], reader: &mut Reader<'_>) -> Vec<V
         .zip(&spans)
         .map(|(one, spans)| ActionWords::new(one, spans, source).documents(reader))
         .collect()
+}
+
+/// One word for each target and each argument, from `N1,N2`, `To=N2`, `to = N2`, and a name with blanks but no quotes.
+fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
+    /// Names have fewer words.
+    const LONGEST_NAME: usize = 8;
+    let is_name = |name: &str| {
+        let things = [Survey::node, Survey::group, Survey::resource, Survey::network, Survey::client];
+        things.iter().any(|find| find(survey, name).is_some())
+    };
+    let mut words: Vec<String> = asked.words.iter().take(1).cloned().collect();
+    let mut rest = asked.words.get(1..).unwrap_or_default();
+    while let [word, following @ ..] = rest {
+        let is_one_name = |count: &usize| {
+            is_name(&rest[..*count].join(" ")) && !rest[..*count].iter().all(|word| is_name(word))
+        };
+        if let Some(count) = (2..=rest.len().min(LONGEST_NAME)).rev().find(is_one_name) {
+            words.push(rest[..count].join(" "));
+            rest = &rest[count..];
+        } else if let Some((argument, count)) = spelled_argument(rest).filter(|_| !is_name(word)) {
+            words.push(argument);
+            rest = &rest[count..];
+        } else {
+            words.extend(lists::names(word, is_name).into_iter().map(str::to_owned));
+            rest = following;
+        }
+    }
+    RequestedAction { words, at: asked.at.clone() }
+}
+
+/// The `key=value` that some words begin with, and how many of them it takes.
+fn spelled_argument(words: &[String]) -> Option<(String, usize)> {
+    let words: Vec<&str> = words.iter().take(3).map(String::as_str).collect();
+    let (key, value, count) = match words[..] {
+        [key, "=", value] => (key, value, 3),
+        [key, value, ..] if value.starts_with('=') => (key, &value[1..], 2),
+        [key, value, ..] if keywords::same_word(key, "to") => (key, value, 2),
+        _ => words.first()?.split_once('=').map(|(key, value)| (key, value, 1))?,
+    };
+    let mut keys =
+        VERBS.iter().flat_map(|verb| verb.required.iter().chain(verb.optional)).chain(&["at", "target"]);
+    let key = keys.find(|known| keywords::same_word(known, key))?;
+    Some((format!("{key}={value}"), count))
 }
 
 /// Where the words of a verb stand in the text of the command line.
@@ -118,8 +169,7 @@ impl<'a> ActionWords<'a> {
     fn document(&self, target: Option<&Located<&str>>, reader: &mut Reader<'_>) -> Located<ScriptDocument> {
         let target = target.map(|target| (Located::new("target", target.place), *target));
         let table: Table = target.iter().chain(&self.keys).map(|(key, value)| entry(*key, *value)).collect();
-        let (document, complaints) = decode(Tree { place: self.place, node: Node::Table(table) });
-        reader.complain(complaints);
+        let document = reader.document(Tree { place: self.place, node: Node::Table(table) });
         Located::new(document, self.place)
     }
 }
@@ -149,8 +199,18 @@ fn entry(key: Located<&str>, value: Located<&str>) -> (Located<String>, Tree) {
     (key.map(str::to_owned), read)
 }
 
-/// `N1,N2+N3`: sides, each a name or several.
+/// `N1,N2+N3`, or `[N1, [N2, N3]]` without its quotes: sides, each a name or several.
 fn listed(sides: &str, place: Place) -> Node {
+    let mut depth = 0_usize;
+    let flattened = sides.chars().filter_map(|character| match character {
+        '[' | ']' => {
+            depth = if character == '[' { depth + 1 } else { depth.saturating_sub(1) };
+            None
+        }
+        ',' if depth > 1 => Some('+'),
+        other => Some(other),
+    });
+    let sides = if sides.starts_with('[') { flattened.collect() } else { sides.to_owned() };
     let text = |name: &str| Tree { place, node: Node::String(name.to_owned()) };
     let side = |side: &str| match side.contains('+') {
         true => Tree { place, node: Node::Array(side.split('+').map(text).collect()) },

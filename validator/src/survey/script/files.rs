@@ -1,6 +1,7 @@
 //! Edits of registry values and files.
 
 use super::*;
+use crate::words::registry;
 
 impl LineReader<'_, '_> {
     pub(super) fn registry_edit(&mut self, target: Located<&String>) -> Option<Step> {
@@ -11,8 +12,8 @@ impl LineReader<'_, '_> {
             self.wrong(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
             return None;
         }
-        let relative = relative_to_hklm(key.value).unwrap_or(key.value).to_owned();
-        let value_name = self.line.value.value_name.text().unwrap_or("").to_owned();
+        let relative = registry::key(key.value);
+        let value_name = registry::value_name(self.line.value.value_name.text().unwrap_or("")).to_owned();
         let data = self.line.value.data.located().map(|data| data.map(Clone::clone));
         Some(Step::RegistryEdit { node, key: relative, value_name, data })
     }

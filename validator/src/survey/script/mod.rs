@@ -24,7 +24,6 @@ use crate::source::{Located, Place};
 use crate::survey::Survey;
 use crate::survey::files::{ConfigurationFile, FileLocation};
 use crate::survey::paths::PathKind;
-use crate::survey::registry::relative_to_hklm;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 use network::Cut;

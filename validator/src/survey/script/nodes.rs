@@ -1,6 +1,7 @@
 //! How a node is started, stopped, drained and resumed; the time of day.
 
 use super::*;
+use crate::words::times;
 
 impl LineReader<'_, '_> {
     pub(super) fn how_to_start(&mut self) -> Option<StartKind> {
@@ -62,48 +63,11 @@ impl LineReader<'_, '_> {
     /// `"22:30"`, with seconds where they matter: `"21:59:59.999"`.
     pub(super) fn time_of_day(&mut self) -> Option<Millis> {
         let written = self.line.value.time_of_day.located()?;
-        let time = clock_time(written.value);
+        let time = times::time_of_day(written.value);
         if time.is_none() {
             self.wrong(written.place, format!("`{}` is no time of day", written.value))
                 .help("from \"00:00\" to \"23:59\", with seconds where they matter: \"21:59:59.999\"");
         }
         time
-    }
-}
-
-/// Since midnight; `None` when the text is no time of day.
-fn clock_time(text: &str) -> Option<Millis> {
-    let digits = |text: &str, count: usize, below: u64| -> Option<u64> {
-        let well_formed = text.len() == count && text.bytes().all(|byte| byte.is_ascii_digit());
-        text.parse().ok().filter(|number| well_formed && *number < below)
-    };
-    let mut parts = text.trim().split(':');
-    let hours = digits(parts.next()?, 2, 24)?;
-    let minutes = digits(parts.next()?, 2, 60)?;
-    let (seconds, fraction) = match parts.next() {
-        None => ("00", "000"),
-        Some(seconds) => seconds.split_once('.').unwrap_or((seconds, "000")),
-    };
-    if parts.next().is_some() {
-        return None;
-    }
-    let seconds = hours * 3600 + minutes * 60 + digits(seconds, 2, 60)?;
-    Some(Millis(seconds * 1000 + digits(fraction, 3, 1000)?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_time_of_day_is_exact_to_the_millisecond_or_refused() {
-        let ms = |text| clock_time(text).map(|time| time.0);
-        assert_eq!(ms("00:00"), Some(0));
-        assert_eq!(ms("22:30"), Some(81_000_000));
-        assert_eq!(ms("21:59:59.999"), Some(79_199_999));
-        for wrong in ["", "24:00", "7:00", "07:60", "07:00:60", "07:00:00.5", "07:00:00:00", "-1:00", "noon"]
-        {
-            assert_eq!(ms(wrong), None, "{wrong}");
-        }
     }
 }

@@ -1,0 +1,36 @@
+//! Of all that happens in a what-if, what makes the difference between before and after.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::judge::state_text;
+use callboard_sim::model::expectation::Subject;
+use callboard_sim::record::{Record, RecordKind};
+use callboard_sim::world::World;
+
+/// The last change of each node, group and resource that ends otherwise than it began, and of the votes.
+pub(crate) fn lasting_changes(chain: &Chain, played: &ChainOutcome) -> Vec<Record> {
+    let (before, after) = (&played.before, &played.run.last);
+    let state = |world: &World, subject| state_text(chain.scenario.in_force(world.estate), world, subject);
+    let mut seen = BTreeSet::new();
+    let is_last_and_lasts = |record: &&Record| {
+        let subject = match record.what {
+            RecordKind::NodeStateChanged { node, .. } | RecordKind::NodeStatusChanged { node, .. } => {
+                Some(Subject::Node(node))
+            }
+            RecordKind::GroupStateChanged { group, .. } | RecordKind::GroupMoved { group, .. } => {
+                Some(Subject::Group(group))
+            }
+            RecordKind::ResourceStateChanged { resource, .. } => Some(Subject::Resource(resource)),
+            RecordKind::VotesCounted { .. } => None,
+            _ => return false,
+        };
+        seen.insert(subject)
+            && subject.map_or(before.votes != after.votes, |subject| {
+                state(before, subject) != state(after, subject)
+            })
+    };
+    let mut changes: Vec<Record> = played.run.trace.iter().rev().filter(is_last_and_lasts).cloned().collect();
+    changes.reverse();
+    changes
+}

@@ -1,0 +1,92 @@
+//! What every command takes: where its result goes, and which files it may read.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use callboard_validator::check;
+
+use crate::disk::restricted::Restricted;
+use crate::disk::write::{self, NewContent};
+use crate::disk::{STANDARD_INPUT, name_of, path_of};
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::inputs;
+use crate::io::Io;
+use crate::library::WithLibrary;
+
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "Files")]
+pub(crate) struct FileOptions {
+    /// Write the result to this file, as UTF-8; `>` of Windows PowerShell changes the encoding
+    #[arg(long, short, global = true, value_name = "FILE")]
+    output: Option<PathBuf>,
+    /// Begin the result with a byte order mark, which Excel needs to read a CSV file as UTF-8
+    #[arg(long, global = true)]
+    bom: bool,
+    /// Refuse files outside this folder that an estate names or a link leads to; for builds that check other people's files
+    #[arg(long, global = true, value_name = "FOLDER")]
+    confine_to: Option<PathBuf>,
+}
+
+impl FileOptions {
+    /// Runs a command with the files that it may read, and puts its result where it is wanted.
+    pub(crate) fn run(
+        &self,
+        command: &dyn Fn(&mut Io<'_>) -> Result<Exit, Error>,
+        io: &mut Io<'_>,
+    ) -> Result<Exit, Error> {
+        let output = self.output.as_deref().filter(|path| *path != Path::new(STANDARD_INPUT));
+        let file = output.map(|path| reserve(path, io)).transpose()?;
+        let folder = self.confine_to.as_deref().map(real_folder).transpose()?;
+        let files = Restricted {
+            files: io.files.as_ref(),
+            folder,
+            output: output.and_then(|path| path.canonicalize().ok()),
+        };
+        let mut result = Vec::new();
+        let mut within = Io {
+            out: if file.is_some() { &mut result } else { io.out },
+            err: io.err,
+            files: Box::new(WithLibrary(Box::new(files))),
+            colour: io.colour && file.is_none(),
+            watched: io.watched,
+            stop: Arc::clone(&io.stop),
+            interruptible: io.interruptible,
+            asked: io.asked.as_mut().filter(|_| file.is_none()).map(|person| Box::new(person) as _),
+        };
+        let mark = if self.bom { "\u{feff}" } else { "" };
+        write!(within.out, "{mark}")?;
+        let done = command(&mut within);
+        drop(within);
+        // A command that failed without a result leaves the last one in place.
+        if let Some(file) = file.filter(|_| done.is_ok() || result.len() > mark.len()) {
+            let files = [NewContent { bytes: result, ..file }];
+            if let Err(not_written) = write::write(&files) {
+                io.out.write_all(&files[0].bytes)?;
+                return Err(not_written.into());
+            }
+        }
+        done
+    }
+}
+
+fn real_folder(path: &Path) -> Result<PathBuf, Error> {
+    let real = path_of(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
+    real.ok_or_else(|| Error::Unreadable { name: name_of(path), why: "there is no such folder".to_owned() })
+}
+
+/// Makes sure, before any work, that the result can be written and replaces nothing that people wrote.
+fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error> {
+    let name = name_of(path);
+    let refused = |why| Error::Unwritable { name: name.clone(), why };
+    inputs::refuse_shipped(&name)?;
+    inputs::clean([path].into_iter(), io)?;
+    write::can_write(path, true).map_err(refused)?;
+    let replaces = write::present(path, false).map_err(refused)?;
+    if replaces.clone().is_some_and(|bytes| check::describes_cluster(&name, bytes)) {
+        return Err(refused(
+            "it describes a cluster, and a result never replaces that: name another file".to_owned(),
+        ));
+    }
+    Ok(NewContent { path: path.to_owned(), bytes: Vec::new(), replaces, is_asked_for: false })
+}

@@ -1,0 +1,63 @@
+//! Between the paths of this computer and the names that the validator and every output have for them.
+
+use std::ffi::OsStr;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// A byte of a path that is no UTF-8 is kept in a name as a character for private use, counted from this one.
+const RAW_BYTES: u32 = 0x10_fe00;
+
+/// A path as the validator and every output write it. A backslash separates folders, unless a file has it in its name.
+pub fn name_of(path: &Path) -> String {
+    let mut name = String::new();
+    for chunk in path.as_os_str().as_encoded_bytes().utf8_chunks() {
+        name.push_str(chunk.valid());
+        name.extend(chunk.invalid().iter().filter_map(|byte| char::from_u32(RAW_BYTES + u32::from(*byte))));
+    }
+    let is_literal = !name.contains('\\') || cfg!(unix) && fs::symlink_metadata(path).is_ok();
+    if is_literal { name } else { name.replace('\\', "/") }
+}
+
+/// The file behind a name. As on Windows, where estates are written, letter case decides only between several files.
+pub(crate) fn path_of(name: &str) -> PathBuf {
+    let path = with_raw_bytes(name);
+    let is_there = |path: &Path| fs::symlink_metadata(path).is_ok();
+    if is_there(&path) {
+        return path;
+    }
+    let found = path.iter().try_fold(PathBuf::new(), |folder, part| {
+        Some(folder.join(part)).filter(|exact| is_there(exact)).or_else(|| in_other_case(&folder, part))
+    });
+    found.unwrap_or(path)
+}
+
+/// What is the same for all names of one file.
+pub(crate) fn identity(name: &str) -> PathBuf {
+    path_of(name).canonicalize().unwrap_or_else(|_| name.into())
+}
+
+fn in_other_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
+    let folded = |name: &OsStr| name.to_string_lossy().to_lowercase();
+    let names = fs::read_dir(Path::new(".").join(folder)).ok()?.flatten().map(|entry| entry.file_name());
+    let mut alike = names.filter(|other| folded(other) == folded(name));
+    alike.next().filter(|_| alike.next().is_none()).map(|name| folder.join(name))
+}
+
+#[cfg(unix)]
+fn with_raw_bytes(name: &str) -> PathBuf {
+    use std::os::unix::ffi::OsStrExt;
+
+    let mut bytes = Vec::with_capacity(name.len());
+    for character in name.chars() {
+        match u32::from(character).checked_sub(RAW_BYTES).and_then(|byte| u8::try_from(byte).ok()) {
+            Some(byte) if !byte.is_ascii() => bytes.push(byte),
+            _ => bytes.extend(character.encode_utf8(&mut [0; 4]).bytes()),
+        }
+    }
+    OsStr::from_bytes(&bytes).into()
+}
+
+#[cfg(not(unix))]
+fn with_raw_bytes(name: &str) -> PathBuf {
+    name.into()
+}

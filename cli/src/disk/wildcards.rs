@@ -1,0 +1,54 @@
+//! What the shells of Windows leave to a program: wildcards, lists, and the home folder.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
+
+use super::{name_of, path_of};
+
+/// The paths that an argument stands for: itself where a file has that name, or where nothing fits.
+pub(crate) fn expand(typed: &Path) -> Vec<PathBuf> {
+    let name = name_of(typed);
+    if path_of(&name).exists() {
+        return vec![typed.to_owned()];
+    }
+    // Windows PowerShell hands `'.\my folder\'` over with a quote in place of the last backslash.
+    let name = name.trim_matches(['"', '\'']);
+    let listed = || name.split(',').map(matching).collect::<Option<Vec<_>>>().map(|lists| lists.concat());
+    matching(name).or_else(listed).unwrap_or_else(|| vec![typed.to_owned()])
+}
+
+fn matching(pattern: &str) -> Option<Vec<PathBuf>> {
+    let (start, pattern) = match pattern.strip_prefix("~/") {
+        Some(rest) => (std::env::home_dir()?, rest),
+        None => (PathBuf::new(), pattern),
+    };
+    let mut found = vec![start];
+    for part in Path::new(pattern).iter().filter_map(|part| part.to_str()) {
+        if !part.contains(['*', '?']) {
+            found.iter_mut().for_each(|path| path.push(part));
+            continue;
+        }
+        let only_wildcards = globset::escape(part).replace("[*]", "*").replace("[?]", "?");
+        let wanted = compile(GlobBuilder::new(&only_wildcards).case_insensitive(true).build().ok()?).ok()?;
+        let within = |folder: &PathBuf| {
+            let names = fs::read_dir(Path::new(".").join(folder))
+                .into_iter()
+                .flatten()
+                .flatten()
+                .map(|entry| entry.file_name());
+            let shown = names.filter(|name| !name.as_encoded_bytes().starts_with(b"."));
+            shown.filter(|name| wanted.is_match(name)).map(|name| folder.join(name)).collect::<Vec<_>>()
+        };
+        found = found.iter().flat_map(within).collect();
+    }
+    found.retain(|path| path.exists());
+    found.sort();
+    (!found.is_empty()).then_some(found)
+}
+
+/// A set of one pattern: unlike a single matcher, it doesn't panic where the pattern is too complex.
+pub(crate) fn compile(glob: Glob) -> Result<GlobSet, globset::Error> {
+    GlobSetBuilder::new().add(glob).build()
+}

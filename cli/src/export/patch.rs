@@ -1,0 +1,132 @@
+//! A corrected file as a patch that applies to the file's own bytes.
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use callboard_validator::suggestion::Corrected;
+use similar::{Algorithm, DiffTag, TextDiff};
+
+use crate::disk::{path_of, repository};
+use crate::text::printable_lines;
+
+/// How many lines around a change are shown.
+const CONTEXT: usize = 3;
+
+/// How a change was written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Form {
+    /// A unified diff, for `git apply` and `patch`.
+    Unified,
+    /// A binary patch of git, after the change as a comment: for lines that can't be printed as they are stored.
+    Binary,
+}
+
+/// Writes the change of one file, given its bytes before and after.
+pub(crate) fn write(file: &Corrected, [before, after]: [&[u8]; 2], out: &mut dyn Write) -> io::Result<Form> {
+    let name = repository::name_from(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
+    if let (Ok(before), Ok(after)) = (str::from_utf8(before), str::from_utf8(after)) {
+        let hunks = hunks(before, after);
+        if is_printable(&hunks.replace("\r\n", "\n").replace('\u{feff}', "")) {
+            // `./` is what `-p1` takes off and `-p0` can do with. A tab ends a name that has blanks.
+            let start = if Path::new(&name).is_absolute() { "" } else { "./" };
+            let end = if name.contains(' ') { "\t" } else { "" };
+            let name = quoted(&format!("{start}{name}"));
+            write!(out, "--- {name}{end}\n+++ {name}{end}\n{hunks}")?;
+            return Ok(Form::Unified);
+        }
+    }
+    writeln!(out, "# {}", quoted(&name))?;
+    for line in hunks(&file.before, &file.after).lines() {
+        writeln!(out, "# {}", printable_lines(line))?;
+    }
+    // In its own format git counts names from the top of the repository.
+    let name = repository::name_from_top(&file.name).unwrap_or(name);
+    writeln!(out, "diff --git {} {}", quoted(&format!("a/{name}")), quoted(&format!("b/{name}")))?;
+    writeln!(out, "index {}..{}\nGIT binary patch", blob_id(before), blob_id(after))?;
+    // The second one is for `git apply --reverse`.
+    for delta in [delta(before, after), delta(after, before)] {
+        writeln!(out, "delta {}", delta.len())?;
+        base85(&miniz_oxide::deflate::compress_to_vec_zlib(&delta, 6), out)?;
+    }
+    Ok(Form::Binary)
+}
+
+fn hunks(before: &str, after: &str) -> String {
+    TextDiff::from_lines(before, after).unified_diff().context_radius(CONTEXT).to_string()
+}
+
+fn is_printable(text: &str) -> bool {
+    printable_lines(text) == text
+}
+
+/// A name, where it must be in the quotes and octal escapes of C.
+fn quoted(name: &str) -> String {
+    let path = path_of(name);
+    if is_printable(name) && !name.contains(['"', '\\', '\n', '\t']) && path.to_str().is_some() {
+        return name.to_owned();
+    }
+    let escaped = |byte: &u8| match byte.is_ascii_alphanumeric() || b"./-_".contains(byte) {
+        true => char::from(*byte).to_string(),
+        false => format!("\\{byte:03o}"),
+    };
+    format!("\"{}\"", path.as_os_str().as_encoded_bytes().iter().map(escaped).collect::<String>())
+}
+
+fn blob_id(bytes: &[u8]) -> sha1_smol::Digest {
+    let mut hash = sha1_smol::Sha1::from(format!("blob {}\0", bytes.len()));
+    hash.update(bytes);
+    hash.digest()
+}
+
+/// The delta of gitformat-pack(5): both sizes, then what to copy and what to insert. It holds no line that stays, so no
+/// secret of an export.
+fn delta(before: &[u8], after: &[u8]) -> Vec<u8> {
+    const COPY: u8 = 0xff;
+    const LONGEST_COPY: usize = 0xff_ffff;
+    const LONGEST_INSERT: usize = 0x7f;
+    let mut delta = Vec::new();
+    for mut size in [before.len(), after.len()] {
+        while size >= 0x80 {
+            delta.push(size as u8 | 0x80);
+            size >>= 7;
+        }
+        delta.push(size as u8);
+    }
+    let [old, new] =
+        [before, after].map(|bytes| bytes.split_inclusive(|byte| *byte == b'\n').collect::<Vec<_>>());
+    let mut start = 0;
+    for change in similar::capture_diff_slices(Algorithm::Myers, &old, &new) {
+        let end = start + old[change.old_range()].iter().map(|line| line.len()).sum::<usize>();
+        if change.tag() == DiffTag::Equal {
+            for offset in (start..end).step_by(LONGEST_COPY) {
+                delta.push(COPY);
+                delta.extend(&offset.to_le_bytes()[..4]);
+                delta.extend(&(end - offset).min(LONGEST_COPY).to_le_bytes()[..3]);
+            }
+        } else {
+            for piece in new[change.new_range()].concat().chunks(LONGEST_INSERT) {
+                delta.push(piece.len() as u8);
+                delta.extend(piece);
+            }
+        }
+        start = end;
+    }
+    delta
+}
+
+/// Lines of up to 52 bytes, each after a letter for its length; then an empty one.
+fn base85(bytes: &[u8], out: &mut dyn Write) -> io::Result<()> {
+    const DIGITS: &[u8; 85] =
+        b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%&()*+-;<=>?@^_`{|}~";
+    let letters = &DIGITS[10..62];
+    for line in bytes.chunks(letters.len()) {
+        out.write_all(&[letters[line.len() - 1]])?;
+        for four in line.chunks(4) {
+            let number =
+                u32::from_be_bytes(std::array::from_fn(|at| four.get(at).copied().unwrap_or_default()));
+            out.write_all(&[4, 3, 2, 1, 0].map(|power| DIGITS[(number / 85_u32.pow(power) % 85) as usize]))?;
+        }
+        writeln!(out)?;
+    }
+    writeln!(out)
+}

@@ -1,0 +1,129 @@
+//! The built program in a folder of its own, beside git and patch.
+
+#![cfg(target_os = "linux")]
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::process::Command;
+
+/// Runs a script beside a copy of the estate K2 in which the estate and an export are wrong; each line must succeed.
+fn holds(script: &str) {
+    const START: &str = r#"
+        set -eux
+        ends() { code=$1; shift; status=0; "$CALLBOARD" "$@" >out 2>err || status=$?; cat err; test $status = $code; }
+        mkdir 'my cluster'; cd 'my cluster'
+        cp -r "$ESTATES/k2" .; cp k2/default.reg k2/n1.reg; cp k2/default.reg k2/n2.reg
+        sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' "$ESTATES/k2.toml" >e.toml
+    "#;
+    let folder = tempfile::tempdir().unwrap();
+    let done = Command::new("bash")
+        .args(["-c", &format!("{START}{script}")])
+        .current_dir(&folder)
+        .env("CALLBOARD", env!("CARGO_BIN_EXE_callboard"))
+        .env("ESTATES", concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/estates"))
+        .output()
+        .unwrap();
+    assert!(
+        done.status.success(),
+        "{}{}",
+        String::from_utf8_lossy(&done.stderr),
+        String::from_utf8_lossy(&done.stdout)
+    );
+}
+
+#[test]
+fn the_patch_does_what_write_does_from_any_folder_and_with_any_line_endings() {
+    holds(
+        r#"
+        sed -i '1~3s/$/\r/' e.toml; printf '# no end' >>e.toml
+        cd ..; git init -q; cp -r 'my cluster' before; cp -r before written
+        ends 1 validate written/e.toml --suggest --write
+        ends 0 validate written/e.toml
+        test $(diff before/e.toml written/e.toml | grep -c '^[<>]') = 2
+        same() { diff -r -x out -x err "$1" 'my cluster'; }
+        ends 1 validate "$PWD/my cluster/e.toml" --suggest
+        grep -q 'not plain UTF-8' err; grep -q '^# +@=' out
+        git apply out; same written; git apply -R out; same before
+        (cd 'my cluster'; ends 1 validate e.toml --suggest; git apply out); same written
+        cp before/e.toml 'my cluster'; ends 1 validate 'my cluster/e.toml' --suggest
+        patch --binary -p0 <out; same written
+        cp before/e.toml $'before/a"\e.toml'; ends 1 validate before/a*.toml --suggest
+        git apply out; cmp before/a*.toml written/e.toml
+        "#,
+    );
+}
+
+#[test]
+fn a_result_goes_to_a_file_and_never_over_what_people_wrote() {
+    holds(
+        r#"
+        ends 1 validate e.toml; mv out printed
+        for again in 1 2; do ends 1 validate e.toml --output result; cmp printed result; test ! -s out; done
+        ends 2 validate missing.toml -o result --bom; cmp printed result
+        ends 1 validate e.toml -o -; cmp printed out
+        ends 1 validate e.toml --format csv --bom -o result; test $(head -c 4 result) = $'\xef\xbb\xbfC'
+        cp e.toml e.txt
+        for file in e.toml e.txt k2/n1.reg k2/MsDtsSrvr.ini.xml shipped:k2; do ends 2 rules -o $file; done
+        cmp e.toml e.txt
+        ends 2 sample shipped:k2d-rates --runs 100000000000 -o nowhere/result
+        ends 0 sample shipped:k2d-rates --runs 2 --shard 0/1 -o part.json
+        ends 2 merge part.json -o part.json; ends 0 merge part.json
+        mkdir ci; cp k2/MsDtsSrvr.ini.xml ci; printf '\0\5' >ci/._e.toml; printf '\0' >ci/other.xml
+        for again in 1 2; do ends 0 validate ci --format junit -o ci/report.xml; done; grep -q 'skipped 3' err
+        "#,
+    );
+}
+
+#[test]
+fn a_result_is_printed_when_its_file_changed_meanwhile() {
+    holds(
+        r#"
+        mkfifo slow.toml; (echo theirs >result; cat e.toml) >slow.toml &
+        ends 2 what-if slow.toml pause N1 -o result; grep -q N1 out; test $(cat result) = theirs
+        "#,
+    );
+}
+
+#[test]
+fn names_mean_the_files_that_people_mean() {
+    holds(
+        r#"
+        mkdir a; cp e.toml a/b.toml; cp e.toml 'a\b.toml'
+        ends 1 validate 'a\b.toml' --suggest --write; cmp e.toml a/b.toml; ends 0 validate 'a\b.toml'
+        sed 's#k2/n1.reg#K2/N1.REG#' 'a\b.toml' >$'\xfc.toml'; ends 0 validate $'\xfc.toml'
+        cp k2/n1.reg k2/N1.reg; ends 1 validate $'\xfc.toml'
+        for part in 0 1; do ends 0 sample shipped:k2d-rates --runs 4 --shard $part/2 -o a/p$part.json; done
+        ends 0 merge a/p0.json a/p1.json; mv out whole; echo hidden >a/.p.json; export HOME=$PWD
+        for parts in 'a\*.JSON' '~/?/p?.json"' a/p0.json,a/p1.json; do ends 0 merge "$parts"; cmp out whole; done
+        ends 2 sweep 'a/*.json'; grep -q '2 files' err
+        ends 0 diff <("$CALLBOARD" explain shipped:k2) shipped:k2
+        "#,
+    );
+}
+
+#[test]
+fn a_build_reads_only_its_folder_and_names_files_from_the_top() {
+    holds(
+        r#"
+        ends 0 what-if e.toml pause N1 --confine-to .
+        mv k2/n1.reg ..; ln -s ../../n1.reg k2/n1.reg
+        ends 0 what-if e.toml pause N1
+        ends 2 what-if e.toml pause N1 --confine-to .; grep -q confine-to err
+        git init -q ..
+        ends 1 validate e.toml --format github; grep -q 'file=my cluster/e.toml' out
+        ends 1 validate e.toml --format sarif; grep -q '"my%20cluster/e.toml"' out
+        "#,
+    );
+}
+
+#[test]
+fn where_no_thread_can_be_started_the_result_is_the_same() {
+    holds(
+        r#"
+        for command in 'sample shipped:k2d-rates --runs 40' 'sweep shipped:k2 --faults 3 --max-states 30'; do
+            ends 0 $command --threads 1; mv out one
+            ends 0 $command --threads 100000; cmp out one
+            RUST_MIN_STACK=1000000000000000 ends 0 $command --threads 4; cmp out one
+        done
+        "#,
+    );
+}

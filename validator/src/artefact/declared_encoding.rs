@@ -1,0 +1,47 @@
+//! Whether .NET can read an XML file the way it is stored (XML 1.0, section 4.3.3).
+
+use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
+
+use super::problems::Excerpt;
+use super::{Problem, ProblemClass};
+use crate::source::text::{Encoding, declared_encoding};
+use crate::source::{Place, Source, SourceId};
+
+/// Names that browsers know, and .NET does not.
+const WEB_ONLY: [&str; 5] = ["utf8", "unicode11utf8", "unicode20utf8", "cp1252", "iso88591"];
+/// The reverse: code pages of the console.
+const DOTNET_ONLY: [&str; 6] = ["ibm437", "cp437", "ibm850", "cp850", "ibm852", "cp852"];
+
+/// What keeps the service from reading the file at all.
+pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
+    let is_utf16 = matches!(source.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
+    let span = declared_encoding(&source.text);
+    let name = match &span {
+        Some(span) => &source.text[span.clone()],
+        None if is_utf16 => "utf-16",
+        None => "utf-8",
+    };
+    let is_among = |names: &[&str]| names.iter().any(|known| known.eq_ignore_ascii_case(name));
+    let declared = encoding_rs::Encoding::for_label(name.as_bytes()).filter(|_| !is_among(&WEB_ONLY));
+    let name = Excerpt(name);
+    let (span, message) = if declared.is_none() && !is_among(&DOTNET_ONLY) {
+        (span?, format!(".NET knows no encoding `{name}`"))
+    } else if is_utf16 != [Some(UTF_16LE), Some(UTF_16BE)].contains(&declared) {
+        let saved = if is_utf16 {
+            "is saved as UTF-16, as `>` of Windows PowerShell does"
+        } else {
+            "is not saved as UTF-16"
+        };
+        (span?, format!("the file declares the encoding `{name}`, but {saved}"))
+    } else if source.encoding == Encoding::CodePage && declared == Some(UTF_8) {
+        let (at, first) = source.text.char_indices().find(|(_, character)| !character.is_ascii())?;
+        (
+            at..at + first.len_utf8(),
+            "this character is saved as ANSI, but the service reads the file as UTF-8".to_owned(),
+        )
+    } else {
+        return None;
+    };
+    let help = Some("save the file as UTF-8, with `encoding=\"utf-8\"` in its first line".to_owned());
+    Some(Problem { class: ProblemClass::Invalid, place: Place::new(id, span), message, help })
+}

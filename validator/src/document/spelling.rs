@@ -1,0 +1,264 @@
+//! Gives every value of an estate or a script its plain spelling before it is decoded, so that rules and the model know
+//! only one. What isn't understood stays as it is, and is refused by whoever reads its key.
+
+use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::model::verb::VERBS;
+
+use crate::source::Located;
+use crate::syntax::tree::{Node, Tree};
+use crate::words::keywords::{self, Synonyms, one_of};
+use crate::words::{accounts, lists, names, releases, resource_types, times};
+
+const WAYS_TO_START_OR_STOP: Synonyms = &[
+    &["normal"],
+    &["force-quorum", "FixQuorum", "fq"],
+    &["prevent-quorum", "pq"],
+    &["clear-quarantine", "cq"],
+    &["cluster-service"],
+    &["shutdown"],
+];
+
+/// How the keys end whose numbers have a unit.
+const TIMES: [&str; 9] = [
+    "-delay",
+    "-period",
+    "-timeout",
+    "-interval",
+    "-duration",
+    "-on-failure",
+    "-time-max",
+    "seconds",
+    "-in-minutes",
+];
+
+/// Respells what stands in the table `name`, and below it. Notes each value with a character that nobody can have meant.
+pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<char>>) {
+    let entries = match &mut table.node {
+        Node::Table(entries) => entries,
+        Node::Array(tables) => return tables.iter_mut().for_each(|table| respell(name, table, unseen)),
+        Node::String(text) if !matches!(name, "title" | "text" | "reason") => {
+            // Joiners belong to emoji and to Persian and Indic spelling.
+            let is_unseen =
+                |c: &char| c.is_control() || names::is_invisible(*c) && !matches!(c, '\u{200c}' | '\u{200d}');
+            if !text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+                unseen.extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
+            }
+            return;
+        }
+        _ => return,
+    };
+    for (key, value) in entries {
+        respell(&key.value, value, unseen);
+        match name {
+            "online" | "offline" => {
+                if let Some(kind) = resource_types::display_name(&key.value) {
+                    kind.clone_into(&mut key.value);
+                }
+            }
+            // Their keys are names.
+            "final" | "assumptions" => {}
+            _ => respell_value(name, &key.value, value),
+        }
+    }
+}
+
+fn respell_value(table: &str, key: &str, value: &mut Tree) {
+    match (key, table) {
+        ("type", "resource") | ("name", "resource-type") => word(value, &resource_types::display_name),
+        ("user" | "account" | "service-account", _) | ("name", "account") => {
+            text(value, &accounts::plain_spelling)
+        }
+        ("windows-server", _) => word(value, &|written| Some(releases::windows(written)?.name())),
+        ("sql-server", _) => word(value, &|written| Some(releases::sql_server(written)?.literals().name)),
+        ("do", _) => word(value, &|written| {
+            VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
+        }),
+
+        ("start-type", _) => keyword(value, keywords::START_TYPES),
+        ("restart-action", _) => keyword(value, keywords::RESTART_ACTIONS),
+        ("auto-failback-type", _) => keyword(value, keywords::FAILBACK_TYPES),
+        ("quorum-type", _) => keyword(value, keywords::QUORUM_TYPES),
+        ("role", "network") => {
+            keyword(value, keywords::NETWORK_ROLES);
+            number(value);
+        }
+        ("state", "resource") => keyword(value, &[&["Online", "Running"], &["Offline", "Stopped"]]),
+        ("type", "affinity-rule") => keyword(
+            value,
+            &[&["SameNode"], &["DifferentNode"], &["SameFaultDomain"], &["DifferentFaultDomain"]],
+        ),
+        ("placement", _) => {
+            keyword(value, &[&["same-group", "same-role"], &["different-group", "different-role"]])
+        }
+        ("impersonation-level", _) => keyword(
+            value,
+            &[
+                &["identify", "Identification"],
+                &["impersonate", "Impersonation"],
+                &["delegate", "Delegation"],
+            ],
+        ),
+        ("repair", _) => keyword(value, &[&["together"], &["each"]]),
+        ("store", _) => keyword(value, &[&["msdb"], &["file-system"]]),
+        ("how", _) => keyword(value, WAYS_TO_START_OR_STOP),
+        ("failback", _) => keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]),
+        ("property", _) => text(value, &keywords::key),
+
+        ("instance-name", _) => text(value, &|written| names::instance(written).to_owned()),
+        ("virtual-server-name" | "dns-name", _) => {
+            text(value, &|written| names::computer(written).to_owned())
+        }
+        ("package", _) => text(value, &|written| names::package(written).to_owned()),
+        (
+            "path" | "share-path" | "store-path" | "configuration-file" | "registry" | "from" | "copy"
+            | "estate",
+            _,
+        ) => text(value, &|written| names::path(written).to_owned()),
+        ("service-name", _) | ("name", "service") => text(value, &|written| written.trim().to_owned()),
+
+        ("dcom-access" | "member-of" | "ms-ds-allowed-to-act-on-behalf-of-other-identity", _)
+        | ("groups", "client") => items(value, &|written| {
+            accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
+        }),
+        ("packages", _) => {
+            list(value);
+            items(value, &|written| vec![names::package(written).to_owned()]);
+        }
+        ("rights", _) => items(value, &rights),
+        ("user-account-control", _) => items(value, &account_flags),
+        ("volumes" | "service-principal-name" | "ms-ds-allowed-to-delegate-to" | "validate", _) => {
+            items(value, &separate)
+        }
+        (
+            "preferred-owners"
+            | "possible-owners"
+            | "anti-affinity-class-names"
+            | "groups"
+            | "targets"
+            | "between",
+            _,
+        )
+        | ("nodes", "network")
+        | ("depends-on", "group-set") => list(value),
+
+        ("failback-window-start" | "failback-window-end", _) => hour(value),
+        (
+            "failover-threshold"
+            | "retry-period-on-failure"
+            | "looks-alive-poll-interval"
+            | "is-alive-poll-interval"
+            | "default-owner",
+            _,
+        ) if value.node == Node::Integer(-1) => value.node = Node::Integer(u32::MAX.into()),
+        _ if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit()))
+            && TIMES.iter().any(|ending| key.ends_with(ending)) =>
+        {
+            number(value)
+        }
+        _ => {}
+    }
+}
+
+fn text(value: &mut Tree, plain: &dyn Fn(&str) -> String) {
+    if let Node::String(written) = &mut value.node {
+        *written = plain(written);
+    }
+}
+
+/// A word may have been written without quotes: `2012`, `13.0`, `true`.
+fn word(value: &mut Tree, plain: &dyn Fn(&str) -> Option<&'static str>) {
+    let meant = match &value.node {
+        Node::String(written) => plain(written).filter(|meant| meant != written),
+        Node::Integer(number) => plain(&number.to_string()),
+        Node::Float(number) => plain(&format!("{number:?}")),
+        Node::Boolean(yes) => plain(&yes.to_string()),
+        Node::Array(_) | Node::Table(_) => None,
+    };
+    if let Some(meant) = meant {
+        value.node = Node::String(meant.to_owned());
+    }
+}
+
+fn keyword(value: &mut Tree, synonyms: Synonyms) {
+    word(value, &|written| keywords::plain(written, synonyms));
+}
+
+fn number(value: &mut Tree) {
+    if let Some(number) = value.text().and_then(keywords::number) {
+        value.node = Node::Integer(number);
+    }
+}
+
+/// A whole hour. PowerShell shows "no window", which is -1, as 4294967295.
+fn hour(value: &mut Tree) {
+    const HOUR: u64 = 3_600_000;
+    number(value);
+    match value.text().and_then(times::time_of_day) {
+        Some(time) if time.0 % HOUR == 0 => value.node = Node::Integer((time.0 / HOUR).cast_signed()),
+        _ if value.node == Node::Integer(u32::MAX.into()) => value.node = Node::Integer(-1),
+        _ => {}
+    }
+}
+
+/// One text where a list is meant. In a list, a name keeps its commas.
+fn list(value: &mut Tree) {
+    if value.text().is_some() {
+        items(value, &separate);
+    }
+}
+
+fn separate(written: &str) -> Vec<String> {
+    lists::items(written).into_iter().map(str::to_owned).collect()
+}
+
+/// A list in which one item may stand for several, or one such item alone.
+fn items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
+    let written = match &mut value.node {
+        Node::Array(items) => std::mem::take(items),
+        Node::String(_) | Node::Integer(_) => vec![value.clone()],
+        _ => return,
+    };
+    let mut meant = Vec::with_capacity(written.len());
+    for item in written {
+        let texts = match &item.node {
+            Node::String(text) => plain(text),
+            Node::Integer(number) => plain(&number.to_string()),
+            _ => {
+                meant.push(item);
+                continue;
+            }
+        };
+        meant.extend(texts.into_iter().map(|text| Tree { place: item.place, node: Node::String(text) }));
+    }
+    value.node = Node::Array(meant);
+}
+
+/// `Modify, Synchronize` of `Get-Acl` and `(OI)(CI)(M)` of `icacls`, without what says nothing about access to packages.
+fn rights(written: &str) -> Vec<String> {
+    let mut rights = separate(&written.replace(['(', ')'], ","));
+    rights.retain(|right| one_of(right, &["Synchronize", "OI", "CI", "I"]).is_none());
+    rights
+}
+
+/// The names of the flags, also from the number that the directory has.
+fn account_flags(written: &str) -> Vec<String> {
+    let named = UserAccountControl::NAMED;
+    if let Some(bits) = keywords::number(written).and_then(|bits| u32::try_from(bits).ok()) {
+        let all = UserAccountControl::from_bits(bits);
+        return named
+            .iter()
+            .filter(|(_, flag)| all.with(*flag) == all)
+            .map(|(name, _)| (*name).to_owned())
+            .collect();
+    }
+    /// As `Get-ADUser` has them.
+    const PROPERTIES: Synonyms =
+        &[&["NOT_DELEGATED", "AccountNotDelegated"], &["DONT_EXPIRE_PASSWORD", "PasswordNeverExpires"]];
+    let plain = |flag: &str| {
+        one_of(flag, &named.map(|(name, _)| name))
+            .or_else(|| keywords::plain(flag, PROPERTIES))
+            .unwrap_or(flag)
+            .to_owned()
+    };
+    lists::items(&written.replace('|', ",")).into_iter().map(plain).collect()
+}

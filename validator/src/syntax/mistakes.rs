@@ -1,0 +1,84 @@
+//! Why a text is no TOML, in the terms of the one who wrote it.
+
+use crate::words::keywords::yes_or_no;
+use crate::words::names::{is_invisible, is_unusual_blank};
+
+/// What is wrong with a line and what to do, given what the parser says of it.
+pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
+    let line = line.trim_ascii();
+    let outside = outside_quotes(line);
+    let (key, value) = line.split_once('=').map_or(("", ""), |(key, value)| (key.trim(), value.trim()));
+    let both = |message: &str, help: &str| (message.to_owned(), help.to_owned());
+    if let Some(found) = outside.chars().find(|c| is_unusual_blank(*c) || is_invisible(*c)) {
+        let kind = if is_invisible(found) {
+            "an invisible character"
+        } else {
+            "a no-break space or a similar blank"
+        };
+        both(
+            &format!("this line has {kind}, U+{:04X}", u32::from(found)),
+            "it usually comes with pasted text: type the line again",
+        )
+    } else if outside.contains(|c| matches!(c, '\u{2018}'..='\u{201e}' | '«' | '»')) {
+        both("this line has typographic quotes", "type straight quotes: \" or '")
+    } else if outside.contains(|c| matches!(c, '\u{2010}'..='\u{2015}')) {
+        both("this line has a typographic dash", "type a plain hyphen: -")
+    } else if ["<<<<<<<", "=======", ">>>>>>>"].iter().any(|mark| line.starts_with(mark)) {
+        both("this line marks a merge conflict", "keep one side, and delete the marks")
+    } else if ["//", ";", "--"].iter().any(|mark| line.starts_with(mark)) {
+        both("this is no comment in TOML", "begin a comment with `#`")
+    } else if said.contains("duplicate") {
+        both(said, "state it once; a table that comes several times has double brackets, such as `[[node]]`")
+    } else if said.contains("carriage return") {
+        both(
+            "lines end with a carriage return alone",
+            "save the file with the line endings of Windows or Unix",
+        )
+    } else if line.contains('"')
+        && line.contains('\\')
+        && ["escape", "unicode", "basic string"].iter().any(|word| said.contains(word))
+    {
+        both(
+            "in double quotes a backslash begins an escape",
+            r"put paths and accounts in single quotes: 'S:\SSIS'",
+        )
+    } else if let Some(help) = unquoted(key, value) {
+        both("this value is no number, and has no quotes", &help)
+    } else if key.contains(' ') && !key.contains(['"', '\'', '{', '[']) {
+        both("this key has a blank", "join its words with hyphens; if it is a name, put it in quotes")
+    } else {
+        both(said, "correct this first: the rest of the file is checked once it is TOML")
+    }
+}
+
+/// The advice for a value that is a word, or a list of words.
+fn unquoted(key: &str, value: &str) -> Option<String> {
+    let value = value.split('#').next()?.trim();
+    let is_word = value.contains(char::is_alphanumeric) && !value.contains(['"', '\'', '{']);
+    if !is_word || value.parse::<f64>().is_ok() || matches!(value, "true" | "false") {
+        return None;
+    }
+    Some(match yes_or_no(value) {
+        Some(yes) => format!("write `{key} = {yes}`, in lower case"),
+        None if value.starts_with('[') => "put each item in quotes, such as `[\"N1\", \"N2\"]`".to_owned(),
+        None if value.chars().all(|c| c.is_ascii_digit() || c == ',') => {
+            "write the number without commas".to_owned()
+        }
+        None => format!("put it in quotes: `{key} = '{value}'`"),
+    })
+}
+
+/// A line without its texts and its comment.
+fn outside_quotes(line: &str) -> String {
+    let mut open = None;
+    let outside = line.chars().filter(|character| {
+        match open {
+            None if matches!(character, '"' | '\'') => open = Some(*character),
+            None => return true,
+            Some(quote) if quote == *character => open = None,
+            Some(_) => {}
+        }
+        false
+    });
+    outside.take_while(|character| *character != '#').collect()
+}

@@ -1,0 +1,161 @@
+//! Users, groups and service accounts.
+
+use super::keywords::{Synonyms, one_of, plain};
+use super::lists;
+use super::names::{after, same_name};
+
+const EVERYONE: &str = "Everyone";
+const AUTHENTICATED_USERS: &str = r"NT AUTHORITY\Authenticated Users";
+const USERS: &str = r"BUILTIN\Users";
+
+/// The accounts that Windows itself has: the English name, the SID, and the names on other installations.
+#[rustfmt::skip]
+const BUILT_IN: Synonyms = &[
+    &[EVERYONE, "S-1-1-0", "Jeder", "Tout le monde", "Todos", "Iedereen", "Wszyscy", "Все"],
+    &[AUTHENTICATED_USERS, "S-1-5-11", "Authenticated Users", "Authentifizierte Benutzer", "Utilisateurs authentifiés",
+        "Usuarios autentificados", "Usuarios autenticados", "Usuários autenticados", "Geverifieerde gebruikers",
+        "Użytkownicy uwierzytelnieni", "Прошедшие проверку"],
+    &[USERS, "S-1-5-32-545", "Users", "Benutzer", "Utilisateurs", "Usuarios", "Usuários", "Gebruikers", "Użytkownicy",
+        "Пользователи"],
+    &[r"BUILTIN\Administrators", "S-1-5-32-544", "Administrators", "Administratoren", "Administrateurs",
+        "Administradores", "Administratorzy", "Администраторы"],
+    &[r"BUILTIN\Distributed COM Users", "S-1-5-32-562", "Distributed COM Users", "Distributed COM-Benutzer"],
+    &["LocalSystem", "S-1-5-18", "SYSTEM", "Local System account", "Lokales System", "Système", "Système local",
+        "Sistema", "Sistema local", "Система"],
+    &[r"NT AUTHORITY\LOCAL SERVICE", "S-1-5-19", "Local Service", "Lokaler Dienst", "Service local", "Servicio local",
+        "Servizio locale", "Serviço local", "Usługa lokalna"],
+    &[r"NT AUTHORITY\NETWORK SERVICE", "S-1-5-20", "Network Service", "Netzwerkdienst", "Service réseau",
+        "Servicio de red", "Servizio di rete", "Serviço de rede", "Netwerkservice", "Usługa sieciowa"],
+];
+
+/// What stands before their names.
+#[rustfmt::skip]
+const AUTHORITIES: [&str; 10] = [
+    "", ".", "BUILTIN", "VORDEFINIERT", "INGEBOUWD", "NT AUTHORITY", "NT-AUTORITÄT", "AUTORITE NT", "AUTORIDADE NT",
+    "ZARZĄDZANIE NT",
+];
+
+/// The group that every user of a domain is in.
+#[rustfmt::skip]
+const DOMAIN_USERS: [&str; 8] = [
+    "Domain Users", "Domänen-Benutzer", "Utilisateurs du domaine", "Usuarios del dominio", "Usuários do domínio",
+    "Domeingebruikers", "Użytkownicy domeny", "Пользователи домена",
+];
+
+/// An account in its parts.
+#[derive(Debug, Clone, Copy)]
+pub struct Account<'a> {
+    /// The domain or computer, by its short name or its DNS name; empty where none is written.
+    pub domain: &'a str,
+    /// The name within it.
+    pub name: &'a str,
+}
+
+impl<'a> Account<'a> {
+    /// From `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`, `harbor.example/Users/ines`,
+    /// `CN=ines,CN=Users,DC=harbor,DC=example` or `ines`.
+    pub fn of(written: &'a str) -> Self {
+        const SEPARATORS: [char; 2] = ['\\', '/'];
+        let written = written.trim();
+        let (domain, name) = if let Some(rest) = after(written, "CN=") {
+            let mut ends = rest.match_indices(',').map(|(end, _)| &rest[..end]);
+            let name = ends.find(|name| !name.ends_with('\\')).unwrap_or(rest);
+            (rest.split(',').find_map(|part| after(part.trim(), "DC=")).unwrap_or_default(), name)
+        } else if let Some((domain, rest)) = written.split_once(SEPARATORS) {
+            (domain, rest.rsplit(SEPARATORS).next().unwrap_or(rest))
+        } else {
+            written.split_once('@').map_or(("", written), |(name, domain)| (domain, name))
+        };
+        Account { domain: domain.trim(), name: name.trim() }
+    }
+
+    /// Its English name, if Windows itself has it.
+    fn built_in(self) -> Option<&'static str> {
+        one_of(self.domain, &AUTHORITIES).and_then(|_| plain(self.name, BUILT_IN))
+    }
+
+    /// The short name of a domain is one of the labels of its DNS name: `HARBOR` of `ad.harbor.example`.
+    fn shares_domain_with(self, other: Account<'_>) -> bool {
+        let is_short_for = |short: &str, long: &str| {
+            !short.is_empty() && long.rsplit('.').skip(1).any(|label| same_name(label, short))
+        };
+        same_name(self.domain, other.domain)
+            || is_short_for(self.domain, other.domain)
+            || is_short_for(other.domain, self.domain)
+    }
+
+    /// Windows looks a name without a domain up in the computer's own.
+    fn may_share_domain_with(self, other: Account<'_>) -> bool {
+        let is_bare = |account: Account<'_>| account.domain.is_empty() && account.built_in().is_none();
+        self.shares_domain_with(other) || is_bare(self) || is_bare(other)
+    }
+}
+
+/// The plain spelling: `DOMAIN\name`, `name@domain`, or the English name of a built-in account.
+pub fn plain_spelling(written: &str) -> String {
+    let account = Account::of(written);
+    match account.built_in() {
+        Some(english) => english.to_owned(),
+        None if account.domain.is_empty() => account.name.to_owned(),
+        None if written.contains('@') => written.trim().to_owned(),
+        None => format!(r"{}\{}", account.domain, account.name.replace('\\', "")),
+    }
+}
+
+/// The accounts in a text. No name of an account has a semicolon, and only a distinguished name has commas.
+pub fn several(written: &str) -> Vec<&str> {
+    match after(written.trim(), "CN=") {
+        Some(_) => written.split(';').filter(|name| !name.trim().is_empty()).collect(),
+        None => lists::items(written),
+    }
+}
+
+/// Whether two spellings name one account: `DOMAIN\user` and `user@domain.example` do.
+pub fn same_account(a: &str, b: &str) -> bool {
+    let (a, b) = (Account::of(a), Account::of(b));
+    match (a.built_in(), b.built_in()) {
+        (None, None) => same_name(a.name, b.name) && a.shares_domain_with(b),
+        (a, b) => a == b,
+    }
+}
+
+/// Whether an entry of an access list, in its plain spelling, is this account or group.
+pub(crate) fn names(entry: &str, account: &str) -> bool {
+    let (entry, account) = (Account::of(entry), Account::of(account));
+    same_name(entry.name, account.name) && entry.may_share_domain_with(account)
+}
+
+/// Whether an entry of an access list is this account, or a group that it is in without anybody's doing.
+pub fn includes(entry: &str, account: &str) -> bool {
+    let (group, member) = (Account::of(entry), Account::of(account));
+    match group.built_in() {
+        Some(EVERYONE | AUTHENTICATED_USERS | USERS) => true,
+        Some(one) => member.built_in() == Some(one),
+        None if one_of(group.name, &DOMAIN_USERS).is_some() => {
+            let is_local =
+                one_of(member.domain, &AUTHORITIES).is_some() || same_name(member.domain, "NT SERVICE");
+            !is_local && !member.name.ends_with('$') && group.may_share_domain_with(member)
+        }
+        None => names(entry, account),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::same_account;
+
+    #[test]
+    fn one_account_has_several_spellings() {
+        for (a, b) in [
+            ("NetworkService", r"NT AUTHORITY\NETWORK SERVICE"),
+            ("localsystem", r"NT AUTHORITY\SYSTEM"),
+            (r"FIN\svc", "svc@fin.example"),
+            (r"NT SERVICE\MsDtsServer130", r"nt service\msdtsserver130"),
+        ] {
+            assert!(same_account(a, b), "{a} {b}");
+        }
+        for (a, b) in [("LocalSystem", "LocalService"), (r"FIN\svc", r"HR\svc"), ("svc", r"FIN\svc")] {
+            assert!(!same_account(a, b), "{a} {b}");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Words out of a list, yes and no, whole numbers.
+
+use super::names::after;
+
+/// What tells a word from others: its letters and digits, in lower case.
+fn letters(word: &str) -> impl Iterator<Item = char> {
+    word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
+}
+
+/// Whether two spellings are one word: `FullControl`, `full control` and `FULL_CONTROL` are. In a number, signs count.
+pub fn same_word(a: &str, b: &str) -> bool {
+    a.trim() == b.trim() || letters(a).eq(letters(b)) && a.contains(char::is_alphabetic)
+}
+
+/// The word of a list that is meant.
+pub fn one_of<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
+    words.iter().copied().find(|word| same_word(word, written))
+}
+
+/// Rows of words that mean the same. The first of a row is the plain one.
+pub type Synonyms = &'static [&'static [&'static str]];
+
+/// The plain word for what is written.
+pub fn plain(written: &str, synonyms: Synonyms) -> Option<&'static str> {
+    synonyms.iter().find(|row| one_of(written, row).is_some()).map(|row| row[0])
+}
+
+/// A yes or a no.
+pub fn yes_or_no(written: &str) -> Option<bool> {
+    const WORDS: Synonyms =
+        &[&["true", "1", "yes", "y", "on", "enabled"], &["false", "0", "no", "n", "off", "disabled"]];
+    plain(written, WORDS).map(|word| word == "true")
+}
+
+/// A whole number, also as the registry editor and `cluster.exe` show it: `0x00000005 (5)`, `5 (0x5)`.
+pub fn number(written: &str) -> Option<i64> {
+    let one = |text: &str| match after(text.trim(), "0x") {
+        Some(digits) => i64::from_str_radix(digits, 16).ok(),
+        None => text.trim().parse().ok(),
+    };
+    match written.trim().strip_suffix(')').and_then(|both| both.split_once('(')) {
+        Some((first, again)) => one(first).filter(|first| one(again) == Some(*first)),
+        None => one(written),
+    }
+}
+
+/// The key for a property as Microsoft writes it: `FailoverThreshold` is `failover-threshold`.
+pub fn key(property: &str) -> String {
+    let mut key = String::new();
+    let mut follows_small_letter = false;
+    for character in property.trim().chars() {
+        if character.is_ascii_uppercase() && follows_small_letter {
+            key.push('-');
+        }
+        follows_small_letter = character.is_ascii_lowercase();
+        key.push(if matches!(character, '_' | ' ') { '-' } else { character.to_ascii_lowercase() });
+    }
+    key
+}
+
+/// Start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
+pub const START_TYPES: Synonyms = &[
+    &[
+        "Automatic",
+        "Auto",
+        "AUTO_START",
+        "2",
+        "2 AUTO_START",
+        "SERVICE_AUTO_START",
+        "Automatic (Delayed Start)",
+        "Automatic (Delayed)",
+        "Automatic (Trigger Start)",
+        "AUTO_START (DELAYED)",
+        "2 AUTO_START (DELAYED)",
+        "delayed-auto",
+    ],
+    &[
+        "Manual",
+        "demand",
+        "DEMAND_START",
+        "3",
+        "3 DEMAND_START",
+        "SERVICE_DEMAND_START",
+        "Manual (Trigger Start)",
+    ],
+    &["Disabled", "4", "4 DISABLED", "SERVICE_DISABLED"],
+];
+
+/// Roles of a network in `Get-ClusterNetwork` and Failover Cluster Manager.
+pub const NETWORK_ROLES: Synonyms = &[
+    &["0", "None", "Disabled"],
+    &["1", "Cluster", "Cluster Only", "Internal", "InternalUse"],
+    &["3", "ClusterAndClient", "InternalAndClient", "Enabled"],
+];
+
+/// Rights on a folder in Explorer, `Get-Acl` and `icacls`.
+pub const RIGHTS: Synonyms = &[
+    &["Full Control", "Full", "F"],
+    &["Modify", "Change", "M"],
+    &[READ_AND_EXECUTE, "ReadAndExecute", "RX"],
+    &["List Folders", "List Folder", "List Folder Contents", "ListDirectory"],
+    &["Read", "R"],
+    &["Write", "W"],
+];
+
+/// The right that holds Read and List Folders.
+pub const READ_AND_EXECUTE: &str = "Read & Execute";
+
+/// RestartAction.
+pub const RESTART_ACTIONS: Synonyms = &[
+    &["DontRestart", "DoNotRestart", "ClusterResourceDontRestart"],
+    &["RestartNoNotify", "ClusterResourceRestartNoNotify"],
+    &["RestartNotify", "ClusterResourceRestartNotify"],
+];
+
+/// AutoFailbackType.
+pub const FAILBACK_TYPES: Synonyms = &[
+    &["Prevent", "Prevent failback", "ClusterGroupPreventFailback", "false", "no"],
+    &["Allow", "Allow failback", "ClusterGroupAllowFailback", "true", "yes"],
+];
+
+/// Types of quorum in `Get-ClusterQuorum`, `Set-ClusterQuorum` and the wizard.
+pub const QUORUM_TYPES: Synonyms = &[
+    &["NodeMajority", "NoWitness"],
+    &["NodeAndDiskMajority", "DiskWitness"],
+    &["NodeAndFileShareMajority", "FileShareWitness"],
+    &["NodeAndCloudMajority", "CloudWitness"],
+    &["Majority"],
+    &["DiskOnly", "No Majority: Disk Only"],
+];

@@ -1,0 +1,83 @@
+//! Lengths of time, and times of day.
+
+use callboard_sim::model::time::Millis;
+
+const UNITS: [(u64, &[&str]); 7] = [
+    (1, &["ms", "msec", "msecs", "millisecond", "milliseconds"]),
+    (1_000, &["s", "sec", "secs", "second", "seconds"]),
+    (60_000, &["m", "min", "mins", "minute", "minutes"]),
+    (3_600_000, &["h", "hr", "hrs", "hour", "hours"]),
+    (DAY, &["d", "day", "days"]),
+    (7 * DAY, &["w", "week", "weeks"]),
+    (365 * DAY, &["y", "yr", "yrs", "year", "years"]),
+];
+const DAY: u64 = 86_400_000;
+
+/// `500ms`, `46.6s`, `15 Minutes`, `1h 30min`, `PT15M`, or a TimeSpan: `00:15:00`, `1.06:00:00`.
+pub fn parse_time(text: &str) -> Option<Millis> {
+    let text = text.trim();
+    if text.contains(':') {
+        return time_span(text).map(Millis);
+    }
+    let mut rest = super::names::after(text, "PT").unwrap_or(text);
+    let mut total: u64 = 0;
+    loop {
+        let (number, after) = rest.split_at(rest.find(|c: char| !matches!(c, '0'..='9' | '.' | ','))?);
+        let after = after.trim_start();
+        let (unit, after) =
+            after.split_at(after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len()));
+        let (unit, _) =
+            UNITS.iter().find(|(_, words)| words.iter().any(|word| word.eq_ignore_ascii_case(unit)))?;
+        total = total.checked_add(scaled(number, *unit)?)?;
+        rest = after.strip_prefix(", ").unwrap_or(after).trim_start();
+        if rest.is_empty() {
+            return Some(Millis(total));
+        }
+    }
+}
+
+/// All three parts are needed: `15:00` may be minutes or hours.
+fn time_span(text: &str) -> Option<u64> {
+    let [hours, minutes, seconds] = text.split(':').collect::<Vec<_>>()[..] else { return None };
+    let (days, hours) = hours.split_once('.').unwrap_or(("0", hours));
+    scaled(days, DAY)?.checked_add(scaled(hours, 3_600_000)?)?.checked_add(within_the_hour(minutes, seconds)?)
+}
+
+fn within_the_hour(minutes: &str, seconds: &str) -> Option<u64> {
+    let minutes = scaled(minutes, 60_000).filter(|time| minutes.len() == 2 && *time < 3_600_000)?;
+    Some(minutes + scaled(seconds, 1_000).filter(|time| *time < 60_000)?)
+}
+
+/// Since midnight: `22:30`, `9:30`, `21:59:59.999`, `10 PM`.
+pub fn time_of_day(text: &str) -> Option<Millis> {
+    let text = text.trim().to_lowercase();
+    let halves = [("am", 0), ("a.m.", 0), ("pm", 12), ("p.m.", 12)];
+    let half = halves.iter().find_map(|(word, begins)| Some((text.strip_suffix(word)?.trim(), *begins)));
+    let parts: Vec<&str> = half.map_or(text.as_str(), |(time, _)| time).split(':').collect();
+    let (hours, minutes, seconds) = match parts[..] {
+        [hours] if half.is_some() => (hours, "00", "00"),
+        [hours, minutes] => (hours, minutes, "00"),
+        [hours, minutes, seconds] => (hours, minutes, seconds),
+        _ => return None,
+    };
+    let hours = match (hours.parse::<u64>().ok()?, half) {
+        (hours @ 0..24, None) => hours,
+        (hours @ 1..=12, Some((_, begins))) => begins + hours % 12,
+        _ => return None,
+    };
+    Some(Millis(hours * 3_600_000 + within_the_hour(minutes, seconds)?))
+}
+
+/// A decimal number times a unit, exactly. A comma is a decimal point unless it could separate thousands.
+pub(crate) fn scaled(number: &str, unit: u64) -> Option<u64> {
+    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, "0"));
+    if fraction.len() > 9 || number.contains(',') && fraction.len() == 3 {
+        return None;
+    }
+    let whole: u64 = whole.parse().ok()?;
+    let numerator: u64 = fraction.parse().ok()?;
+    let denominator = 10u64.pow(u32::try_from(fraction.len()).ok()?);
+    let part = numerator.checked_mul(unit)?;
+    (part % denominator == 0).then_some(())?;
+    whole.checked_mul(unit)?.checked_add(part / denominator)
+}
