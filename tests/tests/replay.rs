@@ -1,0 +1,287 @@
+//! The same input gives the same bytes, also after a change that was not meant to change them. Scenarios say what is right for
+//! one rule at a time; this notices when the answer moves where rules meet, on thousands of clusters that nobody wrote by hand.
+//!
+//! A golden holds a digest for each group of calls. To see what moved, run the suite before and after the change with
+//! `REPLAY=FOLDER`, and compare the two folders.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use callboard::disk::{files_below, name_of};
+use callboard_sim::choices::{Nominal, Seeded};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::fault_class::FaultClass;
+use callboard_sim::model::object::Object;
+use callboard_sim::model::scenario::{Scenario, ScriptStep};
+use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::run::{self, Run};
+use callboard_sim::sweep::vocabulary;
+use callboard_sim::telling::describe;
+use callboard_tests::estates::made;
+use callboard_tests::fresh::{assert_golden, read};
+use callboard_tests::pages::{as_estate, examples, laid_over};
+use callboard_tests::{Overlay, callboard_on, drawn, workspace};
+use callboard_validator::check;
+use callboard_validator::files::resolve;
+use callboard_validator::rules::RULES;
+use toml::{Table, Value};
+
+/// What was answered, by group of calls.
+#[derive(Default)]
+struct Answers(BTreeMap<String, String>);
+
+impl Answers {
+    fn call(&mut self, group: &str, files: &Overlay, arguments: &[&str]) {
+        let said = callboard_on(files.clone(), arguments);
+        let refusal = if said.code > 1 { said.err.as_str() } else { "" };
+        let text = self.0.entry(format!("{group} {}", arguments[0])).or_default();
+        writeln!(text, "{arguments:?}: {}\n{}{refusal}", said.code, said.out).unwrap();
+    }
+
+    /// Without the words for people, so that it holds while those change.
+    fn run(&mut self, group: &str, estate: &Estate, run: &Run) {
+        let mut lines = Vec::new();
+        callboard::export::lines::write(estate, &run.trace, &mut lines).unwrap();
+        let outages: Vec<_> =
+            run.outages.iter().map(|outage| (outage.from.0, outage.to.map(|to| to.0))).collect();
+        let events: Vec<_> =
+            run.trace.iter().flat_map(|record| &record.events).map(|event| event.id).collect();
+        let held: Vec<_> =
+            run.judgements.iter().map(|judgement| (judgement.held, judgement.at.map(|at| at.0))).collect();
+        let text = self.0.entry(group.to_owned()).or_default();
+        writeln!(
+            text,
+            "{}{outages:?} {events:?} {held:?} {:?}\n",
+            String::from_utf8(lines).unwrap(),
+            run.assumptions
+        )
+        .unwrap();
+    }
+
+    fn assert_golden(&self, name: &str) {
+        let mut digests = String::new();
+        for (group, text) in &self.0 {
+            if let Ok(folder) = std::env::var("REPLAY") {
+                std::fs::create_dir_all(&folder).unwrap();
+                std::fs::write(format!("{folder}/{name} {group}"), text).unwrap();
+            }
+            let digest =
+                text.bytes().fold(0_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+            writeln!(digests, "{digest:08x} {:6} lines  {group}", text.lines().count()).unwrap();
+        }
+        assert_golden(name, &digests);
+    }
+}
+
+/// The shipped scenarios, each with the name of its folder.
+fn shipped() -> impl Iterator<Item = (String, String)> {
+    let names = files_below(&workspace().join("scenarios"), &["toml"])
+        .into_iter()
+        .map(|path| name_of(path.strip_prefix(workspace()).unwrap()));
+    names
+        .filter(|name| check::is_scenario_text(&read(name)))
+        .map(|name| (name.rsplit('/').nth(1).unwrap().to_owned(), name))
+}
+
+#[test]
+fn drawn_clusters_run_as_their_golden() {
+    let mut answers = Answers::default();
+    for seed in 0..1_200 {
+        let made = made(&drawn::bytes(seed, 400));
+        let rates = "[rates]\nmttf = '20d'\nmttr = '2d'\n";
+        let files = Overlay(
+            [
+                ("estate.toml".to_owned(), (made.estate() + rates).into()),
+                ("s.toml".to_owned(), made.scenario().into()),
+            ]
+            .into(),
+        );
+        let group = format!("seeds from {:04}", seed / 200 * 200);
+        let Some(rehearsal) = check::scenario(&files, "s.toml").1 else { continue };
+        answers.run(
+            &group,
+            &rehearsal.scenario.estate,
+            &run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
+        );
+        match seed % 20 {
+            0 => answers.call(
+                &group,
+                &files,
+                &["sweep", "estate.toml", "--faults=2", "--max-states=12", "--threads=1", "--format=json"],
+            ),
+            1 => answers.call(
+                &group,
+                &files,
+                &[
+                    "sweep",
+                    "estate.toml",
+                    "--faults=3",
+                    "--only=nodes",
+                    "--mode=settled",
+                    "--max-states=40",
+                    "--threads=1",
+                ],
+            ),
+            2 | 3 => answers.call(
+                &group,
+                &files,
+                &[
+                    "sample",
+                    "estate.toml",
+                    "--runs=3",
+                    "--threads=1",
+                    "--format",
+                    ["text", "json"][seed as usize % 2],
+                ],
+            ),
+            4..12 => answers.call(&group, &files, &["validate", "s.toml", "--format=json"]),
+            12 => answers.call(&group, &files, &["compare", "estate.toml", "shipped:k2d"]),
+            _ => {}
+        }
+    }
+    answers.assert_golden("replay-drawn");
+}
+
+/// Each shipped scenario is disturbed, just when something happens in it, by a fault or by one of its own lines.
+#[test]
+fn disturbed_scenarios_run_as_their_golden() {
+    let mut answers = Answers::default();
+    for (group, name) in shipped() {
+        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
+            continue;
+        };
+        let mut moments: Vec<SimTime> = run::run(&scenario, &mut Nominal)
+            .trace
+            .iter()
+            .map(|record| record.at)
+            .chain([SimTime::START])
+            .collect();
+        moments.dedup();
+        let faults = |classes: &[FaultClass]| vocabulary::faults(&scenario.estate, classes).unwrap();
+        let own = scenario
+            .script
+            .iter()
+            .map(|step| step.action.clone())
+            .filter(|action| action.verb().info().name != "set")
+            .collect();
+        let kinds = [faults(&FaultClass::ALL), faults(&[FaultClass::Nodes, FaultClass::Networks]), own];
+        let genes = drawn::bytes(name.len() as u64, 36);
+        for (genes, actions) in
+            genes.chunks(3).zip(kinds.iter().cycle()).filter(|(_, actions)| !actions.is_empty())
+        {
+            let at = moments[usize::from(genes[0]) % moments.len()] + Millis(u64::from(genes[1] % 2) * 100);
+            let mut script = scenario.script.clone();
+            script.push(ScriptStep { at, action: actions[usize::from(genes[2]) % actions.len()].clone() });
+            script.sort_by_key(|step| step.at);
+            answers.run(
+                &group,
+                &scenario.estate,
+                &run::run(&Scenario { script, ..scenario.clone() }, &mut Nominal),
+            );
+        }
+    }
+    answers.assert_golden("replay-disturbed");
+}
+
+/// A scenario's estate with its changes as a file of its own, and its script as words of a command line.
+fn as_question(name: &str) -> Option<(String, Overlay, Vec<String>)> {
+    let scenario: Table = toml::from_str(&read(name)).unwrap();
+    let estate = resolve(name, scenario["estate"].as_str()?);
+    let change = scenario.get("change").map(|change| toml::to_string(change).unwrap()).unwrap_or_default();
+    let text = laid_over(&read(&estate), &change.replace("../../estates/", "").replace("../estates/", ""))?;
+    let mut words = Vec::new();
+    for line in scenario.get("script").and_then(Value::as_array).into_iter().flatten() {
+        words.extend(["--then".to_owned(), line["do"].as_str()?.to_owned()]);
+        words.extend(line.as_table()?.iter().filter(|(key, _)| *key != "do").map(|(key, value)| {
+            match value.as_str() {
+                Some(file) if key == "from" => format!("from={}", resolve(name, file)),
+                Some(text) => format!("{key}={text}"),
+                None => format!("{key}={value}"),
+            }
+        }));
+    }
+    Some((estate.clone(), Overlay([(estate, text.into())].into()), words))
+}
+
+#[test]
+fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
+    let mut answers = Answers::default();
+    for (group, name) in shipped() {
+        let Some((path, files, words)) = as_question(&name) else { continue };
+        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
+            continue;
+        };
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let genes: Vec<usize> =
+            drawn::bytes(name.bytes().map(u64::from).sum(), 5).into_iter().map(usize::from).collect();
+        let format = ["--format=text", "--format=json"][genes[0] % 2];
+        let last = scenario.script.last().map_or(SimTime::START, |step| step.at);
+        let trace = run::run(&scenario, &mut Nominal).trace;
+        let later: Vec<_> = trace
+            .iter()
+            .filter(|record| {
+                record.at >= last
+                    && matches!(
+                        describe(&scenario.estate, record).about,
+                        Object::Node(_) | Object::Group(_) | Object::Resource(_)
+                    )
+            })
+            .collect();
+        for record in genes[1..3].iter().filter_map(|gene| later.get(gene % later.len().max(1))) {
+            let (object, at) =
+                (describe(&scenario.estate, record).object.to_string(), format!("--at={}ms", record.at.0));
+            let topic = if genes[3] % 3 == 0 { "placement" } else { "state" };
+            answers.call(
+                &group,
+                &files,
+                &[&["explain", topic, &path, &object, &at, format], &words[..]].concat(),
+            );
+        }
+        match (genes[4] % 8, words.get(1..)) {
+            (0..4, Some(verbs)) => {
+                answers.call(&group, &files, &[&["what-if", &path, format], verbs].concat())
+            }
+            (4, Some(verbs)) => {
+                answers.call(&group, &files, &[&["what-if", &path, "--diff", format], verbs].concat())
+            }
+            (5, _) => answers.call(
+                &group,
+                &files,
+                &["sweep", &path, "--faults=1", "--max-states=20", "--threads=1", format],
+            ),
+            _ => answers.call(&group, &Overlay::default(), &["run", &name, "--format=json"]),
+        }
+        if !scenario.estate.clients.is_empty() {
+            answers.call(&group, &files, &["hop", &path, "--as-stated", format]);
+        }
+    }
+    answers.assert_golden("replay-questions");
+}
+
+#[test]
+fn questions_about_wrong_estates_are_answered_as_their_golden() {
+    let mut answers = Answers::default();
+    for rule in RULES.iter().filter(|rule| !rule.code.starts_with("SYN")) {
+        let group = &rule.code[..rule.code.len() - 1];
+        for (number, (path, files)) in
+            examples(rule.page).iter().filter_map(|example| as_estate(example)).enumerate()
+        {
+            let format = ["--format=text", "--format=json"][number % 2];
+            let mut call = |command: &str| {
+                answers.call(group, &files, &command.replace("ESTATE", &path).split(' ').collect::<Vec<_>>())
+            };
+            call(
+                "what-if ESTATE client-list C1 store=msdb --then node-power-off N1 --then client-list C1 store=msdb --then client-save C1 store=file-system package=P --format=lines",
+            );
+            call(&format!("hop ESTATE --as-stated {format}"));
+            call("validate ESTATE --suggest");
+            if number < 2 {
+                call(&format!("compare ESTATE ESTATE {format}"));
+                call(&format!("diff shipped:k2 ESTATE {format}"));
+            }
+        }
+    }
+    answers.assert_golden("replay-wrong-estates");
+}
