@@ -109,7 +109,7 @@ fn mistakes(value: &Value) -> Vec<(&'static str, Option<Value>)> {
         ),
         Value::Integer(_) => all.extend([("0", Some(0.into())), ("huge", Some(4_000_000_000_i64.into()))]),
         Value::Array(items) => {
-            all.push(("twice", Some(items.iter().chain(items.last()).cloned().collect::<Vec<_>>().into())))
+            all.push(("twice", Some(items.iter().chain(items.last()).cloned().collect::<Vec<_>>().into())));
         }
         _ => all.push(("a word", Some("qqq".into()))),
     }

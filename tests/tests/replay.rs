@@ -232,7 +232,7 @@ fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
         for record in genes[1..3].iter().filter_map(|gene| later.get(gene % later.len().max(1))) {
             let (object, at) =
                 (describe(&scenario.estate, record).object.to_string(), format!("--at={}ms", record.at.0));
-            let topic = if genes[3] % 3 == 0 { "placement" } else { "state" };
+            let topic = if genes[3].is_multiple_of(3) { "placement" } else { "state" };
             answers.call(
                 &group,
                 &files,
@@ -241,10 +241,10 @@ fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
         }
         match (genes[4] % 8, words.get(1..)) {
             (0..4, Some(verbs)) => {
-                answers.call(&group, &files, &[&["what-if", &path, format], verbs].concat())
+                answers.call(&group, &files, &[&["what-if", &path, format], verbs].concat());
             }
             (4, Some(verbs)) => {
-                answers.call(&group, &files, &[&["what-if", &path, "--diff", format], verbs].concat())
+                answers.call(&group, &files, &[&["what-if", &path, "--diff", format], verbs].concat());
             }
             (5, _) => answers.call(
                 &group,
@@ -270,7 +270,7 @@ fn questions_about_wrong_estates_are_answered_as_their_golden() {
         {
             let format = ["--format=text", "--format=json"][number % 2];
             let mut call = |command: &str| {
-                answers.call(group, &files, &command.replace("ESTATE", &path).split(' ').collect::<Vec<_>>())
+                answers.call(group, &files, &command.replace("ESTATE", &path).split(' ').collect::<Vec<_>>());
             };
             call(
                 "what-if ESTATE client-list C1 store=msdb --then node-power-off N1 --then client-list C1 store=msdb --then client-save C1 store=file-system package=P --format=lines",

@@ -247,3 +247,17 @@ fn arguments_out_of_bounds_are_refused() {
         assert_eq!(callboard(arguments).code, 2, "{arguments:?}");
     }
 }
+
+#[test]
+fn stored_runs_are_paired_by_their_files_when_titles_and_folders_have_changed() {
+    let new = callboard(&["run", "shipped:ssis/registry-key", "--format=json"]).out;
+    let old =
+        new.replace("\"title\": \"", "\"title\": \"once: ").replace("shipped:ssis/registry-key", "scenarios");
+    let diff = |old: &str| {
+        json(&callboard_on(
+            Overlay([("a".to_owned(), old.into()), ("b".to_owned(), new.clone().into())].into()),
+            &["diff", "a", "b", "--format=json"],
+        ))
+    };
+    assert_eq!(diff(&old), diff(&new));
+}

@@ -85,7 +85,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             write_json(&WhatIfV1::of(&name, &args.verbs.0, &chain, &played, args.diff), &mut out)?;
         }
         WhatIfFormat::Lines if args.diff => {
-            lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?
+            lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?;
         }
         WhatIfFormat::Lines => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
         WhatIfFormat::Text if args.diff => {

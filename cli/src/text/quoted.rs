@@ -21,7 +21,7 @@ impl fmt::Display for Quoted<'_> {
                 '"' | '\\' => write!(f, "\\{c}")?,
                 // Whatever ends a line somewhere is no plain space.
                 c if is_hidden(c) || begins_command(self.0, at) || (c.is_whitespace() && c != ' ') => {
-                    write!(f, "{}", c.escape_unicode())?
+                    write!(f, "{}", c.escape_unicode())?;
                 }
                 c => write!(f, "{c}")?,
             }

@@ -66,7 +66,7 @@ fn respell_value(table: &str, key: &str, value: &mut Tree) {
     match (key, table) {
         ("type", "resource") | ("name", "resource-type") => word(value, &resource_types::display_name),
         ("user" | "account" | "service-account", _) | ("name", "account") => {
-            text(value, &accounts::plain_spelling)
+            text(value, &accounts::plain_spelling);
         }
         ("windows-server", _) => word(value, &|written| Some(releases::windows(written)?.name())),
         ("sql-server", _) => word(value, &|written| Some(releases::sql_server(written)?.literals().name)),
@@ -88,7 +88,7 @@ fn respell_value(table: &str, key: &str, value: &mut Tree) {
             &[&["SameNode"], &["DifferentNode"], &["SameFaultDomain"], &["DifferentFaultDomain"]],
         ),
         ("placement", _) => {
-            keyword(value, &[&["same-group", "same-role"], &["different-group", "different-role"]])
+            keyword(value, &[&["same-group", "same-role"], &["different-group", "different-role"]]);
         }
         ("impersonation-level", _) => keyword(
             value,
@@ -106,7 +106,7 @@ fn respell_value(table: &str, key: &str, value: &mut Tree) {
 
         ("instance-name", _) => text(value, &|written| names::instance(written).to_owned()),
         ("virtual-server-name" | "dns-name", _) => {
-            text(value, &|written| names::computer(written).to_owned())
+            text(value, &|written| names::computer(written).to_owned());
         }
         ("package", _) => text(value, &|written| names::package(written).to_owned()),
         (
@@ -127,7 +127,7 @@ fn respell_value(table: &str, key: &str, value: &mut Tree) {
         ("rights", _) => items(value, &rights),
         ("user-account-control", _) => items(value, &account_flags),
         ("volumes" | "service-principal-name" | "ms-ds-allowed-to-delegate-to" | "validate", _) => {
-            items(value, &separate)
+            items(value, &separate);
         }
         (
             "preferred-owners"
@@ -153,7 +153,7 @@ fn respell_value(table: &str, key: &str, value: &mut Tree) {
         _ if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit()))
             && TIMES.iter().any(|ending| key.ends_with(ending)) =>
         {
-            number(value)
+            number(value);
         }
         _ => {}
     }

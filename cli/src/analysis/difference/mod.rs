@@ -24,6 +24,8 @@ pub struct EndState {
     pub clients: BTreeMap<String, String>,
     /// For how long each resource was not there, in milliseconds; `None` when it was not back at the end.
     pub outages: BTreeMap<String, Option<u64>>,
+    /// The name of the scenario's file, without its folders.
+    pub file: Option<String>,
 }
 
 /// A resource at rest.

@@ -1,10 +1,10 @@
-//! Two sets of runs, compared by title. Their end states are read from the JSON that `run` and `what-if` write.
+//! Two sets of runs, paired by title or by the name of their file. Their end states are read from the JSON that `run` and `what-if` write.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::compare::common;
+use super::compare::{alone, common};
 use super::comparison::Comparison;
 use super::{EndState, Resource};
 
@@ -21,6 +21,8 @@ enum Output {
 #[derive(Debug, Deserialize)]
 struct Run {
     title: String,
+    #[serde(default)]
+    path: String,
     #[serde(rename = "final")]
     last: Status,
     clients: Vec<Client>,
@@ -59,7 +61,7 @@ struct Outage {
 #[deprecated(note = "renamed to `end_states`")]
 pub use end_states as courses;
 
-/// Compares runs of one title.
+/// Compares runs of one title, and of the others those of one file name.
 pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndState>) -> Comparison {
     // Two runs are meant for each other whatever they are called.
     if a.len() == 1 && b.len() == 1 && a.keys().ne(b.keys()) {
@@ -68,12 +70,34 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
             |of: BTreeMap<String, EndState>| of.into_values().map(|run| (titles.clone(), run)).collect();
         (a, b) = (renamed(a), renamed(b));
     }
+    let of_b = unpaired_by_file(&b, &a);
+    for (file, old) in unpaired_by_file(&a, &b) {
+        if let ([old], Some([new])) = (old.as_slice(), of_b.get(&file).map(Vec::as_slice))
+            && let Some(run) = a.remove(old)
+        {
+            a.insert(new.clone(), run);
+        }
+    }
     let mut comparison = Comparison::of("runs");
     for ([title, _], (of_a, of_b)) in common(&a, &b) {
         comparison.compare(title, of_a, of_b);
     }
     comparison.add_unmatched("run ", &a, &b);
     comparison
+}
+
+/// The titles that the other side doesn't have, by the names of their files.
+fn unpaired_by_file(
+    runs: &BTreeMap<String, EndState>,
+    others: &BTreeMap<String, EndState>,
+) -> BTreeMap<String, Vec<String>> {
+    let mut titles: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for title in alone(runs, others).0 {
+        if let Some(file) = &runs[title].file {
+            titles.entry(file.to_lowercase()).or_default().push(title.to_owned());
+        }
+    }
+    titles
 }
 
 /// The end states of a JSON text by title; further runs of one title are numbered. The error says why it is none of ours.
@@ -98,7 +122,11 @@ fn end_state(run: Run) -> EndState {
     let resources = run.last.resources.into_iter().map(|(name, last)| {
         (name, Resource { state: last.state, node: last.node, effective: last.effective })
     });
-    let mut end = EndState { resources: resources.collect(), ..EndState::default() };
+    let mut end = EndState {
+        file: run.path.rsplit(['/', '\\']).next().map(str::to_owned),
+        resources: resources.collect(),
+        ..EndState::default()
+    };
     let mut asked: BTreeMap<String, u64> = BTreeMap::new();
     for client in run.clients {
         // The location in force is part of the answer, not of the question.
