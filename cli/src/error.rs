@@ -171,19 +171,19 @@ impl fmt::Display for Error {
             Error::NothingFound { name, what } => write!(f, "no {what} in `{}`", printable(name)),
             Error::NothingKnown { asked } => write!(
                 f,
-                "nothing is known of `{}`; ask for a message, an event (`event 1069`), an error number (`0x80070005`, \
+                "no match for `{}`; search for a message, an event (`event 1069`), an error number (`0x80070005`, \
                  `1060`), a Kerberos name (`KDC_ERR_BADOPTION`) or a rule's code; `callboard explain --list` lists what is known",
                 shortened(asked)
             ),
             Error::NothingLived { name } => {
-                write!(f, "not one life of `{}` was lived: ask for more `--runs`", printable(name))
+                write!(f, "no runs of `{}` were simulated: set `--runs` to 1 or more", printable(name))
             }
-            Error::Usage { what, help } => write!(f, "`{what}` makes no sense: {}", printable(help)),
+            Error::Usage { what, help } => write!(f, "invalid `{what}`: {}", printable(help)),
             Error::NothingToPlay { name } => {
-                write!(f, "`{}` cannot be played: mend its errors first", printable(name))
+                write!(f, "fix the errors in `{}` first", printable(name))
             }
             Error::NothingToMeasure { name, lacks } => {
-                write!(f, "`{}` has {lacks}; there is nothing to compare", printable(name))
+                write!(f, "`{}` has {lacks}", printable(name))
             }
             Error::NotOfAKind { estate, run } => write!(
                 f,
@@ -204,7 +204,7 @@ impl fmt::Display for Error {
                 "INCOMPLETE: stopped before the first run of `{}` ended; check the units in [rates], or ask for fewer `--years`",
                 printable(name)
             ),
-            Error::ClosedPipe => f.write_str("nobody reads the output"),
+            Error::ClosedPipe => f.write_str("the output was closed"),
             Error::Output(error) => write!(f, "cannot write: {error}"),
         }
     }

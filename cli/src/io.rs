@@ -21,6 +21,8 @@ pub struct Io<'a> {
     pub colour: bool,
     /// Whether somebody watches standard error.
     pub watched: bool,
+    /// How many columns the terminal has; nothing in a pipe or a file.
+    pub width: Option<usize>,
     /// Set when somebody interrupts what takes long.
     pub stop: Arc<AtomicBool>,
     /// Whether an interruption of the process is one of what takes long.
@@ -34,18 +36,29 @@ impl<'a> Io<'a> {
     pub fn process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let watched = io::stderr().is_terminal();
         let (input, output) = (io::stdin(), io::stdout());
+        let width = terminal_size::terminal_size_of(&output).map(|(width, _)| usize::from(width.0));
         let somebody = input.is_terminal() && output.is_terminal();
         let asked = somebody.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
-        Io { out, err, files, colour: true, watched, stop, interruptible: true, asked }
+        Io { out, err, files, colour: true, width, watched, stop, interruptible: true, asked }
     }
 
     /// Writers of a test, with the files of the disk.
     pub fn captured(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
-        Io { out, err, files, colour: false, watched: false, stop, interruptible: false, asked: None }
+        Io {
+            out,
+            err,
+            files,
+            colour: false,
+            width: None,
+            watched: false,
+            stop,
+            interruptible: false,
+            asked: None,
+        }
     }
 
     /// From now on Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]; a later one ends the process.

@@ -4,7 +4,7 @@
 //!
 //! * [`run`]: the whole program inside a test. [`io::Io::captured`] gives it writers.
 //! * [`files`]: a reader of the disk for the functions of `callboard_validator`.
-//! * [`outcome::Outcome::of`]: a scenario, played and judged as `callboard run` does.
+//! * [`outcome::Outcome::of`]: a scenario, simulated and judged as `callboard run` does.
 //!
 //! `docs/library.md` in the project has a complete program for each use.
 
@@ -22,6 +22,9 @@ pub mod commands;
 pub mod export;
 pub mod render;
 
+// The short answer to each question.
+mod answer;
+
 // The data of every answer, as JSON has it.
 pub mod output;
 
@@ -36,6 +39,7 @@ pub mod exit;
 mod inputs;
 pub mod io;
 pub mod library;
+mod progress;
 mod text;
 
 // The names under which programs know what lies in folders.
@@ -57,12 +61,17 @@ use exit::Exit;
 use io::Io;
 use library::WithLibrary;
 
-/// Rehearses Windows failover clusters that carry SQL Server and the SSIS service
+/// Simulates a Windows failover cluster from files, without touching it
 ///
-/// It plays faults on an estate described in files, checks the files against the documented rules, and tells
-/// whether what comes back is right or only green.
+/// It shows what fails over, for how long and with which configuration, and checks the files against Microsoft's
+/// rules. An estate is the TOML file that describes one cluster.
 #[derive(Debug, Parser)]
-#[command(name = "callboard", version, max_term_width = 100)]
+#[command(
+    name = "callboard",
+    version,
+    max_term_width = 100,
+    after_help = "Try: callboard what-if shipped:k2d patch N2"
+)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -85,6 +94,8 @@ enum Command {
     Explain(commands::explain::Args),
     Rules(commands::rules::Args),
     Schema(commands::schema::Args),
+    Completions(commands::manual::Completions),
+    Man(commands::manual::Man),
 }
 
 impl Command {
@@ -103,6 +114,8 @@ impl Command {
             Command::Explain(args) => commands::explain::run(args, io),
             Command::Rules(args) => commands::rules::run(args, io),
             Command::Schema(args) => commands::schema::run(args, io),
+            Command::Completions(args) => commands::manual::completions(args, Cli::command(), io),
+            Command::Man(args) => commands::manual::man(args, Cli::command(), io),
         }
     }
 }

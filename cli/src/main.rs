@@ -11,7 +11,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     let mut out = UntilClosed::new(anstream::stdout().lock());
-    let mut err = UntilClosed::new(anstream::stderr().lock());
+    let mut err = UntilClosed::new(anstream::stderr());
     let mut io = callboard::io::Io::process(&mut out, &mut err);
     callboard::run(std::env::args_os(), &mut io).into()
 }

@@ -3,7 +3,7 @@
 //! has the same history.
 
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::model::scenario::Scenario;
+use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Playing, Run};
 use crate::world::World;
@@ -19,6 +19,27 @@ pub struct Chain {
     pub turns: Vec<Turn>,
     /// Where it ends.
     pub ends: Ends,
+}
+
+impl Chain {
+    /// The lines of the turns that began at these moments, each with its own moment, in the order of time.
+    pub fn script(&self, starts: &[SimTime]) -> Vec<ScriptStep> {
+        let mut lines = Vec::new();
+        for (turn, start) in self.turns.iter().zip(starts) {
+            let wait = Millis(if turn.start == Start::Settled { start.0 } else { 0 });
+            lines.extend(
+                turn.lines
+                    .iter()
+                    .map(|line| usize::from(*line))
+                    .map(|line| (self.scenario.script[line].at + wait, line)),
+            );
+        }
+        lines.sort_unstable();
+        lines
+            .into_iter()
+            .map(|(at, line)| ScriptStep { at, action: self.scenario.script[line].action.clone() })
+            .collect()
+    }
 }
 
 /// Lines that belong together.
@@ -152,8 +173,7 @@ fn is_settled_up_to(chain: &Chain, world: &World, turn: usize) -> bool {
 }
 
 fn is_a_line_next(world: &World) -> bool {
-    let soonest = world.queue.find(|_| true).first().copied();
-    matches!(soonest, Some((_, Event::ScriptStepDue(_))))
+    matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
 }
 
 /// [`ChainOutcome`].

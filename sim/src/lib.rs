@@ -17,6 +17,7 @@ pub mod decisions;
 pub mod delegation;
 pub mod engine;
 pub mod history;
+pub mod impact;
 pub mod judge;
 pub mod model;
 pub mod run;

@@ -30,7 +30,7 @@ impl Drop for Folder {
 }
 
 fn validate(path: &str) -> Said {
-    callboard(&["validate", path])
+    callboard(&["validate", path, "-v"])
 }
 
 fn says(said: &Said, code: u8, text: &str) {
@@ -172,7 +172,7 @@ fn a_run_that_never_settles_is_given_up_and_says_so() {
     let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n";
     let said = callboard(&["run", &folder.file("s.toml", scenario)]);
     assert_eq!(said.code, 1);
-    assert!(said.out.contains("unknown"), "{}", said.out.lines().last().unwrap_or(""));
+    assert!(said.out.starts_with("UNKNOWN"), "{}", said.out);
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn usage_errors_name_what_would_have_done() {
     says(&callboard(&["explain", "SSIS0006"]), 2, "did you mean SSIS006?");
     says(&callboard(&["schema", "estat"]), 2, "did you mean estate?");
     says(&callboard(&["validate"]), 2, "Usage");
-    says(&callboard(&["--help"]), 0, "Rehearses Windows failover clusters");
+    says(&callboard(&["--help"]), 0, "Simulates a Windows failover cluster");
     says(&callboard(&["run", "scenarios/estates/k2.toml"]), 2, "is not a scenario");
 }
 
@@ -207,7 +207,7 @@ fn a_group_that_is_thrown_to_and_fro_without_end_is_given_up_too() {
     let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n";
     let said = callboard(&["run", &folder.file("s.toml", scenario)]);
     assert_eq!(said.code, 1);
-    assert!(said.out.contains("unknown"), "{}", said.out.lines().last().unwrap_or(""));
+    assert!(said.out.starts_with("UNKNOWN"), "{}", said.out);
 }
 
 #[test]

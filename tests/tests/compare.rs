@@ -157,7 +157,7 @@ fn stated_loads_and_links_are_not_assumed() {
     for (row, column) in [(2, "same"), (2, "different"), (3, "different")] {
         assert_eq!(cell(&assumed, row, column)["assumed"], true);
     }
-    let text = compare(&[&read(K2), &read(K2D)], &[]).out;
+    let text = compare(&[&read(K2), &read(K2D)], &["-v"]).out;
     for shown in ["13 % beyond capacity (assumed)", "link-speed = 1000000000 bits/s (assumed)"] {
         assert!(text.contains(shown), "{shown}");
     }
@@ -308,7 +308,7 @@ fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     assert_eq!((said.code, said.out.as_str()), (2, ""));
     assert_eq!(
         said.complaints(),
-        "callboard: `scenarios/estates/n3.toml` has neither an SSIS service nor a resource of type `SQL Server`; there is nothing to compare\n"
+        "callboard: `scenarios/estates/n3.toml` has neither an SSIS service nor a resource of type `SQL Server`\n"
     );
     let without_ssis = changed(
         ALONE,
@@ -323,7 +323,7 @@ fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     let broken = changed(K2, &[("group = \"SQLG\"", "group = \"NOBODY\"")]);
     let said = compare(&[&broken, &read(K2D)], &[]);
     assert_eq!((said.code, said.out.as_str()), (2, ""));
-    assert!(said.err.contains("NOBODY") && said.err.contains("cannot be played"), "{}", said.err);
+    assert!(said.err.contains("NOBODY") && said.err.contains("fix the errors"), "{}", said.err);
     let said = callboard(&["compare", K2, "scenarios/ssis/failover/s01-same-group-failover.toml"]);
     assert_eq!(said.code, 2);
     assert!(said.err.contains("is a scenario, not an estate"), "{}", said.err);
@@ -364,7 +364,7 @@ fn amounts_that_are_none_are_refused_with_their_units() {
 #[test]
 fn names_are_printed_and_not_obeyed() {
     let hostile = read(K2).replace("\"SSIS\"", "\"SS\\u001b[31mIS\"").replace("\"N1\"", "\"N\\u202e1\"");
-    let said = compare(&[&hostile, &read(K2D)], &[]);
+    let said = compare(&[&hostile, &read(K2D)], &["-v"]);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(!said.out.contains(['\u{1b}', '\u{202e}']), "{}", said.out);
     assert!(said.out.contains("SS\\u{1b}[31mIS"));

@@ -38,7 +38,7 @@ fn after<'v>(told: &'v Value, when: &str) -> Option<&'v Value> {
 
 #[test]
 fn two_estates_read_as_their_golden() {
-    let said = callboard(&["diff", K2, K2D]);
+    let said = callboard(&["diff", K2, K2D, "-v"]);
     assert_eq!(said.code, 0, "{}", said.err);
     assert_golden("diff-estates", &said.out);
 }
@@ -49,7 +49,7 @@ fn two_scenarios_read_as_their_golden() {
         "scenarios/ssis/keeping-quorum/s22-dynamic-votes-survive-the-exercise.toml",
         "scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml",
     ];
-    let said = callboard(&["diff", pair[0], pair[1]]);
+    let said = callboard(&["diff", pair[0], pair[1], "-v"]);
     assert_eq!(said.code, 0, "{}", said.err);
     assert_golden("diff-runs", &said.out);
 }
@@ -95,12 +95,17 @@ fn a_run_and_what_was_written_of_it_are_the_same() {
     files
         .0
         .insert("if.json".to_owned(), written(&["what-if", K2, "node-power-off", "N1", "--format", "json"]));
-    let ask = |a: &str, b: &str| callboard_on(files.clone(), &["diff", a, b]);
-    assert!(ask(scenario, "run.json").out.ends_with("the same in 1 of 1 run\n"));
+    let ask = |a: &str, b: &str| callboard_on(files.clone(), &["diff", a, b, "-v"]);
+    assert!(ask(scenario, "run.json").out.ends_with("no difference in 1 of 1 run\n"));
     let all = ask("all.json", "all.json");
     assert!(all.code == 0 && !all.out.contains("\nin "), "{}", all.out.lines().last().unwrap());
     let apart = ask("if.json", "run.json");
-    assert!(apart.code == 0 && apart.out.contains("the same in 0 of 1 run"), "{}{}", apart.out, apart.err);
+    assert!(
+        apart.code == 0 && apart.out.contains("no difference in 0 of 1 run"),
+        "{}{}",
+        apart.out,
+        apart.err
+    );
 }
 
 #[test]
@@ -122,7 +127,7 @@ fn what_cannot_be_compared_is_refused() {
         (K2, "nowhere.toml", 2, "cannot read `nowhere.toml`"),
     ];
     for (a, b, code, wanted) in cases {
-        let said = callboard_on(files.clone(), &["diff", a, b]);
+        let said = callboard_on(files.clone(), &["diff", a, b, "-v"]);
         assert_eq!((said.code, said.out.as_str()), (code, ""), "{a} {b}\n{}", said.err);
         assert!(said.err.contains(wanted), "{a} {b}\n{}", said.err);
     }

@@ -225,7 +225,7 @@ fn nothing_is_invented() {
     {
         let said = callboard(&["explain", stray]);
         assert_eq!((said.code, said.out.as_str()), (4, ""), "{stray}");
-        assert!(said.err.contains("nothing is known of") && said.err.contains("--list"), "{}", said.err);
+        assert!(said.err.contains("no match for") && said.err.contains("--list"), "{}", said.err);
     }
     let said = callboard(&["explain", "a\u{1b}[31m", &"b".repeat(500)]);
     assert!(said.err.contains("a\\u{1b}[31m") && said.err.len() < 400, "{}", said.err);

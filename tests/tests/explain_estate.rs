@@ -160,27 +160,28 @@ fn where_chance_decides_it_says_between_how_many() {
         let resource = "[[resource]]\nname = \"a1\"\ntype = \"Generic Application\"\ngroup = \"A\"\n";
         let estate = format!("windows-server = \"2019\"\n{nodes}{group}{resource}");
         let said = on(&estate, &["explain", "placement", MINE, "A"]).out;
-        let between = format!("chance decides between the first {survivors};");
+        let between = format!("one of {survivors} equally good nodes");
         assert_eq!(said.contains(&between), survivors > 1, "{said}");
     }
 }
 
 #[test]
 fn a_placement_reads_as_its_golden() {
-    let said = on(FOUR, &["explain", "placement", MINE, "a1", "--then", "node-power-off", "N1"]);
+    let said = on(FOUR, &["explain", "placement", MINE, "a1", "--then", "node-power-off", "N1", "-v"]);
     assert_golden("explain-placement", &said.out);
 }
 
 #[test]
 fn a_state_reads_as_its_golden() {
-    let said = callboard(&["explain", "state", K2, "SSIS", "--then", "node-power-off", "N1", "--at", "30s"]);
+    let said =
+        callboard(&["explain", "state", K2, "SSIS", "--then", "node-power-off", "N1", "--at", "30s", "-v"]);
     assert_golden("explain-state", &said.out);
 }
 
 #[test]
 fn a_state_names_what_keeps_it() {
     let cases: [(&str, &[&str], &str); 11] = [
-        ("SSIS", &[], "nothing keeps it from being as it should be"),
+        ("SSIS", &[], "no problem found"),
         (
             "SSIS",
             &["--then", "service-kill", "SSIS", "--at", "1s"],
@@ -231,7 +232,7 @@ fn a_state_names_what_keeps_it() {
         ),
     ];
     for (name, more, wanted) in cases {
-        let said = callboard(&[&["explain", "state", K2, name], more].concat());
+        let said = callboard(&[&["explain", "state", "-v", K2, name], more].concat());
         assert_eq!((said.code, said.err.as_str()), (0, ""), "{name} {more:?}");
         assert!(said.out.contains(wanted), "{name} {more:?}\n{}", said.out);
     }
@@ -240,9 +241,9 @@ fn a_state_names_what_keeps_it() {
 #[test]
 fn unknown_names_and_moments_are_refused() {
     let cases: [(&[&str], &str); 5] = [
-        (&["placement", K2, "SQLGG"], "no group or resource is named `SQLGG`; did you mean `SQLG`?"),
-        (&["placement", K2, "N1"], "no group or resource is named `N1`"),
-        (&["state", K2, "N11"], "no node, group or resource is named `N11`; did you mean `N1`?"),
+        (&["placement", K2, "SQLGG"], "no role or resource is named `SQLGG`; did you mean `SQLG`?"),
+        (&["placement", K2, "N1"], "no role or resource is named `N1`"),
+        (&["state", K2, "N11"], "no node, role or resource is named `N11`; did you mean `N1`?"),
         (&["state", K2, "N1", "--at", "noon"], "`noon` is no length of time; for example `--at 6h`"),
         (&["state", K2, "N1", "--then", "pause", "N3"], "no node is named `N3`; did you mean `N1`?"),
     ];

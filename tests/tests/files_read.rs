@@ -75,7 +75,7 @@ fn a_bad_entry_of_a_folder_is_reported_and_the_rest_is_checked() {
     let said = validate(folder.path());
     assert_eq!(said.code, 2, "{}", said.err);
     for part in
-        ["waits.reg` cannot be read: it is not a regular file", "loop.toml` cannot be read", "node-id"]
+        ["waits.reg` cannot be read: it is not a regular file", "loop.toml` cannot be read", "z.toml:4"]
     {
         assert!(said.out.contains(part), "{part}: {}", said.out);
     }

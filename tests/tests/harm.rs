@@ -39,7 +39,7 @@ fn harm_is_shown_with_its_finding_or_with_the_reason_why_there_is_none() {
     assert!(shown.out.contains("error SSIS015: "), "{}", shown.out);
     assert!(shown.out.contains("SmoEnum") || shown.out.contains("unavailable"), "{}", shown.out);
     let none = callboard(&["validate", "--show-harm", "CLU009"]);
-    assert_eq!((none.code, none.out.contains("there is nothing to play")), (0, true));
+    assert_eq!((none.code, none.out.contains("there is nothing to simulate")), (0, true));
     let unknown = callboard(&["validate", "--show-harm", "SSIS999"]);
     assert_eq!((unknown.code, unknown.out.as_str()), (2, ""));
     assert_eq!(callboard(&["validate"]).code, 2, "a path or a code is needed");

@@ -27,7 +27,8 @@ fn the_recorded_table_is_what_the_program_plays() {
     let said = callboard(&["hop", "verify", TABLE]);
     assert_eq!(
         said.out,
-        "samba-4.17: 89 passed, 0 failed\nsamba-4.22: 89 passed, 0 failed\n\
+        "PASS  264 of 264 simulated results match the record\n\n\
+         samba-4.17: 89 passed, 0 failed\nsamba-4.22: 89 passed, 0 failed\n\
          windows: 86 passed, 0 failed, 3 unknown\n3 unknown\n264 passed, 0 failed\n"
     );
     assert_eq!((said.code, said.err.as_str()), (0, ""));
@@ -54,7 +55,10 @@ fn cases_drawn_at_random_are_what_the_program_plays() {
 #[test]
 fn a_mode_can_be_asked_for_alone() {
     let said = callboard(&["hop", "verify", TABLE, "--mode", "windows"]);
-    assert_eq!(said.out, "windows: 86 passed, 0 failed, 3 unknown\n3 unknown\n86 passed, 0 failed\n");
+    assert_eq!(
+        said.out,
+        "PASS  86 of 86 simulated results match the record\n\nwindows: 86 passed, 0 failed, 3 unknown\n3 unknown\n86 passed, 0 failed\n"
+    );
 }
 
 #[test]

@@ -146,7 +146,7 @@ fn a_counter_example_on_a_shipped_estate_can_be_played() {
     let swept = ["sweep", "shipped:k2d-rates", "--faults", "1", "--only", "nodes", "--force"];
     assert_eq!(callboard(&[&swept[..], &["--counterexample", file]].concat()).code, 1);
     let played = callboard(&["run", file]);
-    assert!(played.code == 1 && played.out.contains("K2D with rates"), "{}{}", played.out, played.err);
+    assert!(played.code == 1 && played.out.contains("Promised: C1"), "{}{}", played.out, played.err);
 }
 
 #[test]

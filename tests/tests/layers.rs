@@ -8,6 +8,7 @@ use callboard_tests::workspace;
 /// The folders and files of `sim/src`, from the top down.
 const SIM: &[&str] = &[
     "trade_off",
+    "impact",
     "sweep",
     "sample",
     "chain",
@@ -49,10 +50,12 @@ const CLI: &[&str] = &[
     "commands/options",
     "export",
     "render",
+    "answer",
     "output",
     "analysis",
     "reference",
     "inputs",
+    "progress",
     "io",
     "library",
     "disk",

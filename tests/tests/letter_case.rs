@@ -36,7 +36,7 @@ fn said(is_meant: impl Fn(&str) -> bool) -> String {
     let wrong = wrong.replace(r"S:\Packages", r"S:\Backup");
     let files = [(K2, toml::to_string(&estate).unwrap()), (configuration, wrong)];
     let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into());
-    let asked = [&["validate", K2, "--format", "csv"][..], &["what-if", K2, "move", "SQLG"]];
+    let asked = [&["validate", K2, "--format", "csv"][..], &["what-if", K2, "move", "SQLG", "-v"]];
     asked.map(|arguments| callboard_on(files.clone(), arguments).out.to_lowercase()).concat()
 }
 

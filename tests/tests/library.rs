@@ -16,7 +16,7 @@ fn every_scenario_meets_its_expectations_and_reads_as_its_golden() {
         if !callboard_validator::check::is_scenario_text(&text) {
             return;
         }
-        let said = callboard(&["run", &name]);
+        let said = callboard(&["run", &name, "-v"]);
         assert_eq!(said.code, 0, "{name}\n{}{}", said.out, said.err);
         assert_golden(GOLDEN, &said.out);
     });
@@ -26,7 +26,7 @@ fn every_scenario_meets_its_expectations_and_reads_as_its_golden() {
 fn a_library_full_of_harm_is_a_passed_library() {
     let said = callboard(&["run", "scenarios"]);
     assert_eq!(said.code, 0, "{}", said.out);
-    assert!(said.out.trim_end().ends_with(" 0 failed"), "{}", said.out);
+    assert!(said.out.starts_with("PASS") && said.out.contains(" 0 failed\n"), "{}", said.out);
 }
 
 /// One broken file spoils neither the others nor the count.
@@ -42,8 +42,12 @@ fn a_folder_names_what_cannot_be_played() {
     let said = callboard(&["run", folder.to_str().unwrap()]);
     std::fs::remove_dir_all(&folder).unwrap();
     let named =
-        said.out.lines().any(|line| line.contains("broken.toml") && line.contains("cannot be played"));
-    assert!(said.code == 2 && named && said.out.contains("1 passed, 0 failed, 1 not played"), "{}", said.out);
+        said.out.lines().any(|line| line.contains("broken.toml") && line.contains("can't be simulated"));
+    assert!(
+        said.code == 2 && named && said.out.contains("1 passed, 0 failed, 1 not simulated"),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
@@ -51,7 +55,7 @@ fn the_seeds_own_order_is_found_before_the_run_and_seen_in_it() {
     let name = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
     let before = callboard(&["validate", name]);
     assert_eq!(before.code, 1);
-    assert!(before.out.contains("error[SSIS018]: hazard"), "{}", before.out);
+    assert!(before.out.contains("error   SSIS018"), "{}", before.out);
     let run: serde_json::Value =
         serde_json::from_str(&callboard(&["run", name, "--format", "json"]).out).unwrap();
     let ssis = &run["runs"][0]["final"]["resources"]["SSIS"];

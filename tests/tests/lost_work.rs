@@ -272,24 +272,28 @@ fn every_package_of_every_life_starts_at_its_own_moments() {
 #[test]
 fn shards_lose_together_what_one_process_loses() {
     let arguments = ["--runs", "31", "--years", "1", "--seed", "4"];
-    let whole = sampled(BUSY, &arguments);
-    assert!(whole.out.contains("  P through SSIS: ") && whole.out.contains("\n    lost: "), "{}", whole.out);
+    let whole = sampled(BUSY, &[&arguments[..], &["-v"]].concat());
+    assert!(
+        whole.out.contains("  P through SSIS: ") && whole.out.contains("\n    aborted: "),
+        "{}",
+        whole.out
+    );
     let mut files = Overlay::default();
     for shard in ["0/3", "1/3", "2/3"] {
         let line = sampled(BUSY, &[&arguments[..], &["--shard", shard]].concat());
         files.0.insert(shard.replace('/', "-"), line.out.into_bytes());
     }
-    let merged = callboard_on(files, &["merge", "0-3", "1-3", "2-3"]);
+    let merged = callboard_on(files, &["merge", "0-3", "1-3", "2-3", "-v"]);
     assert_eq!((merged.code, merged.out), (0, whole.out), "{}", merged.err);
 }
 
 #[test]
 fn one_life_tells_what_it_lost() {
-    let arguments = ["--run", "2", "--years", "1"];
+    let arguments = ["--run", "2", "--years", "1", "-v"];
     let said = sampled(BUSY, &arguments);
     let told = said.out.matches("package P lost: ").count();
     let last = said.out.lines().last().unwrap();
-    assert!(told > 3 && last.contains(&format!(" {told} lost after ")), "{told}: {last}");
+    assert!(told > 3 && last.contains(&format!(" {told} aborted after ")), "{told}: {last}");
     let json: serde_json::Value =
         serde_json::from_str(&sampled(BUSY, &[&arguments[..], &["--format", "json"]].concat()).out).unwrap();
     assert_eq!(json["packages"][0]["lost"], told);

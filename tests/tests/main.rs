@@ -1,6 +1,7 @@
 //! One program for the suites: each links the whole product, and one link is quicker than forty. `limits.rs` stands
 //! apart because it counts allocations, `installed.rs` because it works in another folder.
 
+mod answers;
 mod artefacts;
 mod bad_input;
 mod clauses;
@@ -38,6 +39,7 @@ mod oracle;
 mod outputs;
 mod peers;
 mod placement;
+
 mod promises;
 mod replay;
 mod rule_pages;

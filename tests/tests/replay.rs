@@ -216,7 +216,7 @@ fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let genes: Vec<usize> =
             drawn::bytes(name.bytes().map(u64::from).sum(), 5).into_iter().map(usize::from).collect();
-        let format = ["--format=text", "--format=json"][genes[0] % 2];
+        let format = ["-v", "--format=json"][genes[0] % 2];
         let last = scenario.script.last().map_or(SimTime::START, |step| step.at);
         let trace = run::run(&scenario, &mut Nominal).trace;
         let later: Vec<_> = trace
@@ -268,7 +268,7 @@ fn questions_about_wrong_estates_are_answered_as_their_golden() {
         for (number, (path, files)) in
             examples(rule.page).iter().filter_map(|example| as_estate(example)).enumerate()
         {
-            let format = ["--format=text", "--format=json"][number % 2];
+            let format = ["-v", "--format=json"][number % 2];
             let mut call = |command: &str| {
                 answers.call(group, &files, &command.replace("ESTATE", &path).split(' ').collect::<Vec<_>>());
             };

@@ -62,8 +62,8 @@ fn shards_that_do_not_belong_together_are_not_merged() {
     assert!(!merged(&[first.clone(), second]).out.contains("INCOMPLETE"));
     for (wrong, says) in [
         (vec![first.clone(), first.clone()], "twice"),
-        (vec![first.clone(), shard("1/2", "7")], "another sample"),
-        (vec![first.clone(), shard("1/3", "0")], "another sample"),
+        (vec![first.clone(), shard("1/2", "7")], "a different sample"),
+        (vec![first.clone(), shard("1/3", "0")], "a different sample"),
         (vec![first.replace("\"lives\":3", "\"lives\":\"three\"")], "line 1"),
         (vec![first.replace("\"flawless\":", "\"flawless\":9")], "contradict"),
     ] {
@@ -76,7 +76,7 @@ fn shards_that_do_not_belong_together_are_not_merged() {
 #[test]
 fn one_life_is_told_as_it_was_lived_among_others() {
     let one = |format: &str| {
-        callboard(&["sample", PAIR, "--years", "3", "--of", "G", "--run", "5", "--format", format])
+        callboard(&["sample", PAIR, "--years", "3", "--of", "G", "--run", "5", "-v", "--format", format])
     };
     let told = json(&one("json"));
     let among = |runs: &str| {
@@ -89,7 +89,7 @@ fn one_life_is_told_as_it_was_lived_among_others() {
     assert!(facts > 50);
     assert_eq!(one("lines").out.lines().count(), facts);
     let text = one("text").out;
-    assert!(text.contains("life 5 of seed 0"));
+    assert!(text.contains("run 5 of seed 0"));
     let drawn = text.lines().filter(|line| line.contains("App OnlinePending -> Online")).collect::<Vec<_>>();
     assert!(
         !drawn.is_empty() && drawn.iter().all(|line| line.contains("takes 28.775s on average")),
@@ -223,19 +223,15 @@ fn what_is_mended_by_itself_does_not_break_twice() {
         .replace(b_lasts, "mttf = { fixed = \"8h\" }");
     let files = Overlay([("fixed.toml".to_owned(), estate.into_bytes())].into());
     let years = (46.0 / 8760.0).to_string();
-    let arguments = ["sample", "fixed.toml", "--of", "G", "--runs", "3", "--years", &years, "--run", "1"];
+    let arguments =
+        ["sample", "fixed.toml", "--of", "G", "--runs", "3", "--years", &years, "--run", "1", "-v"];
     let said = callboard_on(files, &arguments);
     // A may strike at 10, 20, 30 and 40 h, B 8 h after it was whole: B from 8 to 14 h, A from 20 to 35 h, passing over B's
     // 22 and 30 h, and B from 38 to 44 h.
     let lines =
         said.out.lines().filter(|line| line.contains("node-power-off") || line.contains("node-start"));
     let times: Vec<_> = lines.map(|line| line.split("  N1").next().unwrap().trim()).collect();
-    assert_eq!(
-        times,
-        ["8h 0m 0s", "14h 0m 0s", "20h 0m 0s", "35h 0m 0s", "38h 0m 0s", "44h 0m 0s"],
-        "{}",
-        said.err
-    );
+    assert_eq!(times, ["8 h", "14 h", "20 h", "35 h", "38 h", "44 h"], "{}", said.err);
 }
 
 #[test]
@@ -295,7 +291,7 @@ final = {{ App = \"Online\" }}
             ("it.toml".to_owned(), estate.clone().into_bytes()),
             ("s.toml".to_owned(), scenario.into_bytes()),
         ];
-        callboard_on(Overlay(files.into()), &["run", "s.toml"])
+        callboard_on(Overlay(files.into()), &["run", "s.toml", "-v"])
     };
     let line = |at: u64, verb: &str| format!("[[script]]\nat = {at}\ndo = \"{verb}\"\ntarget = \"N2\"\n");
     let losses: Vec<String> = (69_000..73_000).step_by(250).map(|at| line(at, "node-power-off")).collect();

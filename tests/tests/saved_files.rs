@@ -180,7 +180,7 @@ fn stored_results_are_read_however_they_were_saved() {
         assert_eq!(with("parts", encode(&joined, Encoding::Utf16Le), &["merge", "parts"]).out, whole);
     }
     let other = second(read(RATES).replace("8000h", "8001h"));
-    assert!(with("parts", format!("{first}{other}"), &["merge", "parts"]).err.contains("another sample"));
+    assert!(with("parts", format!("{first}{other}"), &["merge", "parts"]).err.contains("a different sample"));
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn seed_046_without_sql_server_nothing_about_it_is_judged_and_nothing_is_passed(
 }
 
 fn compared() -> String {
-    said(&["compare", "scenarios/estates/k2.toml", "scenarios/estates/k2d.toml"])
+    said(&["compare", "-v", "scenarios/estates/k2.toml", "scenarios/estates/k2d.toml"])
 }
 
 /// The lines of a row's cells.
@@ -96,7 +96,7 @@ fn seed_013_compare_prints_five_rows_and_both_columns() {
     let text = compared();
     let mut lines = text.lines().skip_while(|line| !line.trim_start().starts_with("same  "));
     assert!(lines.next().is_some());
-    let head: Vec<&str> = lines.skip_while(|line| !line.starts_with("1 ")).take(5).collect();
+    let head: Vec<&str> = lines.filter(|line| line.starts_with(|c: char| c.is_ascii_digit())).collect();
     for (number, line) in (1..).zip(&head) {
         assert!(line.starts_with(&format!("{number} ")), "{line}");
     }

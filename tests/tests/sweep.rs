@@ -74,13 +74,27 @@ fn a_counter_example_is_facts_with_rules_and_breaks_the_same_promise_when_it_is_
     std::fs::write(folder.join("estate.toml"), format!("{k2}{promises}")).unwrap();
     let (estate, found) = (folder.join("estate.toml"), folder.join("found.toml"));
     let (estate, found) = (estate.to_str().unwrap(), found.to_str().unwrap());
-    let said = callboard(&["sweep", estate, "--only", "nodes", "--counterexample", found, "--force"]);
+    let said = callboard(&[
+        "sweep",
+        estate,
+        "--only",
+        "nodes",
+        "--counterexample",
+        found,
+        "--force",
+        "--show=promises",
+    ]);
     assert_eq!(said.code, 1, "{said:?}");
-    let facts: Vec<&str> = said.out.lines().filter(|line| line.starts_with("      ")).collect();
+    let facts: Vec<&str> = said
+        .out
+        .lines()
+        .skip_while(|line| *line != "promises")
+        .filter(|line| line.starts_with("    "))
+        .collect();
     assert!(facts.len() > 15, "{}", said.out);
     for fact in facts {
-        let time = fact.split_whitespace().next().unwrap();
-        assert!(time.ends_with('s') && time.starts_with(|c: char| c.is_ascii_digit()), "{fact}");
+        let time = fact.trim().split("  ").next().unwrap();
+        assert!(time.ends_with(['s', 'n']) && time.starts_with(|c: char| c.is_ascii_digit()), "{fact}");
         assert!(fact.ends_with(']') && fact.contains(" [") && !fact.contains("[]"), "{fact}");
     }
     let broken: Vec<&str> = said.out.lines().filter_map(|line| line.strip_prefix("  BROKEN ")).collect();
@@ -89,7 +103,7 @@ fn a_counter_example_is_facts_with_rules_and_breaks_the_same_promise_when_it_is_
         let run = callboard(&["run", &file]);
         assert_eq!(run.code, 1, "{run:?}");
         assert!(
-            run.out.contains(&format!("FAILED promise: {promise} (broken at ")),
+            run.out.contains(&format!("expects `promise: {promise}`. Found: broken at ")),
             "{promise}\n{}",
             run.out
         );
@@ -112,10 +126,10 @@ fn copy(from: &std::path::Path, to: &std::path::Path) {
 
 #[test]
 fn the_words_are_those_of_somebody_who_runs_clusters_and_nothing_is_claimed_beyond_them() {
-    let said = sweep(k2(&promise("120s", "any-two-faults")), &["--only", "nodes,resources"]);
+    let said = sweep(k2(&promise("120s", "any-two-faults")), &["--only", "nodes,resources", "-v"]);
     assert!(!said.out.to_lowercase().contains("prove"), "{}", said.out);
     for part in
-        ["points of failure", "visited in", "complete  yes", "not modelled: ", "after node-power-off N1"]
+        ["outages by fault", "visited in", "complete  yes", "not simulated", "after node-power-off N1"]
     {
         assert!(said.out.contains(part), "{part}\n{}", said.out);
     }
@@ -228,11 +242,11 @@ fn chance_takes_every_course_and_a_counter_example_tells_which() {
         let scenario = every["promises"][0]["counterexample"]["scenario"].as_str().unwrap();
         assert!(scenario.contains(choice), "{scenario}");
         let said = run_beside(estate, scenario);
-        assert!(said.code == 1 && said.out.contains("FAILED promise: "), "{said:?}");
+        assert!(said.code == 1 && said.out.contains("expects `promise: "), "{said:?}");
         let (without, _) = scenario.split_once("\n[[choice]]").unwrap();
         let (_, expect) = scenario.split_once("\n[expect]").unwrap();
         let said = run_beside(estate, &format!("{without}\n[expect]{expect}"));
-        assert!(!said.out.contains("FAILED promise: "), "{said:?}");
+        assert!(!said.out.contains("expects `promise: "), "{said:?}");
     }
 }
 

@@ -21,6 +21,7 @@ const EXPECTS: &str = "title = \"too much\"\nestate = \"estates/k2.toml\"\n\
 
 const CALLS: &[(&str, &[&str])] = &[
     ("validate", &["validate", K2D]),
+    ("validate-short", &["validate", UNORDERED]),
     ("validate-many", &["validate", "scenarios/ssis/registry-key", "--only", "SSIS018,SSIS010"]),
     ("validate-suggest", &["validate", UNORDERED, "--suggest"]),
     ("show-harm", &["validate", "--show-harm", "SSIS015"]),
@@ -53,6 +54,10 @@ fn what_people_read_is_what_the_goldens_say() {
     let files = [(UNORDERED, unordered), (FAILING, EXPECTS.to_owned())];
     let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into());
     for (name, arguments) in CALLS {
+        let has_sections = !["lesson", "explain", "rules"].contains(&arguments[0])
+            && !["verify", "--suggest", "--show-harm", "--diff"].iter().any(|word| arguments.contains(word));
+        let arguments =
+            &[*arguments, if has_sections && *name != "validate-short" { &["-v"] } else { &[] }].concat();
         let said = match arguments.contains(&UNORDERED) || arguments.contains(&FAILING) {
             true => callboard_on(files.clone(), arguments),
             false => callboard(arguments),

@@ -307,7 +307,7 @@ fn shell_words(line: &str) -> Vec<String> {
 
 #[test]
 fn a_report_reads_as_its_golden() {
-    assert_golden("what-if-text", &what_if(K2, "node-power-off N1 --then node-start N1").out);
+    assert_golden("what-if-text", &what_if(K2, "node-power-off N1 --then node-start N1 -v").out);
     assert_golden("what-if-lines", &what_if(K2, "node-power-off N1 --format lines").out);
     assert_golden("what-if-diff", &what_if(K2, "move SSIS to=N2 --at 90s --diff").out);
 }
@@ -347,7 +347,7 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
         ),
         (
             "node-power-off N1 --then node-start N1 --then fail SSIS --at 20s",
-            "at 20s the cluster has not settled yet for what comes before `fail SSIS`; leave its `--at` out, or give what comes before it a moment of its own",
+            "still recovering from the step before `fail SSIS`",
         ),
         (
             "file-edit C:\\x.xml",
@@ -388,7 +388,7 @@ fn what_is_no_estate_is_refused() {
         files.0.insert(MINE.to_owned(), text.as_bytes().to_vec());
         let said = callboard_on(files, &["what-if", MINE, "node-power-off", "N1"]);
         assert_eq!(said.code, 2, "{text}");
-        assert!(said.err.ends_with("cannot be played: mend its errors first\n"), "{text}\n{}", said.err);
+        assert!(said.err.contains("callboard: fix the errors in "), "{text}\n{}", said.err);
         assert!(said.err.contains("error["), "{text}\n{}", said.err);
     }
 }
@@ -411,11 +411,14 @@ fn standard_input_is_an_estate_whatever_is_wrong_with_it() {
         callboard_on(Input(std::cell::Cell::new(Some(text.as_bytes().to_vec()))), words)
     };
     let k2 = std::fs::read_to_string(workspace().join(K2)).unwrap();
-    assert_eq!(ask(&k2, &["what-if", "-", "node-power-off", "N1"]).out, what_if(K2, "node-power-off N1").out);
+    assert_eq!(
+        ask(&k2, &["what-if", "-", "node-power-off", "N1", "--format=lines"]).out,
+        what_if(K2, "node-power-off N1 --format lines").out
+    );
     let broken = ask(&k2.replace("[[group]]", "[[gruop]]"), &["what-if", "-", "node-power-off", "N1"]);
     assert!(broken.err.contains("no key is named `gruop` here"), "{}", broken.err);
-    let same = ask(&k2, &["diff", "-", "-"]);
-    assert!(same.out.ends_with("the same in 40 of 40 courses\n"), "{}{}", same.out, same.err);
+    let same = ask(&k2, &["diff", "-", "-", "-v"]);
+    assert!(same.out.ends_with("no difference in 40 of 40 cases\n"), "{}{}", same.out, same.err);
 }
 
 #[test]
@@ -465,7 +468,7 @@ fn what_waits_for_its_time_is_told_and_played_only_up_to_a_horizon() {
     );
     let mut files = Overlay::default();
     files.0.insert(MINE.to_owned(), estate.replace(group, &failback).into_bytes());
-    let line = ["what-if", MINE, "node-power-off", "N1", "--then", "node-start", "N1"];
+    let line = ["what-if", MINE, "node-power-off", "N1", "--then", "node-start", "N1", "-v"];
     let at_rest = callboard_on(files.clone(), &line).out;
     assert!(at_rest.contains("the failback window of SQLG opens"), "{at_rest}");
     assert!(!at_rest.contains("failed back"), "{at_rest}");

@@ -1,4 +1,4 @@
-//! What became of a scenario: it was played, or its estate cannot exist; and whether that was expected.
+//! What became of a scenario: it was simulated, or its estate cannot exist; and whether that was expected.
 
 use callboard_sim::choices::Seeded;
 use callboard_sim::judge::Judgement;
@@ -24,13 +24,13 @@ pub struct Outcome {
 /// What came of a scenario.
 #[derive(Debug)]
 pub enum Course {
-    /// It was played.
+    /// It was simulated.
     Played(Box<Played>),
-    /// Windows clustering would refuse its estate, so nothing was played.
+    /// Windows clustering would refuse its estate, so nothing was simulated.
     Refused(Refusal),
 }
 
-/// A scenario that was played.
+/// A scenario that was simulated.
 #[derive(Debug)]
 pub struct Played {
     /// The scenario.
@@ -39,17 +39,17 @@ pub struct Played {
     pub run: Run,
 }
 
-/// How scenarios are played and judged.
+/// How scenarios are simulated and judged.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Terms {
-    /// What chance is drawn from; without it everything takes its textbook course.
+    /// The seed for random times and choices; without it they have typical values.
     pub seed: Option<u64>,
     /// A finding of this severity or above that a scenario does not expect fails it.
     pub fail_on: Severity,
 }
 
 impl Outcome {
-    /// Reads a scenario and plays it. The report alone when it cannot be read as it was meant.
+    /// Reads a scenario and simulates it. The report alone when it cannot be read as it was meant.
     pub fn of(files: &dyn Files, path: &str, terms: Terms) -> Result<Outcome, Report> {
         let (report, stage) = stage(files, path);
         let expected = match &stage {
@@ -113,9 +113,18 @@ impl Outcome {
             text: "a rehearsal".to_owned(),
             held: false,
             at: None,
-            detail: "nothing was played: Windows clustering would refuse this estate".to_owned(),
+            detail: "not simulated: Windows would reject this cluster".to_owned(),
         });
         self.on_findings.iter().cloned().chain(wanted).collect()
+    }
+
+    /// The line of the file on which one of [`Outcome::judgements`] is expected.
+    pub(crate) fn line_of_expectation(&self, number: usize) -> Option<usize> {
+        let Course::Played(played) = &self.course else { return None };
+        let places = &played.rehearsal.places;
+        // One line stands for all promises.
+        let place = places.get(number.checked_sub(self.on_findings.len())?).or(places.last())?;
+        Some(self.report.sources.position(*place).line)
     }
 
     /// `pass`, `fail` or `unknown`.

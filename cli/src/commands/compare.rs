@@ -5,50 +5,65 @@ use std::path::{Path, PathBuf};
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::subject::Lacks;
 
-use super::{Format, playable};
+use super::playable;
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
+use crate::output::answer::AnswerV1;
 use crate::output::comparison::ColumnsV1;
 use crate::output::comparison::table::{Column, table};
-use crate::output::write_json;
 use crate::render;
 
-/// Measure the documentation's trade-off table: SSIS in the group of SQL Server, or in a group of its own
+/// Compare SSIS in the SQL Server role with SSIS in a separate role
 ///
-/// Every cell comes from runs of the estates: nothing happens, each node is lost, SQL Server fails once, SSIS is
-/// moved. Which column an estate belongs to is read from it; the table says so where it differs.
+/// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server, and while
+/// SSIS moves.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::comparison::SECTIONS)))]
 pub struct Args {
-    /// The estate with both in one group
+    /// The estate with SSIS in the SQL Server role
     same: PathBuf,
-    /// The estate with SSIS in a group of its own
+    /// The estate with SSIS in a separate role
     different: PathBuf,
     /// The estate with SSIS outside the cluster: a third column
     standalone: Option<PathBuf>,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Reads, simulates, renders.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let same = column(&args.same, io)?;
-    let different = column(&args.different, io)?;
-    let standalone = args.standalone.as_ref().map(|path| column(path, io)).transpose()?;
-    let table = table(&ColumnsV1 { same, different, standalone });
-    match args.format {
-        Format::Json => write_json(&table, io.out)?,
-        Format::Text => render::comparison::render(&table, io.out)?,
-    }
+    let mut problems = AnswerV1::default();
+    let same = column(&args.same, &mut problems, io)?;
+    let different = column(&args.different, &mut problems, io)?;
+    let standalone = args.standalone.as_ref().map(|path| column(path, &mut problems, io)).transpose()?;
+    let columns = ColumnsV1 { same, different, standalone };
+    let table = table(&columns);
+    let mut answer = answer::compare::of(&columns, &table);
+    problems.sentences.dedup();
+    answer.sentences.extend(problems.sentences);
+    answer.to_do.splice(..0, problems.to_do);
+    args.view.write(
+        args.format,
+        &answer,
+        || &table,
+        (render::comparison::SECTIONS, &|name, out| render::comparison::section(&table, name, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }
 
 /// An estate, measured.
-fn column(path: &Path, io: &mut Io<'_>) -> Result<Column, Error> {
+fn column(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
     let path = inputs::file(path, io)?;
-    let estate = playable(&path, io)?;
+    let (estate, report) = playable(&path, io)?;
+    answer::add_problems_of_estate(problems, &path, &estate, &report);
     match Measured::of(&estate) {
         Ok(measured) => Ok(Column { path, measured }),
         Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: in_words(lacks) }),

@@ -1,16 +1,20 @@
 //! `diff`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use crate::analysis::outcome::{Outcome, Terms};
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::progress::Progress;
+use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
 use callboard_validator::check;
 use callboard_validator::files::Origin;
 use callboard_validator::source::input::FileFormat;
 
-use super::{Format, cannot_simulate, what_if};
+use super::{cannot_simulate, what_if};
 use crate::analysis::difference::{EndState, estates, runs};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -18,23 +22,24 @@ use crate::inputs;
 use crate::io::Io;
 use crate::output::diff::DiffV1;
 use crate::output::runs::RunsV1;
-use crate::output::write_json;
 use crate::render;
 
-/// Compare two estates over every single fault, or two runs: what starts and what stops working
+/// Show what gets better or worse between two estates, or two runs
 ///
-/// Estates are compared when nothing happens and after each single fault that `sweep` knows (docs/sweep.md), each time
-/// when the cluster is at rest; every client then asks for msdb and for the file system. Runs are two scenarios, or what `run` or `what-if` wrote with `--format json`; those of one
-/// title are compared. Differences are no failure: it ends with 0.
+/// Estates are compared in normal operation and after each single fault. Runs are scenarios, or the JSON output of `run`
+/// or `what-if`; they are paired by title or file name. The exit code is 0 whatever differs.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(&["differences"])))]
 pub struct Args {
-    /// An estate, a scenario, or the JSON of runs
+    /// Before: an estate, a scenario, or the JSON of runs
     a: PathBuf,
-    /// Another of the same kind
+    /// After: a file of the same kind
     b: PathBuf,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// What a file is.
@@ -47,8 +52,16 @@ enum Compared {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let (a, b) = (inputs::file(&args.a, io)?, inputs::file(&args.b, io)?);
+    let mut services = BTreeSet::new();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
         (Compared::Estate(of_a), Compared::Estate(of_b)) => {
+            services.extend(
+                of_a.groups
+                    .ids()
+                    .flat_map(|role| impact::services(&of_a, role))
+                    .map(|one| of_a.resources[one].name.clone()),
+            );
+            let _progress = Progress::start("trying each fault", io);
             estates::compare(*of_a, *of_b).map_err(|count| too_many(&a, count))?
         }
         (Compared::Runs(of_a), Compared::Runs(of_b)) => runs::compare(of_a, of_b),
@@ -58,11 +71,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
-    let answer = DiffV1::of(a, b, comparison);
-    match args.format {
-        Format::Json => write_json(&answer, io.out)?,
-        Format::Text => render::diff::render(&answer, io.out)?,
-    }
+    let result = DiffV1::of(a, b, comparison);
+    let answer = answer::diff::of(&result, &|name| services.contains(name));
+    args.view.write(
+        args.format,
+        &answer,
+        || &result,
+        (&["differences"], &|_, out| render::diff::render(&result, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }
 
@@ -76,7 +93,7 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
     if check::is_scenario_text(&text) {
         return scenario(name, io).map(Compared::Runs);
     }
-    let chain = what_if::chain(name, &[], None, io)?;
+    let chain = what_if::question(name, &[], None, io)?.chain;
     Ok(Compared::Estate(Box::new(chain.scenario.estate)))
 }
 
@@ -94,7 +111,7 @@ fn scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, E
 fn too_many(path: &str, TooMany(count): TooMany) -> Error {
     Error::TooMany {
         name: path.to_owned(),
-        found: format!("{count} faults that could strike; {MOST_FAULTS} at most are played"),
-        help: "compare what-ifs of the faults that matter",
+        found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
+        help: "compare the JSON of `what-if` for the faults that matter",
     }
 }

@@ -9,7 +9,8 @@ use callboard_validator::files::Origin;
 use callboard_validator::source::input::{self, FileFormat, ReadError};
 use serde::Deserialize;
 
-use super::Format;
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -17,18 +18,20 @@ use crate::inputs;
 use crate::io::Io;
 use crate::output::sample::SampleV1;
 use crate::output::shard::{ShardV1, StudyV1};
-use crate::output::write_json;
 use crate::render;
 
-/// Add up the shards of a sample: the same result as one process
+/// Combine the parts of a sample that ran on several computers
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::sample::SECTIONS)))]
 pub struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]
     shards: Vec<PathBuf>,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Reads, adds up, renders.
@@ -44,15 +47,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let study = first.study.clone();
     let wrong = |why: String| Error::Unreadable { name: name_of(&args.shards[0]), why };
     let confidence =
-        study.confidence().ok_or_else(|| wrong("its confidence is none that is known".to_owned()))?;
+        study.confidence().ok_or_else(|| wrong("its confidence level is not supported".to_owned()))?;
     let (tally, complete) = add_up(&shards).map_err(wrong)?;
     let Some(sample) = SampleV1::of(&study, confidence, &tally, complete) else {
         return Err(Error::NothingLived { name: study.path });
     };
-    match args.format {
-        Format::Json => write_json(&sample, io.out)?,
-        Format::Text => render::sample::render(&sample, io.out)?,
-    }
+    args.view.write(
+        args.format,
+        &answer::sample::of(&sample),
+        || &sample,
+        (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }
 
@@ -101,7 +107,7 @@ fn add_up(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
         let study = StudyV1 { path: first.study.path.clone(), ..shard.study.clone() };
         if study != first.study || of != first.shard[1] {
             return Err(format!(
-                "shard {number}/{of} is of another sample than shard {}/{}",
+                "shard {number}/{of} belongs to a different sample than shard {}/{}",
                 first.shard[0], first.shard[1]
             ));
         }

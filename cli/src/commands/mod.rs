@@ -5,6 +5,7 @@ pub mod diff;
 pub mod explain;
 pub mod hop;
 pub mod lesson;
+pub(crate) mod manual;
 pub mod merge;
 pub mod options;
 pub mod rules;
@@ -30,13 +31,8 @@ use crate::text::printable;
 pub use options::{FailOn, Format, verbs as asked};
 pub use validate::{show_harm, suggest};
 
-/// Reads an estate that is to be simulated.
-fn playable(name: &str, io: &mut Io<'_>) -> Result<Estate, Error> {
-    playable_with_report(name, io).map(|(estate, _)| estate)
-}
-
-/// The same, with what its validation found.
-fn playable_with_report(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+/// Reads an estate that is to be simulated, with what its validation found.
+fn playable(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
     match report.estate.take() {
         Some(estate) if Error::unreadable(&report, name).is_none() => {

@@ -17,13 +17,13 @@ use crate::render;
 /// List every rule
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
-    /// Print what becomes of every rule of the WSFC sheet instead, as Markdown
+    /// List the clustering rules and how callboard covers them, as Markdown
     #[arg(long, conflicts_with = "format")]
     fidelity: bool,
-    /// Print what carries each statement of the source page instead, as Markdown
+    /// List the steps of Microsoft's procedure and how callboard covers them, as Markdown
     #[arg(long, conflicts_with_all = ["format", "fidelity"])]
     coverage: bool,
     /// Print where the rules come from

@@ -2,11 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
 
 use crate::analysis::outcome::{Outcome, Terms};
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::progress::Progress;
 use callboard_validator::check;
 use callboard_validator::files::{Files, Origin};
+use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
@@ -18,24 +21,26 @@ use crate::export::junit_of_runs;
 use crate::inputs::{self, InFolder, Input};
 use crate::io::Io;
 use crate::output::runs::RunsV1;
-use crate::output::write_json;
 use crate::render;
 
-/// Rehearse scenarios and judge what they expect
+/// Simulate scenarios and check their expected results
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::run::SECTIONS)))]
 pub struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
     scenarios: Vec<PathBuf>,
-    /// Draw what is left to chance from this seed; without it everything takes its textbook course
+    /// Seed for random times and choices (default: typical values)
     #[arg(long)]
     seed: Option<u64>,
-    /// A finding of this severity or above that the scenario does not expect fails it
+    /// Fail a scenario on unexpected findings of this severity or above
     #[arg(long, value_enum, default_value_t)]
     fail_on: FailOn,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: RunsFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// How rehearsals are written.
@@ -46,6 +51,8 @@ enum RunsFormat {
     Text,
     /// For programs.
     Json,
+    /// The answer alone, in at most 30 lines.
+    Brief,
     /// JUnit XML, for build servers: a suite for each scenario, a case for each expectation.
     Junit,
 }
@@ -53,12 +60,12 @@ enum RunsFormat {
 /// Reads, simulates, judges, renders.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (names, in_folders) = names(args, io)?;
-    let mut progress = Progress::new(names.len(), io.watched);
+    let (progress, all) = (Progress::start("simulating scenarios", io), names.len() as u64);
     let terms = Terms { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
-    for name in names {
-        progress.at(&name, io)?;
+    for (name, done) in names.into_iter().zip(0..) {
+        progress.at(done, all);
         let is_typed = !in_folders.contains(&name);
         let in_folder = InFolder(io.files.as_ref());
         let files: &dyn Files = if is_typed { io.files.as_ref() } else { &in_folder };
@@ -66,21 +73,19 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
                 if let Some(error) = Error::unreadable(&report, &name).filter(|_| is_typed) {
-                    progress.done(io)?;
                     return Err(error);
                 }
                 unreadable.push((name, report));
             }
         }
     }
-    progress.done(io)?;
+    drop(progress);
+    let mut write = |format| write(&args.view, format, (&outcomes, &unreadable), args.seed, io);
     match args.format {
-        RunsFormat::Json => write_json(&RunsV1::of(&outcomes).with_unreadable(&unreadable), io.out)?,
+        RunsFormat::Text => write(AnswerFormat::Text)?,
+        RunsFormat::Json => write(AnswerFormat::Json)?,
+        RunsFormat::Brief => write(AnswerFormat::Brief)?,
         RunsFormat::Junit => junit_of_runs::write(&outcomes, &unreadable, io.out)?,
-        RunsFormat::Text if outcomes.len() == 1 && unreadable.is_empty() => {
-            render::run::render(&outcomes[0], io)?;
-        }
-        RunsFormat::Text => render::suite::render(&outcomes, &unreadable, io)?,
     }
     for (_, report) in &unreadable {
         render::findings::diagnostics(report, Severity::Error, io.colour, io.err)?;
@@ -90,6 +95,34 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (true, true) => Exit::Ok,
         (true, false) => Exit::Failed,
     })
+}
+
+/// Writes the result of one scenario or of a suite.
+pub(super) fn write(
+    view: &View,
+    format: AnswerFormat,
+    (outcomes, unreadable): (&[Outcome], &[(String, Report)]),
+    seed: Option<u64>,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let answer = answer::runs::of(outcomes, unreadable, seed);
+    let result = || RunsV1::of(outcomes).with_unreadable(unreadable);
+    match (outcomes, unreadable) {
+        ([one], []) => view.write(
+            format,
+            &answer,
+            result,
+            (render::run::SECTIONS, &|name, out| render::run::section(one, name, out)),
+            io,
+        ),
+        _ => view.write(
+            format,
+            &answer,
+            result,
+            (&["expectations"], &|_, out| render::suite::section(outcomes, unreadable, out)),
+            io,
+        ),
+    }
 }
 
 /// The scenarios, and those of them that a folder holds. One of these that can't be read does not stop the others.
@@ -118,38 +151,4 @@ fn names(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>)
         }
     }
     Ok((names, in_folders))
-}
-
-/// One line on a terminal, once a suite takes longer than a second.
-struct Progress {
-    total: usize,
-    count: usize,
-    started: Instant,
-    shown: bool,
-    watched: bool,
-}
-
-impl Progress {
-    const PATIENCE: Duration = Duration::from_secs(1);
-
-    fn new(total: usize, watched: bool) -> Self {
-        Progress { total, count: 0, started: Instant::now(), shown: false, watched }
-    }
-
-    fn at(&mut self, name: &str, io: &mut Io<'_>) -> Result<(), Error> {
-        self.count += 1;
-        if self.watched && self.started.elapsed() > Self::PATIENCE {
-            self.shown = true;
-            write!(io.err, "\r\x1b[2K{}/{} {}", self.count, self.total, render::printable(name))?;
-            io.err.flush()?;
-        }
-        Ok(())
-    }
-
-    fn done(&mut self, io: &mut Io<'_>) -> Result<(), Error> {
-        if self.shown {
-            write!(io.err, "\r\x1b[2K")?;
-        }
-        Ok(())
-    }
 }

@@ -14,10 +14,12 @@ use callboard_sim::sample::simulated_run::{RunSimulator, TracedRun};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
-use super::playable_with_report;
+use super::playable;
 use crate::analysis::sampling::simulate::{self, SamplingOptions};
 use crate::analysis::sampling::subject::subject;
 use crate::analysis::sampling::{fingerprint, shard_range};
+use crate::answer;
+use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::lines;
@@ -25,70 +27,61 @@ use crate::inputs;
 use crate::io::Io;
 use crate::output::sample::{LifeV1, RareV1, SampleV1};
 use crate::output::shard::{ShardV1, StudyV1, per_mille};
-use crate::output::{write_json, write_json_line};
+use crate::output::write_json_line;
 use crate::render;
 
 /// The most records that `--run` shows.
 const MOST_RECORDS: usize = 200_000;
 
-/// Draw whole lives of an estate: how often it fails, for how long, and of what
+/// Estimate downtime per year: how often roles fail, for how long and why
 ///
-/// What fails, and how soon it is mended, is in the estate's `[rates]`. Each life begins with everything whole and has
-/// a number; the same seed and number give the same life, on however many threads.
+/// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working. The same
+/// seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::sample::SECTIONS)))]
 pub struct Args {
     /// The estate
     estate: PathBuf,
-    /// How many lives
+    /// Number of runs to simulate
     #[arg(long, default_value_t = 1000)]
     runs: u64,
-    /// How long each is, in years of 365 days
+    /// Length of each run, in years of 365 days
     #[arg(long, default_value_t = 1.0)]
     years: f64,
-    /// What chance is drawn from
+    /// Seed for random times and choices
     #[arg(long, default_value_t = 0)]
     seed: u64,
-    /// What is to be available: a group or a resource, several of them, `quorum`, or `nodes`; without it every group
+    /// What must be available: roles, resources, `quorum` or `nodes` (default: every role)
     #[arg(long = "of", value_name = "NAME")]
     names: Vec<String>,
-    /// One of them is enough
+    /// Count it as available while at least one name of `--of` is online
     #[arg(long)]
     any: bool,
-    /// How surely intervals hold the truth, in per cent
+    /// Confidence level in percent
     #[arg(long, value_enum, default_value_t)]
     confidence: ConfidenceLevel,
-    /// Stop as soon as the unavailability is known to so many per cent
+    /// Stop as soon as the downtime is known to within this percentage
     #[arg(long, value_name = "PERCENT", conflicts_with = "shard", value_parser = percent)]
     precision: Option<f64>,
-    /// Where outages are too rare for plain lives: cycles from whole to whole, with failures made more frequent once one
-    /// has struck, and weighed. Each run is a thousand cycles; `--years` does not matter
+    /// For rare outages: simulate more failures than normal, then correct the result. A run is 1,000 cycles of
+    /// failure and repair; `--years` is ignored
     #[arg(long, conflicts_with_all = ["shard", "run"])]
     rare: bool,
-    /// Tell one life by its number, with everything that happens in it, instead of adding up many
+    /// Show the run with this number instead of the statistics
     #[arg(long, value_name = "I", conflicts_with_all = ["shard", "precision", "threads"])]
     run: Option<u64>,
-    /// How many threads; without it one for each core
+    /// Number of threads; the result is the same (default: one per core)
     #[arg(long)]
     threads: Option<usize>,
-    /// Live a part of all lives and write it as a line for `merge`: the part, from 0, and how many there are. Only
-    /// `/N`: the part is told by SLURM_ARRAY_TASK_ID or JOB_COMPLETION_INDEX
+    /// Simulate part I of N, counted from 0, and write it for `merge`. With `/N` alone, I comes from
+    /// SLURM_ARRAY_TASK_ID or JOB_COMPLETION_INDEX
     #[arg(long, value_name = "I/N")]
     shard: Option<String>,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: SampleFormat,
-}
-
-/// How results are written.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-enum SampleFormat {
-    /// For people.
-    #[default]
-    Text,
-    /// For programs.
-    Json,
-    /// With `--run`: one line for each fact.
-    Lines,
+    format: LinesFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Confidences with a known quantile.
@@ -120,7 +113,7 @@ impl From<ConfidenceLevel> for Confidence {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let path = inputs::file(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
-    let (estate, report) = playable_with_report(&path, io)?;
+    let (estate, report) = playable(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;
     let length = if args.rare { rare::LENGTH } else { run_length(args.years)? };
     let study =
@@ -129,10 +122,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(number) = args.run {
         return show_one_run(args, number, &study, &described, io);
     }
-    if args.format == SampleFormat::Lines {
-        let help = "lines tell one life: say which with `--run`".to_owned();
-        return Err(Error::Usage { what: "--format lines", help });
-    }
+    let Some(format) = args.format.of_answer() else {
+        return Err(Error::Usage {
+            what: "--format lines",
+            help: "it shows one run: choose it with `--run`".to_owned(),
+        });
+    };
     let options = SamplingOptions {
         lives: shard_range::share(args.runs, shard.unwrap_or([0, 1])),
         seed: args.seed,
@@ -144,13 +139,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let drawn = simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
         let rare = RareV1::of(&described, options.confidence, &drawn.sum, drawn.complete)
             .ok_or_else(|| no_runs(path, io))?;
-        match args.format {
-            SampleFormat::Json => write_json(&rare, io.out)?,
-            SampleFormat::Text | SampleFormat::Lines => render::sample::rare(&rare, io.out)?,
-        }
+        args.view.write(
+            format,
+            &answer::sample::of_rare(&rare),
+            || &rare,
+            (&["statistics"], &|_, out| render::sample::rare(&rare, out)),
+            io,
+        )?;
         return Ok(Exit::Ok);
     }
     let drawn = simulate::runs(&options, &study, io)?;
+    if args.view.verbose {
+        // It depends on the threads, so it is no part of the result.
+        writeln!(io.err, "cache {} kB", drawn.cache_bytes.div_ceil(1024))?;
+    }
     if let Some(shard) = shard {
         let line = ShardV1::of(described, shard, drawn.complete, &drawn.sum);
         write_json_line(&line, io.out)?;
@@ -159,10 +161,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(sample) = SampleV1::of(&described, options.confidence, &drawn.sum, drawn.complete) else {
         return Err(no_runs(path, io));
     };
-    match args.format {
-        SampleFormat::Json => write_json(&sample, io.out)?,
-        SampleFormat::Text | SampleFormat::Lines => render::sample::render(&sample, io.out)?,
-    }
+    args.view.write(
+        format,
+        &answer::sample::of(&sample),
+        || &sample,
+        (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }
 
@@ -180,18 +185,21 @@ fn show_one_run(
     let described =
         &StudyV1 { length_ms: cut_at.map_or(described.length_ms, |at| at.0), ..described.clone() };
     let estate = study.scenario.in_force(last.estate);
-    match args.format {
-        SampleFormat::Lines => lines::write(estate, &trace, io.out)?,
-        SampleFormat::Json => write_json(
-            &LifeV1 { complete: cut_at.is_none(), ..LifeV1::of(described, number, estate, &life, &trace) },
-            io.out,
+    let result =
+        |trace| LifeV1 { complete: cut_at.is_none(), ..LifeV1::of(described, number, estate, &life, trace) };
+    match args.format.of_answer() {
+        None => lines::write(estate, &trace, io.out)?,
+        Some(format) => args.view.write(
+            format,
+            &answer::sample::of_run(&result(&[])),
+            || result(&trace),
+            (&["timeline"], &|_, out| render::sample::life(described, number, estate, (&life, &trace), out)),
+            io,
         )?,
-        SampleFormat::Text => render::sample::life(described, number, estate, (&life, &trace), io.out)?,
     }
     if let Some(at) = cut_at {
-        let to = if args.format == SampleFormat::Text { &mut *io.out } else { &mut *io.err };
         writeln!(
-            to,
+            io.err,
             "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MOST_RECORDS}",
             trace.len()
         )?;
@@ -214,9 +222,10 @@ fn run_length(years: f64) -> Result<Millis, Error> {
     let length = years * Millis::hours(24 * 365).0 as f64;
     match length.is_finite() && length >= 1.0 {
         true => Ok(Millis(length.round() as u64)),
-        false => {
-            Err(Error::Usage { what: "--years", help: "the length of a life, such as 1 or 0.5".to_owned() })
-        }
+        false => Err(Error::Usage {
+            what: "--years",
+            help: "write the length of a run, such as 1 or 0.5".to_owned(),
+        }),
     }
 }
 
@@ -224,30 +233,23 @@ fn cannot_sample(path: &str, unfit: CannotSample) -> Error {
     match unfit {
         CannotSample::NothingFails => Error::NothingToMeasure {
             name: path.to_owned(),
-            lacks: "nothing that fails: state `[rates]` with `mttf` and `mttr`",
+            lacks: "no failure rates: add `[rates]` with `mttf` and `mttr`",
         },
         CannotSample::TooMuchFails(count) => Error::TooMany {
             name: path.to_owned(),
-            found: format!(
-                "{count} different failures and repairs, the most that are played is {}",
-                u16::MAX
-            ),
-            help: "leave out what cannot matter",
+            found: format!("{count} different failures and repairs, and the limit is {}", u16::MAX),
+            help: "remove some from `[rates]`",
         },
-        CannotSample::NotMemoryless(_) => Error::Usage {
-            what: "--rare",
-            help:
-                "every `mttf` must be exponential: only then can failures be made more frequent and weighed"
-                    .to_owned(),
-        },
+        CannotSample::NotMemoryless(_) => {
+            Error::Usage { what: "--rare", help: "it needs every `mttf` to be exponential".to_owned() }
+        }
         CannotSample::TellsTime => Error::Usage {
             what: "--rare",
-            help: "the estate has failback windows: no two states are the same at different times of day"
-                .to_owned(),
+            help: "it does not work with failback windows, which depend on the time of day".to_owned(),
         },
         CannotSample::TooLong(_) => Error::Usage {
             what: "--years",
-            help: "a life is at most 139 years; ask for more `--runs`".to_owned(),
+            help: "a run is at most 139 years; ask for more `--runs`".to_owned(),
         },
     }
 }

@@ -10,6 +10,7 @@ use super::rules::RulesV1;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
+use crate::output::answer::{AnswerV1, Answered};
 use crate::output::comparison::ComparisonV1;
 use crate::output::diff::DiffV1;
 use crate::output::explain::ExplainV1;
@@ -29,7 +30,7 @@ use crate::output::write_json;
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// estate, scenario, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, lesson, sample, rare, life, shard or sweep
+    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 
@@ -40,30 +41,32 @@ pub type NamedSchema = (&'static str, fn() -> Schema);
 pub const SCHEMAS: [NamedSchema; 19] = [
     ("estate", schema_of::<EstateDocument>),
     ("scenario", schema_of::<ScenarioDocument>),
-    ("findings", schema_of::<FindingsV1>),
-    ("runs", schema_of::<RunsV1<'static>>),
-    ("what-if", schema_of::<WhatIfV1<'static>>),
-    ("sweep", schema_of::<SweepV1>),
-    ("hops", schema_of::<HopsV1>),
+    ("findings", schema_of::<Answered<'static, FindingsV1>>),
+    ("runs", schema_of::<Answered<'static, RunsV1<'static>>>),
+    ("what-if", schema_of::<Answered<'static, WhatIfV1<'static>>>),
+    ("sweep", schema_of::<Answered<'static, SweepV1>>),
+    ("hops", schema_of::<Answered<'static, HopsV1>>),
     ("rules", schema_of::<RulesV1>),
     ("explain", schema_of::<ExplainV1>),
-    ("placement", schema_of::<PlacementV1>),
-    ("state", schema_of::<StatesV1>),
+    ("placement", schema_of::<Answered<'static, PlacementV1>>),
+    ("state", schema_of::<Answered<'static, StatesV1>>),
     ("verify", schema_of::<VerifyV1>),
-    ("comparison", schema_of::<ComparisonV1>),
-    ("diff", schema_of::<DiffV1>),
+    ("comparison", schema_of::<Answered<'static, ComparisonV1>>),
+    ("diff", schema_of::<Answered<'static, DiffV1>>),
     ("lesson", schema_of::<LessonV1>),
-    ("sample", schema_of::<SampleV1>),
-    ("rare", schema_of::<RareV1>),
-    ("life", schema_of::<LifeV1>),
+    ("sample", schema_of::<Answered<'static, SampleV1>>),
+    ("rare", schema_of::<Answered<'static, RareV1>>),
+    ("life", schema_of::<Answered<'static, LifeV1>>),
     ("shard", schema_of::<ShardV1>),
 ];
 
 /// Prints one.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let names = SCHEMAS.map(|(name, _)| name);
+    // It is part of the other outputs, and no file of its own.
+    let all = [&SCHEMAS[..], &[("answer", schema_of::<AnswerV1>)]].concat();
+    let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
     let wanted = args.name.trim();
-    let (_, schema) = SCHEMAS
+    let (_, schema) = all
         .iter()
         .find(|(name, _)| same_word(name, wanted.trim_end_matches("/1")))
         .ok_or_else(|| Error::none_of("schema", &args.name, &names))?;

@@ -13,70 +13,63 @@ use clap::ValueEnum;
 use super::playable;
 use crate::analysis::counter_example;
 use crate::analysis::sweep::{SweepResult, under_assumptions};
+use crate::answer;
+use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::disk::{STANDARD_INPUT, name_of, write};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::output::sweep::SweepV1;
-use crate::output::write_json;
+use crate::progress::Progress;
 use crate::render;
 
 // Earlier name.
 #[deprecated(note = "renamed to `SweepResult`")]
 pub use crate::analysis::sweep::SweepResult as Swept;
 
-/// Try every sequence of faults against what an estate promises
+/// Find the faults that hurt most, and test your recovery promises
 ///
-/// Each fault strikes at every state that the faults before it lead to: once everything is at rest, and at every moment
-/// of the recovery. Chance takes every course. For each promise that is broken there is a shortest counter-example.
+/// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A broken
+/// promise comes with the shortest sequence that breaks it.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::sweep::SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
-    /// The most faults of a sequence; without it as many as the promises speak of
+    /// Maximum number of faults in a sequence (default: as many as the promises cover)
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(1..=16))]
     faults: Option<u8>,
     /// Only faults of these classes, separated by commas
     #[arg(long, value_enum, value_delimiter = ',', value_name = "CLASSES")]
     only: Vec<FaultClassOption>,
-    /// When a fault strikes after another one
+    /// When the next fault happens
     #[arg(long, value_enum, default_value_t)]
     mode: SweepMode,
-    /// Chance takes its textbook course only
-    #[arg(long)]
+    /// Use typical times and choices only
+    #[arg(long, visible_alias = "typical")]
     textbook: bool,
-    /// Repeat the verdicts under every combination of the assumptions that decide anything
+    /// Test the promises again with other values for each assumption that matters
     #[arg(long)]
     assumptions: bool,
-    /// Write the counter-example of each broken promise as a scenario: to this file, further ones beside it
+    /// Save a scenario that breaks the promise to this file; more are saved next to it
     #[arg(long, value_name = "FILE")]
     counterexample: Option<PathBuf>,
-    /// Overwrite files that are there already
+    /// Overwrite existing files
     #[arg(long, requires = "counterexample")]
     force: bool,
-    /// The most states that are visited; what is left out then is said. More than the default raises the limits on memory and
-    /// work in proportion
+    /// Maximum number of states to check; the result says what was skipped. A higher value also raises the
+    /// limits on memory and work
     #[arg(long, value_name = "N", default_value_t = 1_000_000)]
     max_states: usize,
-    /// Threads that share the work; it changes nothing but the time
+    /// Number of threads; the result is the same (default: one per core)
     #[arg(long, value_name = "N")]
     threads: Option<usize>,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: SweepFormat,
-}
-
-/// How results are written.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-enum SweepFormat {
-    /// For people.
-    #[default]
-    Text,
-    /// For programs.
-    Json,
-    /// A line for each thing found, to be searched.
-    Lines,
+    format: LinesFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// A class of faults, as an option.
@@ -105,9 +98,9 @@ impl ValueEnum for FaultClassOption {
 /// A mode, as an option.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum SweepMode {
-    /// Once everything has come to rest.
+    /// After the recovery.
     Settled,
-    /// At every moment of the recovery.
+    /// At every step of the recovery.
     Stormy,
     /// Both.
     #[default]
@@ -130,7 +123,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         inputs::refuse_shipped(&name_of(file))?;
     }
     let path = inputs::file(&args.estate, io)?;
-    let estate = playable(&path, io)?;
+    let (estate, report) = playable(&path, io)?;
     if let Some(file) = &args.counterexample {
         let most = estate.promises.len().max(1);
         let files: Vec<PathBuf> = (0..most).map(|number| counter_example::numbered(file, number)).collect();
@@ -141,6 +134,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let settings = settings(args, &estate);
     let vocabulary = vocabulary(&estate, &classes, &path)?;
     io.stop_when_interrupted();
+    let progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
     let found = explore(&vocabulary, &settings, &io.stop);
     let varied = match args.assumptions {
         true if path == STANDARD_INPUT => {
@@ -161,10 +155,21 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => Ok(()),
     };
     let swept = SweepResult { path, classes, settings, vocabulary, found, examples, scenarios, varied };
-    match args.format {
-        SweepFormat::Json => write_json(&SweepV1::of(&swept), io.out)?,
-        SweepFormat::Lines => render::sweep::lines(&swept, io.out)?,
-        SweepFormat::Text => render::sweep::render(&swept, io.out)?,
+    drop(progress);
+    match args.format.of_answer() {
+        None => render::sweep::lines(&swept, io.out)?,
+        Some(format) => {
+            let result = SweepV1::of(&swept);
+            let mut answer = answer::sweep::of(&swept, &result);
+            answer::add_problems_of_estate(&mut answer, &swept.path, &estate, &report);
+            args.view.write(
+                format,
+                &answer,
+                || &result,
+                (render::sweep::SECTIONS, &|name, out| render::sweep::section(&swept, &result, name, out)),
+                io,
+            )?;
+        }
     }
     // What was found took long: it is told even when it can't be kept.
     saved?;
@@ -198,7 +203,7 @@ fn promised_faults(estate: &Estate) -> usize {
 fn vocabulary(estate: &Estate, classes: &[FaultClass], path: &str) -> Result<Scenario, Error> {
     let scenario = vocabulary::scenario(estate, classes).map_err(|TooMany(count)| Error::TooMany {
         name: path.to_owned(),
-        found: format!("{count} faults that could strike; {MOST_FAULTS} at most are tried"),
+        found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
         help: "choose some with --only",
     })?;
     if scenario.script.is_empty() {

@@ -5,47 +5,71 @@ use std::path::PathBuf;
 
 use callboard_sim::chain::{self, Chain, ChainOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
+use callboard_sim::impact::Aftermath;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_validator::asked::RequestedAction;
+use callboard_validator::what_if::Question;
 use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
 use clap::ValueEnum;
 
 use super::options::verbs::Verbs;
 use super::{cannot_simulate, warn_of_misreadings};
 use crate::analysis::difference::lasting_changes;
+use crate::answer;
+use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::lines;
 use crate::inputs;
 use crate::io::Io;
 use crate::output::what_if::{WhatIfV1, asked};
-use crate::output::write_json;
+use crate::progress::Progress;
 use crate::render;
+use crate::text::phrases::argument;
 use crate::text::quoted_words;
 
-/// Play orders and faults on an estate, and show what they would do
+/// Show what a fault or an administrator's action does to the cluster
 ///
-/// The verbs are those of a scenario's script. Each `--then` follows once the cluster has settled after what came
-/// before it, or at its own `--at`. Nothing is judged: what the files get wrong is `callboard validate`'s.
+/// Each `--then` starts when the cluster is stable again, or at its own `--at`. To check the files, use
+/// `callboard validate`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = verbs())]
+#[command(mut_arg("show", sections(render::what_if::SECTIONS)))]
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
     #[command(flatten)]
     verbs: Verbs,
-    /// Play on until then (6h), at rest or not; without it until the cluster is at rest, at most a day
+    /// Simulate until this time, such as 6h (default: until the cluster is stable, at most a day)
     #[arg(long, value_name = "T")]
     horizon: Option<String>,
-    /// Draw what is left to chance from this seed; without it everything takes its textbook course
+    /// Seed for random times and choices (default: typical values)
     #[arg(long)]
     seed: Option<u64>,
     /// Show only what differs between before and after
     #[arg(long)]
     diff: bool,
-    /// How results are written
+    /// Exit with 1 if the answer shows this (default: always 0)
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
+    fail_on: Vec<Concern>,
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: WhatIfFormat,
+    format: LinesFormat,
+    #[command(flatten)]
+    view: View,
+}
+
+/// What can fail a what-if.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Concern {
+    /// Clients can't use a role at the end, or the cluster refuses the action.
+    Offline,
+    /// A wrong configuration comes online.
+    Wrong,
+    /// One more failure would cost a role, or worse.
+    AtRisk,
+    /// A fact decides that nobody stated.
+    Unknown,
 }
 
 /// The verbs, with what they take.
@@ -56,45 +80,83 @@ fn verbs() -> String {
         let more: String = info.optional.iter().map(|key| format!(" [{key}=...]")).collect();
         format!("  {}{target}{needed}{more}\n", info.name)
     };
-    format!("Verbs:\n{}", VERBS.iter().map(line).collect::<String>())
-}
-
-/// How a what-if is written.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-enum WhatIfFormat {
-    /// For people.
-    #[default]
-    Text,
-    /// For programs.
-    Json,
-    /// A line for each action, for `grep`.
-    Lines,
+    format!(
+        "Verbs:\n  patch [NODE]...  (drain, restart and resume each node in turn)\n{}\nAlso: reboot, shutdown, lose, start, stop, failover",
+        VERBS.iter().map(line).collect::<String>()
+    )
 }
 
 /// Reads, simulates, shows.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
+    refuse_verb_as_estate(args)?;
     let name = inputs::file(&args.estate, io)?;
-    let chain = chain(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
-    let played = play(&chain, &args.verbs.0, args.seed)?;
-    // A terminal's writer passes every line on; a report has thousands.
+    let Question { mut chain, asked: verbs, .. } =
+        question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
+    let progress = Progress::start("simulating", io);
+    let played = play(&chain, &verbs, args.seed)?;
+    let aftermath = match args.seed {
+        _ if args.format == LinesFormat::Lines && args.fail_on.is_empty() => Aftermath::default(),
+        None => Aftermath::of_chain(&mut chain, &played, &mut Nominal),
+        Some(seed) => Aftermath::of_chain(&mut chain, &played, &mut Seeded::new(seed)),
+    };
+    drop(progress);
+    let (answer, harm) = answer::what_if::of(&name, &chain, &played, &aftermath);
+    let requested = asked(&verbs, &chain, &played);
+    if let Some(format) = args.format.of_answer() {
+        let section = |name: &str, out: &mut dyn Write| {
+            render::what_if::section((&chain, &requested, &played), &answer.risks, name, out)
+        };
+        args.view.write(
+            format,
+            &answer,
+            || WhatIfV1::of(&name, &verbs, &chain, &played, args.diff),
+            (render::what_if::SECTIONS, &section),
+            io,
+        )?;
+    }
+    // A terminal's writer passes every line on; there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);
-    let requested = asked(&args.verbs.0, &chain, &played);
-    match args.format {
-        WhatIfFormat::Json => {
-            write_json(&WhatIfV1::of(&name, &args.verbs.0, &chain, &played, args.diff), &mut out)?;
-        }
-        WhatIfFormat::Lines if args.diff => {
+    match (args.format, args.diff) {
+        (LinesFormat::Lines, true) => {
             lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?;
         }
-        WhatIfFormat::Lines => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
-        WhatIfFormat::Text if args.diff => {
-            render::what_if::differences(&chain, &requested, &played, &mut out)?;
-        }
-        WhatIfFormat::Text => render::what_if::render(&chain, &requested, &played, &mut out)?,
+        (LinesFormat::Lines, false) => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
+        (LinesFormat::Text, true) => render::what_if::differences(&chain, &requested, &played, &mut out)?,
+        _ => {}
     }
     out.flush()?;
-    Ok(Exit::Ok)
+    let is_shown = |concern: &Concern| match concern {
+        Concern::Offline => harm.offline,
+        Concern::Wrong => harm.wrong,
+        Concern::AtRisk => harm.at_risk || harm.offline || harm.wrong,
+        Concern::Unknown => harm.unknown,
+    };
+    Ok(if args.fail_on.iter().any(is_shown) { Exit::Failed } else { Exit::Ok })
+}
+
+/// Shows the right order to somebody who began with the verb.
+fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
+    let first = args.estate.to_string_lossy();
+    let is_file = |word: &&str| {
+        inputs::ends_with(word, &["toml"]) && !word.contains('=') || word.starts_with("shipped:")
+    };
+    let (files, rest): (Vec<&str>, Vec<&str>) =
+        args.verbs.0.iter().take(1).flat_map(|verb| &verb.words).map(String::as_str).partition(is_file);
+    let is_verb = first == "patch"
+        || VERBS.iter().any(|verb| verb.name == first)
+        || !files.is_empty() && !is_file(&first.as_ref());
+    if !is_verb || args.estate.exists() {
+        return Ok(());
+    }
+    let words: Vec<String> =
+        [files.first().copied().unwrap_or("ESTATE"), &first].into_iter().chain(rest).map(argument).collect();
+    Err(Error::Misspoken {
+        said: vec![InvalidArgument {
+            message: format!("the estate comes first: callboard what-if {}", words.join(" ")),
+            help: None,
+        }],
+    })
 }
 
 /// Until when to simulate, as an option says it.
@@ -103,20 +165,19 @@ pub(super) fn until<'a>(option: &'static str, text: Option<&'a str>) -> Option<U
 }
 
 /// Reads an estate and what is asked of it.
-pub(super) fn chain(
+pub(super) fn question(
     name: &str,
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
     io: &mut Io<'_>,
-) -> Result<Chain, Error> {
-    let (chain, report) = what_if::read_with_warnings(io.files.as_ref(), name, asked, until).map_err(
-        |refusal| match refusal {
+) -> Result<Question, Error> {
+    let question =
+        what_if::question(io.files.as_ref(), name, asked, until).map_err(|refusal| match refusal {
             WhatIfError::Words(said) => Error::Misspoken { said },
             WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
-        },
-    )?;
-    warn_of_misreadings(&report, &chain.scenario.estate, io)?;
-    Ok(chain)
+        })?;
+    warn_of_misreadings(&question.warnings, &question.chain.scenario.estate, io)?;
+    Ok(question)
 }
 
 /// Simulates it.
@@ -132,8 +193,8 @@ pub(super) fn play(
     played.map_err(|overtaken| {
         let verb = asked.get(overtaken.turn).map_or(String::new(), |asked| quoted_words(&asked.words));
         let message =
-            format!("at {} the cluster has not settled yet for what comes before `{verb}`", overtaken.at);
-        let help = "leave its `--at` out, or give what comes before it a moment of its own";
+            format!("at {} the cluster is still recovering from the step before `{verb}`", overtaken.at);
+        let help = "remove its `--at`, or give the step before it an `--at` too";
         Error::Misspoken { said: vec![InvalidArgument::new(message, help)] }
     })
 }

@@ -109,7 +109,7 @@ pub(super) fn in_words(findings: &[&Finding], report: &Report) -> String {
     findings.iter().map(words).collect::<Vec<_>>().join("\n\n")
 }
 
-/// Whether a rule without any finding was asked: all were, once an estate made sense. Of a bare artefact, and of an
+/// Whether a rule without any finding was asked: all were, once an estate made sense. Of a single file, and of an
 /// estate that makes none, only what was said is certain.
 fn was_judged(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
     let of_an_estate = |check: &Check| {

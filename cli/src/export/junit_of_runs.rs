@@ -40,7 +40,7 @@ fn suite(outcome: &Outcome) -> TestSuite {
         _ => None,
     };
     if let Some(limit) = given_up {
-        let why = format!("given up after {limit} steps");
+        let why = format!("stopped after {limit} steps: the cluster keeps changing state");
         suite.add_test_case(in_file("the rehearsal ends", &outcome.path, error(&why, &why)));
     } else if suite.test_cases.is_empty() {
         suite.add_test_case(in_file("the rehearsal ends", &outcome.path, TestCaseStatus::success()));
@@ -59,10 +59,10 @@ fn status(judgement: &Judgement) -> TestCaseStatus {
 fn not_played(path: &str, report: &Report) -> TestSuite {
     let errors: Vec<&Finding> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
-    let first = errors.first().map_or("cannot be played", |finding| &finding.message);
+    let first = errors.first().map_or("cannot be simulated", |finding| &finding.message);
     let mut suite = TestSuite::new(printable(path));
     suite.add_test_case(in_file(
-        "the scenario can be played",
+        "the scenario can be simulated",
         path,
         error(first, &in_words(&errors, report)),
     ));

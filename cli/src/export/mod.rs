@@ -14,9 +14,11 @@ use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Position};
 use clap::ValueEnum;
 
+use crate::answer;
 use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
+use crate::output::answer::Answered;
 use crate::output::findings::FindingsV1;
 use crate::output::write_json;
 use crate::render;
@@ -40,6 +42,8 @@ pub enum FindingsFormat {
     Github,
     /// For spreadsheets: a row for each finding and each rule that was not checked.
     Csv,
+    /// The answer alone, in at most 30 lines.
+    Brief,
 }
 
 /// What one call checked and found.
@@ -63,9 +67,14 @@ impl<'a> Checked<'a> {
 
 /// The one place that picks the writer.
 pub fn write(format: FindingsFormat, checked: Checked<'_>, io: &mut Io<'_>) -> Result<(), Error> {
+    let answer = || answer::findings::of(checked.names, checked.reports);
     match format {
         FindingsFormat::Text => render::findings::render(checked.names, checked.reports, io)?,
-        FindingsFormat::Json => write_json(&FindingsV1::of(checked.reports), io.out)?,
+        FindingsFormat::Json => write_json(
+            &Answered { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
+            io.out,
+        )?,
+        FindingsFormat::Brief => render::answer::brief(&answer(), io.out)?,
         FindingsFormat::Sarif => write_json(&sarif::log(checked), io.out)?,
         FindingsFormat::Junit => junit::write(checked, io.out)?,
         FindingsFormat::Github => github::write(checked, io.out)?,

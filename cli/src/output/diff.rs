@@ -17,7 +17,7 @@ pub struct DiffV1 {
     pub b: String,
     /// `estates`, compared over single faults, or `runs`.
     pub kind: &'static str,
-    /// How many courses both have: faults, or runs of one title.
+    /// How many cases both have: faults, or runs of one title.
     pub compared: usize,
     /// How many of them are the same.
     pub same: usize,
@@ -25,7 +25,7 @@ pub struct DiffV1 {
     pub only_in_a: Vec<String>,
     /// What only the second has.
     pub only_in_b: Vec<String>,
-    /// What differs; courses that differ in the same way stand together.
+    /// What differs; cases that differ in the same way stand together.
     pub differences: Vec<DifferenceV1>,
 }
 

@@ -22,9 +22,9 @@ use serde::Serialize;
 pub struct HopsV1 {
     /// `hops/1`.
     schema: &'static str,
-    /// The KDC that is played: `windows`, `samba-4.17` or `samba-4.22`.
+    /// The kind of domain controller (KDC) to simulate: `windows`, `samba-4.17` or `samba-4.22`.
     pub mode: &'static str,
-    /// Every way from a seat to a store, with the groups in every place.
+    /// Each client against each store, with the roles on each possible owner.
     pub hops: Vec<HopV1>,
     /// Who may use the SSIS service's DCOM application on which node, from elsewhere.
     pub dcom: Vec<DcomV1>,
@@ -34,7 +34,7 @@ pub struct HopsV1 {
     pub assumed: Vec<String>,
 }
 
-/// The two conditions of the documentation: separate (virtual) servers, and a third computer.
+/// The two conditions of the documentation: separate (virtual) servers, and a client on neither of them.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ConditionsV1 {
     /// The store.
@@ -56,10 +56,10 @@ pub struct CellV1 {
     pub rules: Vec<&'static str>,
 }
 
-/// A way from a seat to a store.
+/// One client against one store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct HopV1 {
-    /// The seat.
+    /// The client, or the node where the user logs on.
     pub client: String,
     /// The computer it is at.
     pub computer: String,
@@ -77,7 +77,7 @@ pub struct HopV1 {
     pub detail: &'static str,
     /// The rules behind the verdict.
     pub rules: Vec<&'static str>,
-    /// The vendor's statement, where the service would have to delegate.
+    /// Microsoft's statement, where the service would have to delegate.
     pub vendor: Option<&'static str>,
     /// What the KDC would do; null where it is not asked.
     pub kdc: Option<String>,
@@ -133,12 +133,12 @@ pub struct RemedyV1 {
     pub effect: String,
 }
 
-/// The door of a node.
+/// Remote DCOM access to a node.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DcomV1 {
     /// The node.
     pub node: String,
-    /// The seat.
+    /// The client, or the node where the user logs on.
     pub client: String,
     /// The user.
     pub user: String,

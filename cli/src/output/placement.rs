@@ -77,10 +77,10 @@ const CAUSES: [MoveCause; 4] =
 fn cause_text(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown => "its owner is lost",
-        MoveCause::ResourceFailure => "a resource used up its restarts",
-        MoveCause::Operator => "an operator moves it to the best node",
+        MoveCause::ResourceFailure => "a resource reaches its restart threshold",
+        MoveCause::Operator => "an administrator moves it to the best node",
         MoveCause::Drain => "its owner is drained",
-        MoveCause::Failback => "a better owner is up again",
+        MoveCause::Failback => "a preferred owner is up again",
         MoveCause::ColdStart => "the cluster has just formed",
         MoveCause::WitnessFailure => "the witness failed on its owner",
     }
@@ -146,20 +146,16 @@ fn why(estate: &Estate, standing: Standing) -> Vec<Why> {
     let plain = |text: &str, rules: &'static [&'static str]| vec![(text.to_owned(), rules)];
     match standing {
         Standing::Candidate { drawbacks, .. } => against(drawbacks),
-        Standing::Owner => plain("it has the group already", &["wsfc:W-PLC-01"]),
-        Standing::Forbidden => plain("a group that it may never be with is there", &["wsfc:W-PLC-10"]),
+        Standing::Owner => plain("it owns the role already", &["wsfc:W-PLC-01"]),
+        Standing::Forbidden => plain("enforced anti-affinity with a role on this node", &["wsfc:W-PLC-10"]),
         Standing::Excluded(exclusion) => vec![(exclusion_text(estate, exclusion), exclusion.rules())],
     }
 }
 
 fn against(drawbacks: Drawbacks) -> Vec<Why> {
     let all: [(bool, &str, &'static [&'static str]); 3] = [
-        (
-            drawbacks.apart,
-            "a group that it is to be kept apart from is there",
-            &["wsfc:W-PLC-09", "wsfc:W-PLC-11"],
-        ),
-        (drawbacks.parted, "a group that it is to be with is elsewhere", &["wsfc:W-PLC-11"]),
+        (drawbacks.apart, "anti-affinity with a role on this node", &["wsfc:W-PLC-09", "wsfc:W-PLC-11"]),
+        (drawbacks.parted, "affinity with a role on another node", &["wsfc:W-PLC-11"]),
         (drawbacks.site, "it is in another site", &["wsfc:W-PLC-12"]),
     ];
     all.into_iter().filter(|(holds, ..)| *holds).map(|(_, text, rules)| (text.to_owned(), rules)).collect()
@@ -167,15 +163,15 @@ fn against(drawbacks: Drawbacks) -> Vec<Why> {
 
 fn exclusion_text(estate: &Estate, exclusion: Exclusion) -> String {
     match exclusion {
-        Exclusion::NotAMember => "it is no member of the cluster".to_owned(),
+        Exclusion::NotAMember => "it is not a member of the cluster".to_owned(),
         Exclusion::InQuarantine => "it is in quarantine".to_owned(),
-        Exclusion::NotHeard => "the owner hears it no more".to_owned(),
-        Exclusion::Stopping => "its Cluster service is on its way out".to_owned(),
+        Exclusion::NotHeard => "the owner gets no heartbeats from it".to_owned(),
+        Exclusion::Stopping => "its Cluster service is stopping".to_owned(),
         Exclusion::Paused => "it is paused".to_owned(),
         Exclusion::SetAside(status) => format!("its status is {}", status.name()),
-        Exclusion::CutOff => "nothing connects it with the owner".to_owned(),
+        Exclusion::CutOff => "no network connects it to the owner".to_owned(),
         Exclusion::NotAPossibleOwner(resource) => {
-            format!("it is no possible owner of {}", estate.resources[resource].name)
+            format!("it is not a possible owner of {}", estate.resources[resource].name)
         }
     }
 }

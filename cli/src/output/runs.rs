@@ -19,7 +19,7 @@ use serde::Serialize;
 use super::findings::FindingV1;
 use super::status::StatusV1;
 
-/// What `run` played.
+/// What `run` simulated.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RunsV1<'a> {
     /// `runs/1`.
@@ -106,7 +106,7 @@ pub struct ClientV1 {
     pub verdict: &'static str,
     /// What a KDC of Windows would do; null where it is not asked.
     pub kdc: Option<String>,
-    /// The vendor's statement about delegation by this service, where it matters.
+    /// Microsoft's statement about delegation by this service, where it matters.
     pub vendor: Option<&'static str>,
     /// The protocol by which the last exchange goes: `kerberos`, `ntlm` or `local`.
     pub protocol: Option<&'static str>,
@@ -145,7 +145,7 @@ pub struct LostWorkV1 {
 /// A named choice.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AssumptionV1 {
-    /// The knob.
+    /// The name of the assumption.
     pub name: &'static str,
     /// Its value in this run.
     pub value: String,
@@ -186,11 +186,11 @@ pub struct EventV1 {
 }
 
 /// What the model leaves out of every run.
-/// What no run plays.
+/// What no run simulates.
 pub const NOT_MODELLED: [&str; 4] = [
-    "trusts between forests, time in tickets and caches; the verdict on a second hop is the documented rule's, the KDC's answer stands beside it",
+    "forest trusts, Kerberos ticket lifetimes",
     "permissions inside msdb, firewalls, certificate checks",
-    "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles beyond the grace of an isolated node",
+    "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an isolated node)",
     "the time user databases need to recover after SQL Server is online",
 ];
 
@@ -290,7 +290,7 @@ pub fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
     doors.dedup();
     lines.extend(doors.into_iter().map(|node| {
         format!(
-            "DCOM permissions on {}: the estate states none, so the door was taken to be open",
+            "DCOM permissions on {}: not stated, so callboard assumes that every user has access",
             estate.cluster.nodes[node].name
         )
     }));

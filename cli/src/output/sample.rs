@@ -14,7 +14,7 @@ use crate::output::shard::StudyV1;
 
 const YEAR: Millis = Millis::hours(24 * 365);
 
-/// What lives have shown.
+/// The statistics of all runs.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SampleV1 {
     /// `sample/1`.
@@ -25,11 +25,11 @@ pub struct SampleV1 {
     pub estate: String,
     /// What counts as available.
     pub of: String,
-    /// Lives that were lived.
+    /// Runs that were simulated.
     pub runs: u64,
-    /// Whether all that was asked for was lived, or the precision was reached.
+    /// Whether all that was asked for was simulated, or the precision was reached.
     pub complete: bool,
-    /// The length of a life.
+    /// The length of a run.
     pub length_ms: u64,
     /// The seed.
     pub seed: u64,
@@ -37,7 +37,7 @@ pub struct SampleV1 {
     pub availability: IntervalV1,
     /// The share of time in which it is not.
     pub unavailability: IntervalV1,
-    /// The share of lives with an interruption (Wilson's interval).
+    /// The share of runs with an interruption (Wilson's interval).
     pub runs_with_an_outage: IntervalV1,
     /// Interruptions in a year, on average.
     pub outages_per_year: f64,
@@ -68,7 +68,7 @@ pub struct RareV1 {
     pub of: String,
     /// Runs of cycles from whole to whole.
     pub runs: u64,
-    /// Whether all that was asked for was played, or the precision was reached.
+    /// Whether all that was asked for was simulated, or the precision was reached.
     pub complete: bool,
     /// The seed.
     pub seed: u64,
@@ -111,7 +111,7 @@ impl RareV1 {
     }
 }
 
-/// One life.
+/// One run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct LifeV1 {
     /// `life/1`.
@@ -122,7 +122,7 @@ pub struct LifeV1 {
     pub of: String,
     /// The seed.
     pub seed: u64,
-    /// The number of the life.
+    /// The number of the run.
     pub run: u64,
     /// Its length.
     pub length_ms: u64,
@@ -138,7 +138,7 @@ pub struct LifeV1 {
     pub complete: bool,
 }
 
-/// An interruption of a life.
+/// An interruption of a run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct InterruptionV1 {
     /// How long it lasted.
@@ -147,7 +147,7 @@ pub struct InterruptionV1 {
     pub failure: Option<String>,
 }
 
-/// What became of a package in one life.
+/// What became of a package in one run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct LifePackageV1 {
     /// The package.
@@ -178,7 +178,7 @@ impl LifePackageV1 {
 }
 
 impl LifeV1 {
-    /// A life that was told.
+    /// One run in detail.
     pub fn of(study: &StudyV1, number: u64, estate: &Estate, life: &LifeTally, trace: &[Record]) -> LifeV1 {
         let interruption = |(length, cause): &(Millis, Option<u32>)| InterruptionV1 {
             length_ms: length.0,
@@ -257,7 +257,7 @@ pub struct PackageV1 {
 }
 
 impl SampleV1 {
-    /// What sums say. `None` where there is not one life.
+    /// What sums say. `None` where there is no run.
     pub fn of(study: &StudyV1, confidence: Confidence, tally: &Tally, complete: bool) -> Option<SampleV1> {
         let length = Millis(study.length_ms);
         let down = estimate::unavailability(tally, length, study.parts, confidence)?;

@@ -22,9 +22,9 @@ pub struct ShardV1 {
     pub study: StudyV1,
     /// Which shard of how many, from 0.
     pub shard: [u64; 2],
-    /// Whether every life of the shard was lived.
+    /// Whether every run of the shard was simulated.
     pub complete: bool,
-    /// The lives.
+    /// The runs.
     pub lives: u64,
     /// Those without an interruption.
     pub flawless: u64,
@@ -99,9 +99,9 @@ pub struct StudyV1 {
     pub fingerprint: String,
     /// What counts as available.
     pub of: String,
-    /// All lives, of every shard.
+    /// All runs, of every shard.
     pub runs: u64,
-    /// The length of a life in milliseconds.
+    /// The length of a run in milliseconds.
     pub length_ms: u64,
     /// The seed.
     pub seed: u64,

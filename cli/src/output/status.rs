@@ -71,7 +71,7 @@ pub struct NodeV1 {
     pub state: &'static str,
     /// Its vote now.
     pub vote: u8,
-    /// Its second axis: `Normal`, `DrainInProgress`, `DrainCompleted`, `DrainFailed` or another of the vendor's names.
+    /// Its second axis: `Normal`, `DrainInProgress`, `DrainCompleted`, `DrainFailed` or another of Microsoft's names.
     pub status: &'static str,
 }
 

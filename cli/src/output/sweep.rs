@@ -24,17 +24,17 @@ pub struct SweepV1 {
     pub faults: usize,
     /// `settled`, `stormy` or `both`.
     pub mode: &'static str,
-    /// Whether chance took its textbook course only.
+    /// Whether only typical times and choices were used.
     pub textbook: bool,
     /// The classes of faults that were tried.
     pub classes: Vec<&'static str>,
     /// How many different faults there are.
     pub vocabulary: usize,
-    /// Sequences of faults that were played; those that lead to a state that was met before are not told apart.
+    /// Sequences of faults that were simulated; those that lead to a state that was met before are not told apart.
     pub sequences: u64,
-    /// Courses that were played after them, one for each outcome of chance.
+    /// Runs that were simulated after them, one for each random outcome.
     pub courses: u64,
-    /// States at which faults struck, each visited once.
+    /// States at which faults were tried, each visited once.
     pub states: usize,
     /// How often a state was met that had been visited.
     pub merged: u64,
@@ -54,7 +54,7 @@ pub struct SweepV1 {
     pub assumptions: Vec<&'static str>,
     /// Those of which another value changes a verdict; null when that was not asked for.
     pub assumptions_that_matter: Option<Vec<&'static str>>,
-    /// Combinations of assumptions that were played, and left out; null when that was not asked for.
+    /// Combinations of assumptions that were simulated, and left out; null when that was not asked for.
     pub combinations: Option<CombinationsV1>,
     /// What the model leaves out.
     pub not_modelled: Vec<String>,
@@ -106,7 +106,7 @@ pub struct PointV1 {
     pub fault: String,
     /// The resource.
     pub resource: String,
-    /// The longest interruption; null when it is not back once everything is at rest.
+    /// The longest interruption; null when it does not recover.
     pub outage_ms: Option<u64>,
     /// The configuration it then works with, green and wrong: `wrong-file`, `wrong-values`, `defaults` or `default-file`.
     pub wrong: Option<&'static str>,
@@ -119,7 +119,7 @@ pub struct PointV1 {
 /// How many combinations of assumptions.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CombinationsV1 {
-    /// That were played.
+    /// That were simulated.
     pub played: usize,
     /// That were left out.
     pub left_out: usize,
@@ -174,9 +174,9 @@ fn mode(mode: Mode) -> &'static str {
 fn not_visited(swept: &SweepResult) -> Vec<String> {
     let found = &swept.found;
     let counted = [
-        (found.unvisited, "states, or faults at states, beyond the limit or the interruption"),
-        (found.cut, "faults of which not every outcome of chance was played"),
-        (found.restless, "courses that were given up because they do not come to rest"),
+        (found.unvisited, "states or faults beyond the limit"),
+        (found.cut, "faults with random outcomes that were skipped"),
+        (found.restless, "runs that were stopped because the cluster never became stable"),
     ];
     let told = counted.into_iter().filter(|(count, _)| *count > 0);
     let told = told.map(|(count, what)| format!("{count} {what}"));

@@ -33,7 +33,7 @@ struct TallyV1 {
 struct MismatchV1 {
     /// The case.
     case: String,
-    /// As which KDC it was played.
+    /// As which KDC it was simulated.
     mode: &'static str,
     /// What was recorded, in one line.
     expected: String,

@@ -12,7 +12,7 @@ use super::runs::RunV1;
 use super::status::StatusV1;
 use crate::text::quoted_words;
 
-/// What `what-if` played.
+/// What `what-if` simulated.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct WhatIfV1<'a> {
     /// `what-if/1`.
@@ -34,7 +34,7 @@ pub struct WhatIfV1<'a> {
 pub struct AskedV1 {
     /// As it was given.
     pub text: String,
-    /// When it was played; null where the cluster did not settle in time.
+    /// When it was simulated; null where the cluster did not settle in time.
     pub at_ms: Option<u64>,
     /// Whether it waited until the cluster had settled.
     pub once_settled: bool,

@@ -1,17 +1,28 @@
-//! The trade-off table: first the table, then what every cell rests on.
+//! How each cell of the comparison was measured.
 
 use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
-use crate::output::comparison::{CellV1, ComparisonV1, InputV1, PartV1, RowV1, ValueV1};
+use crate::output::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
+use crate::text::phrases::duration;
 use crate::text::printable;
 
 /// More figures of one run than this are in the JSON only.
 const MOST_PARTS: usize = 16;
 
-/// Renders the comparison.
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["measurements", "limits"];
+
+/// Every section.
 pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
+    super::sections(SECTIONS, &|name, out| section(table, name, out), out)
+}
+
+pub(crate) fn section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    if name == "limits" {
+        return super::not_simulated(&table.not_modelled, out);
+    }
     for (column, estate) in table.estates.named() {
         let (name, path) = (printable(&estate.name), printable(&estate.path));
         writeln!(
@@ -24,32 +35,12 @@ pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
     for note in &table.notes {
         writeln!(out, "note: {}", printable(note))?;
     }
-    writeln!(out)?;
-    head(table, out)?;
+
     for row in &table.rows {
         writeln!(out, "\n{} {}", row.row, row.title)?;
         for (column, cell) in row.cells.named() {
             self::cell(column, cell, out)?;
         }
-    }
-    writeln!(out, "\nnot modelled: {}", table.not_modelled.join("; "))
-}
-
-/// The table itself.
-fn head(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
-    let columns: Vec<&str> = table.estates.named().map(|(name, _)| name).collect();
-    let line = |row: &RowV1| {
-        let cells = row.cells.named().map(|(_, cell)| headline(cell));
-        std::iter::once(format!("{} {}", row.row, row.title)).chain(cells).collect::<Vec<_>>()
-    };
-    let titles = std::iter::once(String::new()).chain(columns.iter().map(|name| (*name).to_owned()));
-    let lines: Vec<Vec<String>> =
-        std::iter::once(titles.collect()).chain(table.rows.iter().map(line)).collect();
-    let width = |column: usize| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..=columns.len()).map(width).collect();
-    for line in &lines {
-        let padded = line.iter().zip(&widths).map(|(text, width)| format!("{text:<width$}"));
-        writeln!(out, "{}", padded.collect::<Vec<_>>().join("  ").trim_end())?;
     }
     Ok(())
 }
@@ -101,7 +92,7 @@ fn headline(cell: &CellV1) -> String {
 /// Times as an operator says them, words as they are, other numbers with their unit.
 fn figure(value: &ValueV1, of: Option<u64>, unit: &str) -> String {
     match value {
-        ValueV1::Number(number) if unit == "ms" => Millis(*number).to_string(),
+        ValueV1::Number(number) if unit == "ms" => duration(Millis(*number)),
         ValueV1::Number(number) => {
             let of = of.map_or(String::new(), |of| format!("of {of} "));
             format!("{number} {of}{unit}")

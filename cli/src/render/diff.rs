@@ -4,7 +4,9 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
+use crate::answer::wording::states;
 use crate::output::diff::{AwayV1, ChangeV1, DiffV1, DifferenceV1};
+use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 
 /// The whole: what only one has, what differs, how much does not.
@@ -16,8 +18,8 @@ pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
         }
     }
     answer.differences.iter().try_for_each(|difference| one(answer.kind, difference, out))?;
-    let what = if answer.kind == "estates" { "course" } else { "run" };
-    writeln!(out, "\nthe same in {} of {}", answer.same, plural(answer.compared, what))
+    let what = if answer.kind == "estates" { "case" } else { "run" };
+    writeln!(out, "\nno difference in {} of {}", answer.same, plural(answer.compared, what))
 }
 
 fn one(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) -> io::Result<()> {
@@ -25,20 +27,26 @@ fn one(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) -> io::Result
     writeln!(out, "\n{word} {}", printable(&difference.when.join(", ")))?;
     changes("starts working", &difference.starts_working, out)?;
     changes("stops working", &difference.stops_working, out)?;
-    changes("is otherwise", &difference.changes, out)?;
+    changes("changes", &difference.changes, out)?;
     changes("client", &difference.clients, out)?;
     for AwayV1 { object, a_ms, b_ms } in &difference.outages {
-        writeln!(out, "  {:14}  {} {} -> {}", "is away", printable(object), length(*a_ms), length(*b_ms))?;
+        writeln!(out, "  {:14}  {} {} -> {}", "outage", printable(object), length(*a_ms), length(*b_ms))?;
     }
     Ok(())
 }
 
 fn changes(what: &str, changes: &[ChangeV1], out: &mut dyn Write) -> io::Result<()> {
     changes.iter().try_for_each(|ChangeV1 { object, a, b }| {
-        writeln!(out, "  {what:14}  {} {} -> {}", printable(object), printable(a), printable(b))
+        writeln!(
+            out,
+            "  {what:14}  {} {} -> {}",
+            printable(object),
+            states(&printable(a)),
+            states(&printable(b))
+        )
     })
 }
 
 fn length(ms: Option<u64>) -> String {
-    ms.map_or("to the end".to_owned(), |ms| Millis(ms).to_string())
+    ms.map_or("to the end".to_owned(), |ms| duration(Millis(ms)))
 }

@@ -6,42 +6,56 @@ use std::ops::Range;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::source::{Place, Source};
+use clap::builder::styling::{AnsiColor, Style};
 
+use super::layout::Layout;
+use crate::answer::findings::{self as short, in_order, label};
 use crate::io::Io;
+use crate::text::printable;
 use crate::text::{is_hidden, without_commands};
-use crate::text::{plural, printable};
 
 /// Longer lines are named, not shown.
 const LONGEST_SHOWN_LINE: usize = 2000;
 const WIDTH: usize = 140;
 
-/// All reports, then one line that sums them up.
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
+
+/// The sum, then each finding with its fix, the worst first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    for (name, report) in names.iter().zip(reports) {
-        diagnostics(report, Severity::Info, io.colour, io.out)?;
-        not_checked(report, io.out)?;
-        if let Some(profile) = report.profile {
-            writeln!(io.out, "note: `{}` is judged by the literals of profile {profile}\n", printable(name))?;
+    let (answer, layout) = (short::of(names, reports), &mut Layout::of(io));
+    super::answer::sentences(&answer, layout)?;
+    for (number, (place, finding, _)) in in_order(reports).into_iter().enumerate() {
+        let color = match finding.severity {
+            Severity::Error => AnsiColor::Red,
+            Severity::Warning => AnsiColor::Yellow,
+            Severity::Info => AnsiColor::Cyan,
+        };
+        if number == 0 {
+            writeln!(layout.out)?;
+        }
+        layout.paragraph(
+            &format!("{:7} {:8} ", label(finding.severity), finding.code),
+            color.on_default().bold(),
+            &format!("{place}: {}", finding.message),
+        )?;
+        for (label, text) in [("fix", &finding.help), ("accepted", &finding.acknowledged)] {
+            text.iter()
+                .try_for_each(|text| layout.paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text))?;
         }
     }
-    let corrected = reports.iter().flat_map(|report| &report.findings);
-    let corrected = corrected.filter(|finding| !finding.suggestion.is_empty()).count();
-    if corrected > 0 {
-        writeln!(
-            io.out,
-            "{} can be corrected: `callboard validate --suggest` shows how",
-            plural(corrected, "finding")
-        )?;
+    writeln!(layout.out)?;
+    super::answer::to_do(&answer, layout)?;
+    super::answer::basis(&answer, &[], layout)
+}
+
+pub(crate) fn section(reports: &[Report], colour: bool, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    match name {
+        "skipped" => reports.iter().try_for_each(|report| not_checked(report, out)),
+        _ => in_order(reports)
+            .into_iter()
+            .try_for_each(|(_, finding, report)| diagnostic(finding, report, colour, out)),
     }
-    let count = |severity| reports.iter().map(|report| report.count(severity)).sum::<usize>();
-    writeln!(
-        io.out,
-        "{}, {}, {} in {}",
-        plural(count(Severity::Error), "error"),
-        plural(count(Severity::Warning), "warning"),
-        plural(count(Severity::Info), "info"),
-        plural(names.len(), "file")
-    )
 }
 
 fn not_checked(report: &Report, out: &mut dyn Write) -> io::Result<()> {
@@ -58,11 +72,14 @@ fn not_checked(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// The findings at or above a severity.
 pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn Write) -> io::Result<()> {
+    let mut shown =
+        in_order(std::slice::from_ref(report)).into_iter().filter(|(_, finding, _)| finding.severity >= from);
+    shown.try_for_each(|(_, finding, report)| diagnostic(finding, report, colour, out))
+}
+
+fn diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(WIDTH);
-    for finding in report.findings.iter().filter(|finding| finding.severity >= from) {
-        writeln!(out, "{}\n", without_commands(&renderer.render(&groups(finding, report))))?;
-    }
-    Ok(())
+    writeln!(out, "{}\n", without_commands(&renderer.render(&groups(finding, report))))
 }
 
 fn groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {

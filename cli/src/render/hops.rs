@@ -2,36 +2,54 @@
 
 use std::io::{self, Write};
 
+use crate::answer::wording::yes_or_no;
 use crate::output::hops::{CellV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
 use crate::text::printable;
 
-/// Everything, for people.
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["exchanges", "conditions", "dcom", "limits"];
+
+/// Every section.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
-    let folded = folded(&hops.hops);
-    for way in folded.chunk_by(|(one, _), (other, _)| is_one_way(one, other)) {
-        render_way(way, hops.mode, out)?;
+    super::sections(SECTIONS, &|name, out| section(hops, name, out), out)
+}
+
+pub(crate) fn section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    match name {
+        "exchanges" => folded(&hops.hops)
+            .chunk_by(|(one, _), (other, _)| is_one_way(one, other))
+            .try_for_each(|way| render_way(way, hops.mode, out)),
+        "conditions" => hops.conditions.iter().try_for_each(|conditions| render_conditions(conditions, out)),
+        "dcom" => dcom(hops, out),
+        _ => limits(hops, out),
     }
-    hops.conditions.iter().try_for_each(|conditions| render_conditions(conditions, out))?;
+}
+
+fn dcom(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     if !hops.dcom.is_empty() {
-        writeln!(out, "DCOM, per node, for people who are not at the node:")?;
+        writeln!(out, "remote DCOM access, by node:")?;
     }
     for door in &hops.dcom {
         let (node, client, user) = (printable(&door.node), printable(&door.client), printable(&door.user));
         writeln!(out, "  {node}: {client} ({user}) {}", door.access)?;
     }
+    Ok(())
+}
+
+fn limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     if !hops.assumed.is_empty() {
-        writeln!(out, "assumed of the domain, because the estate does not state it:")?;
+        writeln!(out, "assumed about the domain, because the estate does not state it:")?;
     }
     for assumed in &hops.assumed {
         writeln!(out, "  {}", printable(assumed))?;
     }
     writeln!(
         out,
-        "assumed of the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)"
+        "assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)"
     )?;
     writeln!(
         out,
-        "not modelled: trusts between forests (delegation:D-09), time in caches and tickets (delegation:D-66)"
+        "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)"
     )
 }
 
@@ -60,9 +78,9 @@ fn render_way(way: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io
         }
         all
     };
-    render_remedies("  what makes it allowed, each tried:", &all(|hop| &hop.remedies), out)?;
+    render_remedies("  to allow it, do one of these:", &all(|hop| &hop.remedies), out)?;
     render_remedies(
-        "  what would satisfy the KDC where it refuses, each tried; delegation by this service stays unsupported:",
+        "  Kerberos settings that would work, but that Microsoft does not support for SSIS:",
         &all(|hop| &hop.kdc_only),
         out,
     )?;
@@ -72,11 +90,15 @@ fn render_way(way: &[(HopV1, Vec<&str>)], mode: &str, out: &mut dyn Write) -> io
 fn render_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -> io::Result<()> {
     let verdict = |separate: bool, third_computer: bool| {
         let is_it = |cell: &&CellV1| (cell.separate, cell.third_computer) == (separate, third_computer);
-        conditions.cells.iter().find(is_it).map_or("unknown", |cell| cell.verdict)
+        conditions.cells.iter().find(is_it).map_or("unknown".to_owned(), |cell| yes_or_no(cell.verdict))
     };
-    writeln!(out, "the documentation's two conditions, tried for {}:", printable(&conditions.target))?;
-    writeln!(out, "  {:20}  {:20}  at the SSIS host", "", "third computer")?;
-    for (name, separate) in [("separate servers", true), ("one virtual server", false)] {
+    writeln!(
+        out,
+        "Microsoft's two conditions for a double hop, tried for {}:",
+        printable(&conditions.target)
+    )?;
+    writeln!(out, "  {:20}  {:20}  on the SSIS node", "", "client computer")?;
+    for (name, separate) in [("separate servers", true), ("one role", false)] {
         writeln!(out, "  {name:20}  {:20}  {}", verdict(separate, true), verdict(separate, false))?;
     }
     Ok(())
@@ -98,12 +120,12 @@ fn folded(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
 
 fn render_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     let rules = if hop.rules.is_empty() { String::new() } else { format!(" ({})", hop.rules.join(", ")) };
-    writeln!(out, "    documented rule: {}: {}{rules}", hop.verdict, hop.detail)?;
+    writeln!(out, "    Microsoft's rule: {}; {}{rules}", yes_or_no(hop.verdict), hop.detail)?;
     if let Some(kdc) = &hop.kdc {
         writeln!(out, "    credentials (KDC: {mode}): {}", printable(kdc))?;
     }
     if let Some(vendor) = hop.vendor {
-        writeln!(out, "    vendor: delegation is {vendor} (delegation:D-71, delegation:D-72)")?;
+        writeln!(out, "    Microsoft: delegation is {vendor} (delegation:D-71, delegation:D-72)")?;
     }
     if let Some(path) = &hop.token_path {
         writeln!(out, "    token path: {}", printable(path))?;

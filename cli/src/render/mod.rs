@@ -1,10 +1,12 @@
 //! What people read. Renderers only read; they decide nothing.
 
 pub mod about;
+pub(crate) mod answer;
 pub mod comparison;
 pub mod diff;
 pub mod findings;
 pub mod hops;
+pub(crate) mod layout;
 pub mod lesson;
 pub mod message;
 pub mod page;
@@ -21,9 +23,34 @@ pub mod trace;
 pub mod verify;
 pub mod what_if;
 
+use std::io::{self, Write};
+
 pub use crate::text::{printable, printable_lines, prose};
 
 /// The rules behind a fact in brackets, with a space before; nothing where there are none.
 fn in_brackets(rules: &[&str]) -> String {
     if rules.is_empty() { String::new() } else { format!(" [{}]", rules.join(" ")) }
+}
+
+/// Writes one part of a result in full, given the name that `--show` has for it.
+pub(crate) type Section<'a> = &'a dyn Fn(&str, &mut dyn Write) -> io::Result<()>;
+
+/// Writes the sections of these names, with an empty line between those that have anything.
+pub(crate) fn sections(names: &[&str], section: Section<'_>, out: &mut dyn Write) -> io::Result<()> {
+    let mut gap = "";
+    for name in names {
+        let mut text = Vec::new();
+        section(name, &mut text)?;
+        let text = String::from_utf8_lossy(&text);
+        if !text.trim().is_empty() {
+            writeln!(out, "{}{}", std::mem::replace(&mut gap, "\n"), text.trim_matches('\n'))?;
+        }
+    }
+    Ok(())
+}
+
+/// What the simulation leaves out.
+fn not_simulated(topics: &[impl AsRef<str>], out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "\nnot simulated")?;
+    topics.iter().try_for_each(|topic| writeln!(out, "  {}", printable(topic.as_ref())))
 }

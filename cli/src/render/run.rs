@@ -2,12 +2,16 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::outcome::{Course, Outcome, Played};
+use crate::analysis::outcome::{Course, Outcome};
+use crate::answer::wording;
+use crate::answer::wording::states;
+use crate::text::phrases::duration;
+use crate::text::phrases::moment;
+use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::scenario::Scenario;
 use callboard_sim::run::Run;
-use callboard_sim::telling;
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Grade, Severity};
 
@@ -15,41 +19,58 @@ use super::status::{setting, status};
 use super::trace;
 use crate::io::Io;
 use crate::output::runs::not_modelled;
-use crate::text::{plural, printable};
+use crate::text::printable;
 
-/// Renders one run.
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["findings", "before", "timeline", "after", "expectations", "limits"];
+
+/// Every section of one run.
 pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
-    let out = &mut *io.out;
-    let id = outcome.id().map_or(String::new(), |id| format!("{id}: "));
-    writeln!(out, "{}", printable(&format!("{id}{}", outcome.title())))?;
-    match &outcome.course {
-        Course::Played(played) => course(outcome, played, out)?,
-        Course::Refused(_) => {
-            findings(outcome, out)?;
-            writeln!(out, "\nnot played: Windows clustering would refuse this estate")?;
-            expectations(outcome, out)?;
-        }
-    }
-    if let Some(lesson) = outcome.lesson() {
-        writeln!(out, "\nlesson: {}", printable(lesson))?;
-    }
-    writeln!(out, "\n{}", closing(outcome))
+    writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
+    super::sections(SECTIONS, &|name, out| section(outcome, name, out), io.out)
 }
 
-fn course(outcome: &Outcome, played: &Played, out: &mut dyn Write) -> io::Result<()> {
-    let estate = &played.rehearsal.scenario.estate;
-    setting(estate, out)?;
-    findings(outcome, out)?;
-    writeln!(out, "\nbefore")?;
-    status(estate, &World::new(&played.rehearsal.scenario), out)?;
-    writeln!(out, "\nwhat happened")?;
-    trace::render(estate, &played.run.trace, out)?;
-    writeln!(out, "\nafter")?;
-    status(played.rehearsal.scenario.in_force(played.run.last.estate), &played.run.last, out)?;
-    outages(estate, &played.run, out)?;
-    expectations(outcome, out)?;
-    assumptions(estate, &played.run, out)?;
-    writeln!(out, "\nnot modelled: {}", printable(&not_modelled(estate, &played.run).join("; ")))
+pub(crate) fn section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    match (name, &outcome.course) {
+        ("findings", _) => findings(outcome, out),
+        ("expectations", _) => expectations(outcome, out),
+        (_, Course::Played(played)) => {
+            let scenario = &played.rehearsal.scenario;
+            section_of_run(scenario, &World::new(scenario), &played.run, name, out)
+        }
+        (_, Course::Refused(_)) => Ok(()),
+    }
+}
+
+/// The sections that a scenario and a what-if share.
+pub(super) fn section_of_run(
+    scenario: &Scenario,
+    before: &World,
+    run: &Run,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let estate = &scenario.estate;
+    match name {
+        "before" => {
+            setting(estate, out)?;
+            writeln!(out, "\nbefore")?;
+            status(scenario.in_force(before.estate), before, out)
+        }
+        "timeline" => {
+            writeln!(out, "\ntimeline, with [rules] and {{events}}")?;
+            trace::render(estate, &run.trace, out)
+        }
+        "after" => {
+            writeln!(out, "after")?;
+            status(scenario.in_force(run.last.estate), &run.last, out)?;
+            outages(estate, run, out)
+        }
+        _ => {
+            assumptions(estate, run, out)?;
+            super::not_simulated(&not_modelled(estate, run), out)
+        }
+    }
 }
 
 /// What the run is about; information is counted, `validate` shows it, except where the scenario expects it.
@@ -79,54 +100,51 @@ fn findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
 
 /// How long services were not there, and what was lost with them.
 pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let of_service = |resource: ResourceId| {
-        matches!(
-            estate.resources[resource].kind,
-            ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }
-        )
-    };
+    let of_service =
+        |resource: ResourceId| impact::services(estate, estate.resources[resource].group).contains(&resource);
     for outage in run.outages.iter().filter(|outage| of_service(outage.resource)) {
-        let until =
-            outage.to.map_or("the end".to_owned(), |to| format!("{to}, for {}", to.since(outage.from)));
+        let until = outage.to.map_or("the end".to_owned(), |to| {
+            format!("{}, for {}", moment(to), duration(to.since(outage.from)))
+        });
         writeln!(
             out,
             "  outage  {} from {} to {until}",
             printable(&estate.resources[outage.resource].name),
-            outage.from
+            moment(outage.from)
         )?;
     }
     for (record, package, since) in run.lost_work() {
         let package = printable(&estate.packages[package]);
-        writeln!(out, "  lost    package {package}, started at {since}, lost at {}", record.at)?;
+        writeln!(
+            out,
+            "  lost    package {package}, started at {}, aborted at {}",
+            moment(since),
+            moment(record.at)
+        )?;
     }
     Ok(())
 }
 
 fn expectations(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\nexpected")?;
+    writeln!(out, "expectations")?;
     for judgement in outcome.judgements() {
-        let mark = if judgement.held { "held  " } else { "FAILED" };
+        let mark = if judgement.held { "met    " } else { "NOT MET" };
         let detail = if judgement.held { String::new() } else { format!(" ({})", judgement.detail) };
-        writeln!(out, "  {mark} {}{}", printable(&judgement.text), printable(&detail))?;
+        writeln!(out, "  {mark} {}", states(&printable(&format!("{}{detail}", judgement.text))))?;
     }
     Ok(())
 }
 
 /// The named choices that decided something.
 pub(super) fn assumptions(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    if run.assumptions.is_empty() {
+    let untimed = wording::assumed_times(estate, run);
+    if run.assumptions.is_empty() && untimed.is_empty() {
         return Ok(());
     }
     writeln!(out, "\nassumed")?;
     for knob in &run.assumptions {
-        let (name, value) = telling::knob_text(estate, *knob);
-        writeln!(out, "  {name} = {value}: {} [{}]", knob.info().meaning, knob.info().rule)?;
+        let assumed = wording::assumption(estate, *knob);
+        writeln!(out, "  {assumed}: {} [{}]", knob.info().meaning, knob.info().rule)?;
     }
-    Ok(())
-}
-
-fn closing(outcome: &Outcome) -> String {
-    let judgements = outcome.judgements();
-    let held = judgements.iter().filter(|judgement| judgement.held).count();
-    format!("{}: {held} of {} held", outcome.verdict(), plural(judgements.len(), "expectation"))
+    untimed.iter().try_for_each(|times| writeln!(out, "  {times}: state yours in [timings]"))
 }

@@ -9,47 +9,56 @@ use callboard_sim::sample::tally::LifeTally;
 
 use crate::output::sample::{IntervalV1, RareV1, SampleV1};
 use crate::output::shard::StudyV1;
+use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 
-/// Causes beyond these are in the JSON only.
-const MOST_CAUSES: usize = 12;
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
-/// Renders a sample.
+/// Every section of a sample.
 pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+    super::sections(SECTIONS, &|name, out| section(sample, name, out), out)
+}
+
+pub(crate) fn section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    match name {
+        "statistics" => statistics(sample, out),
+        "causes" => causes(sample, out),
+        "packages" => packages(sample, out),
+        "limits" => super::not_simulated(&sample.not_modelled, out),
+        _ => Ok(()),
+    }
+}
+
+fn statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     let years = sample.length_ms as f64 / Millis::hours(24 * 365).0 as f64;
     writeln!(out, "{} ({}): {}", printable(&sample.estate), printable(&sample.path), printable(&sample.of))?;
     writeln!(
         out,
         "{} of {} each, seed {}",
-        plural(usize::try_from(sample.runs).unwrap_or(usize::MAX), "life").replace("lifes", "lives"),
+        plural(usize::try_from(sample.runs).unwrap_or(usize::MAX), "run"),
         in_years(years),
         sample.seed
     )?;
     if !sample.complete {
-        writeln!(
-            out,
-            "INCOMPLETE: it was stopped before all lives were lived; what follows holds for these"
-        )?;
+        writeln!(out, "INCOMPLETE: stopped early; the figures cover only the finished runs")?;
     }
     let confidence = sample.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
     share("available", &sample.availability, out)?;
     figure("unavailable", &sample.unavailability, out)?;
-    share("lives with an outage", &sample.runs_with_an_outage, out)?;
+    share("runs with an outage", &sample.runs_with_an_outage, out)?;
     writeln!(out, "{:<22} {}", "outages a year", short(sample.outages_per_year))?;
-    writeln!(out, "{:<22} {}", "lost a year", lost_a_year(sample.unavailability.mean))?;
+    writeln!(out, "{:<22} {}", "downtime per year", lost_a_year(sample.unavailability.mean))?;
     if sample.looks_well > 0.0 {
         writeln!(
             out,
-            "{:<22} {} of all time: green, with another configuration than intended",
-            "only looks well",
+            "{:<22} {} of the time: online with the wrong configuration",
+            "wrong configuration",
             short(sample.looks_well)
         )?;
     }
-    outages(sample, out)?;
-    causes(sample, out)?;
-    packages(sample, out)?;
-    writeln!(out, "\nnot modelled: {}", sample.not_modelled.join("; "))
+    outages(sample, out)
 }
 
 /// Renders cycles whose failures were made more frequent.
@@ -57,23 +66,20 @@ pub fn rare(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&rare.estate), printable(&rare.path), printable(&rare.of))?;
     writeln!(
         out,
-        "{} cycles from whole to whole in {} runs, seed {}; service was lost in {} of those whose failures were hastened",
+        "{} cycles of failure and repair in {} runs, seed {}; {} of the accelerated cycles had an outage",
         rare.cycles, rare.runs, rare.seed, rare.hits
     )?;
     if !rare.complete {
-        writeln!(
-            out,
-            "INCOMPLETE: it was stopped before all runs were played; what follows holds for these"
-        )?;
+        writeln!(out, "INCOMPLETE: stopped early; the figures cover only the finished runs")?;
     }
     if rare.given_up > 0 {
-        writeln!(out, "{} cycles did not end and were given up: do not rely on the figures", rare.given_up)?;
+        writeln!(out, "{} cycles did not finish: do not use these figures", rare.given_up)?;
     }
     let confidence = rare.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
     figure("unavailable", &rare.unavailability, out)?;
-    writeln!(out, "{:<22} {}", "lost a year", lost_a_year(rare.unavailability.mean))?;
-    writeln!(out, "\nnot modelled: {}", rare.not_modelled.join("; "))
+    writeln!(out, "{:<22} {}", "downtime per year", lost_a_year(rare.unavailability.mean))?;
+    super::not_simulated(&rare.not_modelled, out)
 }
 
 /// Renders one run.
@@ -85,19 +91,19 @@ pub fn life(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
-    writeln!(out, "life {number} of seed {}, {}\n", study.seed, Millis(study.length_ms))?;
+    writeln!(out, "run {number} of seed {}, {}\n", study.seed, duration(Millis(study.length_ms)))?;
     super::trace::render(estate, trace, out)?;
-    writeln!(out, "\nlost {} in {}", Millis(life.down), plural(life.outages.len(), "outage"))?;
+    writeln!(out, "\ndowntime {} in {}", duration(Millis(life.down)), plural(life.outages.len(), "outage"))?;
     for ([package, through], work) in study.packages.iter().zip(&life.work) {
         writeln!(
             out,
-            "{} through {}: {} started, {} found no service, {} lost after {} of work",
+            "{} through {}: {} started, {} could not start, {} aborted after {} of work",
             printable(package),
             printable(through),
             plural(usize::try_from(work.started).unwrap_or(usize::MAX), "run"),
             work.refused,
             work.lost,
-            Millis(work.lost_time)
+            duration(Millis(work.lost_time))
         )?;
     }
     Ok(())
@@ -105,10 +111,10 @@ pub fn life(
 
 fn outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     let Some(outage) = &sample.outage_ms else { return writeln!(out, "\nno outage was seen") };
-    let shown = |length: u64| Millis(length).to_string();
+    let shown = |length: u64| duration(Millis(length));
     writeln!(
         out,
-        "\nan outage lasts at most {} (half of them), {} (95 of 100), {} (99 of 100); the longest {}",
+        "\noutage length: median {}, 95 % under {}, 99 % under {}, longest {}",
         shown(outage.p50),
         shown(outage.p95),
         shown(outage.p99),
@@ -120,10 +126,10 @@ fn causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     if sample.causes.is_empty() {
         return Ok(());
     }
-    writeln!(out, "\nwhat was lost came of, by the failure before it:")?;
-    for cause in sample.causes.iter().take(MOST_CAUSES) {
-        let name = cause.failure.as_deref().map_or("nothing that failed before it".into(), printable);
-        let mean = Millis(cause.mean_ms);
+    writeln!(out, "\ncauses of downtime:")?;
+    for cause in &sample.causes {
+        let name = cause.failure.as_deref().map_or("not working from the start".into(), printable);
+        let mean = duration(Millis(cause.mean_ms));
         writeln!(
             out,
             "  {:>5.1} %  {name}: {} of {mean} on average",
@@ -131,10 +137,7 @@ fn causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
             plural(usize::try_from(cause.outages).unwrap_or(usize::MAX), "outage")
         )?;
     }
-    match sample.causes.len().saturating_sub(MOST_CAUSES) {
-        0 => Ok(()),
-        more => writeln!(out, "  and {more} more (--format json)"),
-    }
+    Ok(())
 }
 
 fn packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
@@ -142,19 +145,19 @@ fn packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
         return Ok(());
     }
     let confidence = sample.availability.confidence * 100.0;
-    writeln!(out, "\nwork, in a year on average; what is lost with the service is not restarted:")?;
+    writeln!(out, "\npackage runs per year; nothing restarts an aborted package:")?;
     for package in &sample.packages {
         let (name, through) = (printable(&package.package), printable(&package.through));
         let (started, refused) = (short(package.started_per_year), short(package.refused_per_year));
-        writeln!(out, "  {name} through {through}: {started} runs; {refused} more found no service")?;
+        writeln!(out, "  {name} through {through}: {started} runs; {refused} more could not start")?;
         let lost = &package.lost_per_year;
         writeln!(
             out,
-            "    lost: {} runs ({confidence} % between {} and {}), which had worked {}",
+            "    aborted: {} runs ({confidence} % between {} and {}), after {} of work",
             short(lost.mean),
             short(lost.low),
             short(lost.high),
-            Millis(package.lost_ms_per_year.round() as u64)
+            duration(Millis(package.lost_ms_per_year.round() as u64))
         )?;
     }
     Ok(())
@@ -184,5 +187,5 @@ fn in_years(years: f64) -> String {
 
 fn lost_a_year(share: f64) -> String {
     let lost = share * Millis::hours(24 * 365).0 as f64;
-    Millis(lost.round() as u64).to_string()
+    duration(Millis(lost.round() as u64))
 }

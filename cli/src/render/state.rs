@@ -5,16 +5,23 @@ use std::io::{self, Write};
 use callboard_sim::model::time::SimTime;
 
 use super::in_brackets;
+use crate::answer::wording::states;
 use crate::output::graded;
 use crate::output::state::{StateV1, StatesV1};
+use crate::text::phrases::moment;
 use crate::text::printable;
 
 /// Everything of the name that was asked for.
 pub fn render(told: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
     for (index, state) in told.states.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
-        let (name, is) = (printable(&state.name), printable(&state.state));
-        writeln!(out, "{gap}{} {name} at {}: {is}", state.kind, SimTime(told.at_ms))?;
+        let (name, is) = (printable(&state.name), states(&printable(&state.state)));
+        writeln!(
+            out,
+            "{gap}{} {name} at {}: {is}",
+            state.kind.replace("group", "role"),
+            moment(SimTime(told.at_ms))
+        )?;
         one(state, out)?;
     }
     Ok(())
@@ -23,25 +30,25 @@ pub fn render(told: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
 fn one(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nbecause")?;
     if state.because.is_empty() {
-        writeln!(out, "  nothing keeps it from being as it should be")?;
+        writeln!(out, "  no problem found")?;
     }
     for because in &state.because {
         writeln!(out, "  {}{}", printable(&because.text), graded::in_brackets(&because.rules))?;
     }
     if !state.due.is_empty() {
-        writeln!(out, "\nwhat is due")?;
+        writeln!(out, "\nnext")?;
     }
     for due in &state.due {
         let rules = in_brackets(&due.rules);
-        writeln!(out, "  {:>8}  {}{rules}", SimTime(due.at_ms).to_string(), printable(&due.text))?;
+        writeln!(out, "  {:>8}  {}{rules}", moment(SimTime(due.at_ms)), printable(&due.text))?;
     }
     if !state.facts.is_empty() {
-        writeln!(out, "\nwhat brought it there")?;
+        writeln!(out, "\nhistory")?;
     }
     for (fact, told) in state.facts.iter().zip(&state.told) {
         let rules = in_brackets(&fact.rules);
         let node = printable(fact.node.as_deref().unwrap_or_default());
-        writeln!(out, "  {:>8}  {node:4} {}{rules}", SimTime(fact.t_ms).to_string(), printable(told))?;
+        writeln!(out, "  {:>8}  {node:4} {}{rules}", moment(SimTime(fact.t_ms)), printable(told))?;
     }
     Ok(())
 }

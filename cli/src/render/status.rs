@@ -10,6 +10,7 @@ use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
 use callboard_sim::{ssis, telling};
 
+use crate::answer::wording::states;
 use crate::text::printable;
 
 /// The estate, and the intended configuration of each service.
@@ -18,12 +19,12 @@ pub(super) fn setting(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "estate {}: Windows Server {}{sql}", printable(&estate.name), estate.cluster.windows)?;
     for intended in &estate.intended {
         let resource = printable(&estate.resources[intended.resource].name);
-        writeln!(out, "right for {resource}: {}", printable(&intended.derivation))?;
+        writeln!(out, "intended configuration of {resource}: {}", printable(&intended.derivation))?;
     }
     Ok(())
 }
 
-/// Nodes, votes, groups, and the services that can be green and wrong.
+/// Nodes, votes, groups, and the services that can be online with a wrong configuration.
 pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io::Result<()> {
     let nodes: Vec<String> = estate
         .cluster
@@ -44,8 +45,8 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
     }
     for group in estate.groups.ids() {
         let name = printable(&estate.groups[group].name).into_owned();
-        let state = printable(&state_text(estate, world, Subject::Group(group))).into_owned();
-        writeln!(out, "  group   {name} {state}{}", printable(&not_online(estate, world, group)))?;
+        let state = states(&printable(&state_text(estate, world, Subject::Group(group))));
+        writeln!(out, "  role    {name} {state}{}", printable(&not_online(estate, world, group)))?;
     }
     for intended in &estate.intended {
         service(estate, world, intended.resource, out)?;
@@ -70,9 +71,9 @@ fn not_online(estate: &Estate, world: &World, group: GroupId) -> String {
 /// What the SSIS service works with, which its resource state does not tell.
 fn service(estate: &Estate, world: &World, resource: ResourceId, out: &mut dyn Write) -> io::Result<()> {
     let name = printable(&estate.resources[resource].name).into_owned();
-    let state = printable(&state_text(estate, world, Subject::Resource(resource))).into_owned();
+    let state = states(&printable(&state_text(estate, world, Subject::Resource(resource))));
     let stale = if ssis::stale(estate, world, resource) == Some(true) {
-        "; a restart would read something else"
+        "; a restart loads a different configuration"
     } else {
         ""
     };

@@ -10,13 +10,20 @@ use crate::text::{plural, printable};
 
 /// Renders a suite.
 pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io<'_>) -> io::Result<()> {
-    let out = &mut *io.out;
+    section(outcomes, unreadable, io.out)
+}
+
+pub(crate) fn section(
+    outcomes: &[Outcome],
+    unreadable: &[(String, Report)],
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     for one in outcomes {
         let id = printable(one.id().unwrap_or(""));
         writeln!(out, "{:7} {id:5} {}", one.verdict(), printable(one.title()))?;
     }
     for (path, _) in unreadable {
-        writeln!(out, "error         {} cannot be played", printable(path))?;
+        writeln!(out, "error         {} can't be simulated", printable(path))?;
     }
     let failed: Vec<&Outcome> = outcomes.iter().filter(|one| !one.passed()).collect();
     if !failed.is_empty() {
@@ -28,7 +35,7 @@ pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io
             && played.run.given_up
         {
             let limit = callboard_sim::run::step_limit(played.run.last.resources.len());
-            writeln!(out, "    given up after {limit} steps")?;
+            writeln!(out, "    stopped after {limit} steps: the cluster keeps changing state")?;
         }
         for judgement in one.judgements().iter().filter(|judgement| !judgement.held) {
             writeln!(out, "    EXP001 {} ({})", printable(&judgement.text), printable(&judgement.detail))?;
@@ -36,7 +43,7 @@ pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io
     }
     let passed = outcomes.len() - failed.len();
     let errors =
-        if unreadable.is_empty() { String::new() } else { format!(", {} not played", unreadable.len()) };
+        if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
     writeln!(
         out,
         "\n{}: {passed} passed, {} failed{errors}",

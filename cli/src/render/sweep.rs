@@ -2,24 +2,48 @@
 
 use std::io::{self, Write};
 
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::SimTime;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::telling;
 
 use crate::analysis::sweep::SweepResult;
+use crate::answer::wording;
 use crate::output::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
+use crate::text::phrases::duration;
+use crate::text::phrases::moment;
 use crate::text::{plural, printable};
 
-/// The most points of failure that are shown.
-const MOST_POINTS: usize = 20;
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits"];
 
-/// Renders it.
+/// Every section.
 pub fn render(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
-    let answer = SweepV1::of(swept);
-    heading(swept, &answer, out)?;
+    let result = SweepV1::of(swept);
+    super::sections(SECTIONS, &|name, out| section(swept, &result, name, out), out)
+}
+
+pub(crate) fn section(
+    swept: &SweepResult,
+    result: &SweepV1,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    match name {
+        "promises" => promises(swept, result, out),
+        "outages" => points(result, out),
+        "search" => heading(swept, result, out),
+        _ => {
+            assumptions(swept, result, out)?;
+            super::not_simulated(&result.not_modelled, out)
+        }
+    }
+}
+
+fn promises(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npromises")?;
     if answer.promises.is_empty() {
-        writeln!(out, "  none: the estate has no [[promise]]; points of failure are shown all the same")?;
+        writeln!(out, "  no promises to test: add [[promise]] to the file")?;
     }
     let mut examples = swept.examples.iter();
     for promise in &answer.promises {
@@ -29,39 +53,36 @@ pub fn render(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
             counter_example(counterexample, example, out)?;
         }
     }
-    points(&answer, out)?;
-    assumptions(swept, &answer, out)?;
-    writeln!(out, "\nnot modelled: {}", answer.not_modelled.join("; "))?;
-    writeln!(out, "\n{}", closing(&answer))
+    Ok(())
 }
 
 fn heading(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     let when = match answer.mode {
-        "settled" => "each once everything is at rest",
-        "stormy" => "each at every moment of the recovery before it",
-        _ => "each at every moment of the recovery before it, and once everything is at rest",
+        "settled" => "after each recovery",
+        "stormy" => "during each recovery",
+        _ => "during each recovery and after it",
     };
-    let chance = if answer.textbook { "its textbook course" } else { "every course" };
+    let chance = if answer.textbook { "typical times and choices" } else { "every random outcome" };
     let name = printable(&swept.vocabulary.estate.name);
     writeln!(out, "estate {name}: every sequence of up to {}", plural(answer.faults, "fault"))?;
-    writeln!(out, "  strikes   {when}; chance takes {chance}")?;
+    writeln!(out, "  timing    {when}, with {chance}")?;
     writeln!(out, "  faults    {}, of {}", answer.vocabulary, answer.classes.join(", "))?;
-    writeln!(out, "  played    {} sequences, {} courses", answer.sequences, answer.courses)?;
+    writeln!(out, "  tried     {} sequences, {} runs", answer.sequences, answer.courses)?;
     let (states, merged, folded) = (answer.states, answer.merged, answer.folded);
     writeln!(
         out,
-        "  states    {states} visited in {} kB, {merged} met again, {folded} faults folded",
+        "  states    {states} visited in {} kB, {merged} repeated, {folded} equivalent faults skipped",
         answer.memory_bytes.div_ceil(1024)
     )?;
     match answer.complete {
-        true => writeln!(out, "  complete  yes: nothing of this was left out"),
-        false => writeln!(out, "  complete  NO; not visited: {}", answer.not_visited.join("; ")),
+        true => writeln!(out, "  complete  yes"),
+        false => writeln!(out, "  complete  NO; skipped: {}", answer.not_visited.join("; ")),
     }
 }
 
 fn verdict(promise: &PromiseV1) -> String {
     match (promise.held, promise.tried) {
-        (Some(true), _) => "held  ".to_owned(),
+        (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),
         (None, 0) => "not tried (no loss of a node among the faults)".to_owned(),
         (None, tried) => format!("not broken by what was tried, up to {}:", plural(tried, "fault")),
@@ -90,16 +111,16 @@ fn counter_example(
 }
 
 fn line(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Result<()> {
-    writeln!(out, "    {:>9}  {} [{}]", SimTime(at_ms).to_string(), printable(what), rules.join(" "))
+    writeln!(out, "    {:>9}  {} [{}]", moment(SimTime(at_ms)), printable(what), rules.join(" "))
 }
 
 fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\npoints of failure, the worst first")?;
+    writeln!(out, "\noutages by fault, longest first")?;
     if answer.points_of_failure.is_empty() {
         let which = if answer.complete { "" } else { " that was tried" };
         writeln!(out, "  none: no single fault{which} interrupts anything")?;
     }
-    for point in answer.points_of_failure.iter().take(MOST_POINTS) {
+    for point in &answer.points_of_failure {
         let cost = cost(point);
         let (fault, resource) = (printable(&point.fault), printable(&point.resource));
         let alike = match point.alike {
@@ -108,16 +129,14 @@ fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
         };
         writeln!(out, "  {cost:24} {resource:16} after {fault}{alike} [{}]", point.rules.join(" "))?;
     }
-    match answer.points_of_failure.len().saturating_sub(MOST_POINTS) {
-        0 => Ok(()),
-        more => writeln!(out, "  {more} more with --format json"),
-    }
+    Ok(())
 }
 
 fn cost(point: &PointV1) -> String {
-    let outage = point.outage_ms.map_or("not back".to_owned(), |outage| Millis(outage).to_string());
+    let outage =
+        point.outage_ms.map_or("offline until repaired".to_owned(), |outage| duration(Millis(outage)));
     match point.wrong {
-        Some(wrong) => format!("green and wrong: {wrong}"),
+        Some(wrong) => format!("online, wrong configuration: {wrong}"),
         None => outage,
     }
 }
@@ -128,28 +147,21 @@ fn assumptions(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io
     }
     writeln!(out, "\nassumed")?;
     for knob in swept.found.knobs.iter() {
-        let (name, value) = telling::knob_text(&swept.vocabulary.estate, knob);
+        let assumed = wording::assumption(&swept.vocabulary.estate, knob);
         let matters = answer.assumptions_that_matter.as_ref().map(|matter| matter.contains(&knob.name()));
         let verdicts = match matters {
-            Some(true) => "; another value CHANGES A VERDICT",
-            Some(false) => "; no other value changes a verdict",
+            Some(true) => "; another value changes the result",
+            Some(false) => "; no other value changes the result",
             None => "",
         };
-        writeln!(out, "  {name} = {value}: {} [{}]{verdicts}", knob.info().meaning, knob.info().rule)?;
+        writeln!(out, "  {assumed}: {} [{}]{verdicts}", knob.info().meaning, knob.info().rule)?;
     }
     let Some(combinations) = &answer.combinations else { return Ok(()) };
     let left_out = match combinations.left_out {
         0 => String::new(),
         count => format!(", {count} left out"),
     };
-    writeln!(out, "  {} of assumptions played{left_out}", plural(combinations.played, "combination"))
-}
-
-fn closing(answer: &SweepV1) -> String {
-    let broken = answer.promises.iter().filter(|promise| promise.held == Some(false)).count();
-    let held = answer.promises.iter().filter(|promise| promise.held == Some(true)).count();
-    let complete = if answer.complete { "complete" } else { "INCOMPLETE" };
-    format!("{complete}: {held} of {} held, {broken} broken", plural(answer.promises.len(), "promise"))
+    writeln!(out, "  {} of assumptions tried{left_out}", plural(combinations.played, "combination"))
 }
 
 /// One line for each thing, as `key=value`.

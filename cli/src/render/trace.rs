@@ -7,6 +7,7 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::telling;
 
 use super::in_brackets;
+use crate::text::phrases::moment;
 use crate::text::printable;
 
 /// Every fact, in order.
@@ -54,7 +55,7 @@ fn line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()
     let objects = std::iter::once(first.clone()).chain(others).collect::<Vec<_>>().join(", ");
     let sentence = telling::sentence(estate, record).replacen(&first, &objects, 1);
     let (node, sentence) = (printable(node), printable(&sentence));
-    writeln!(out, "  {:>8}  {node:4} {sentence}{rules}{}", record.at.to_string(), events(estate, record))
+    writeln!(out, "  {:>8}  {node:4} {sentence}{rules}{}", moment(record.at), events(estate, record))
 }
 
 /// Event ids with the nodes that log them; those of ordinary state changes are left to the JSON.

@@ -23,6 +23,18 @@ pub fn complaints(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
 
 /// Every mismatch, a line for each mode, and the sum.
 pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io::Result<()> {
+    let Tally { passed, failed, unknown } = verified.total();
+    match (passed, failed) {
+        (0, 0) => {}
+        (_, 0) => writeln!(out, "PASS  {passed} of {passed} simulated results match the record\n")?,
+        _ => {
+            writeln!(
+                out,
+                "FAIL  {failed} of {} simulated results differ from the record\n",
+                passed + failed
+            )?;
+        }
+    }
     for mismatch in &verified.mismatches {
         render_mismatch(table, mismatch, out)?;
     }
@@ -33,7 +45,6 @@ pub fn render(table: &CaseTable, verified: &Verified, out: &mut dyn Write) -> io
         write!(out, "{}: {passed} passed, {failed} failed", mode.name())?;
         writeln!(out, "{}", if unknown > 0 { format!(", {unknown} unknown") } else { String::new() })?;
     }
-    let Tally { passed, failed, unknown } = verified.total();
     writeln!(out, "{unknown} unknown")?;
     writeln!(out, "{passed} passed, {failed} failed")
 }
@@ -43,12 +54,12 @@ fn render_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) 
     let name = printable(&table.sources.get(mismatch.place.source).name);
     writeln!(out, "{} as {} ({name}:{line})", printable(&mismatch.case), mismatch.mode.name())?;
     writeln!(out, "  expected: {}", printable(&mismatch.expected))?;
-    writeln!(out, "  came:     {}", printable(&mismatch.came))?;
+    writeln!(out, "  found:    {}", printable(&mismatch.came))?;
     let why = mismatch.why.map(|why| format!(": {why}")).unwrap_or_default();
     writeln!(out, "  decided by {}{why} ({})", mismatch.step.name(), mismatch.rules.join(", "))?;
     for difference in &mismatch.differences {
         let (expected, came) = (printable(&difference.expected), printable(&difference.came));
-        writeln!(out, "  {}: expected `{expected}`, came `{came}`", difference.what)?;
+        writeln!(out, "  {}: expected `{expected}`, found `{came}`", difference.what)?;
     }
     writeln!(out)
 }

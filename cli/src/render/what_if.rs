@@ -12,34 +12,53 @@ use callboard_sim::quiescence::Quiescence;
 use callboard_sim::telling::votes_text;
 use callboard_sim::world::World;
 
-use super::run::{assumptions, outages};
-use super::status::{setting, status};
-use super::{in_brackets, trace};
-use crate::output::runs::not_modelled;
+use super::in_brackets;
+use super::run::outages;
+use super::run::section_of_run;
+use crate::answer::wording::states;
+use crate::output::answer::RiskV1;
 use crate::output::what_if::AskedV1;
+use crate::text::phrases::moment;
 use crate::text::printable;
 
-/// The whole.
+/// What `--show` can name.
+pub(crate) const SECTIONS: &[&str] = &["before", "timeline", "after", "risks", "limits"];
+
+/// Every section.
 pub fn render(
     chain: &Chain,
     asked: &[AskedV1],
     played: &ChainOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (scenario, run) = (&chain.scenario, &played.run);
-    let estate = &scenario.estate;
-    setting(estate, out)?;
-    writeln!(out, "\nbefore")?;
-    status(scenario.in_force(played.before.estate), &played.before, out)?;
-    request(asked, out)?;
-    writeln!(out, "\nwhat happened")?;
-    trace::render(estate, &run.trace, out)?;
-    writeln!(out, "\nafter")?;
-    status(scenario.in_force(run.last.estate), &run.last, out)?;
-    outages(estate, run, out)?;
-    ending(chain, played, out)?;
-    assumptions(estate, run, out)?;
-    writeln!(out, "\nnot modelled: {}", printable(&not_modelled(estate, run).join("; ")))
+    super::sections(SECTIONS, &|name, out| section((chain, asked, played), &[], name, out), out)
+}
+
+pub(crate) fn section(
+    (chain, asked, played): (&Chain, &[AskedV1], &ChainOutcome),
+    risks: &[RiskV1],
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let shared =
+        |out: &mut dyn Write| section_of_run(&chain.scenario, &played.before, &played.run, name, out);
+    match name {
+        "risks" => risks.iter().try_for_each(|one| risk(one, out)),
+        "timeline" => request(asked, out).and_then(|()| shared(out)),
+        "after" => shared(out).and_then(|()| ending(chain, played, out)),
+        _ => shared(out),
+    }
+}
+
+fn risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
+    let parts =
+        [("without", &risk.while_away), ("offline:", &risk.offline), ("wrong configuration:", &risk.wrong)];
+    let parts: String = parts
+        .iter()
+        .filter(|(_, names)| !names.is_empty())
+        .map(|(label, names)| format!("; {label} {}", names.join(", ")))
+        .collect();
+    writeln!(out, "risk  {}{}", printable(&risk.fault), printable(&parts))
 }
 
 /// Only what is not the same before and after.
@@ -62,12 +81,12 @@ pub fn differences(
 }
 
 fn request(asked: &[AskedV1], out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\nasked")?;
+    writeln!(out, "\nsteps")?;
     for asked in asked {
-        let at = asked.at_ms.map_or("not played".to_owned(), |at| SimTime(at).to_string());
+        let at = asked.at_ms.map_or("skipped".to_owned(), |at| moment(SimTime(at)));
         let note = match (asked.once_settled, asked.at_ms) {
-            (true, Some(_)) => " (once the cluster had settled)",
-            (true, None) => " (the cluster had not settled)",
+            (true, Some(_)) => " (when the cluster was stable)",
+            (true, None) => " (the cluster was not stable yet)",
             (false, _) => "",
         };
         writeln!(out, "  {at:>8}  {}{note}", printable(&asked.text))?;
@@ -84,7 +103,7 @@ fn differing(
     out: &mut dyn Write,
 ) -> io::Result<bool> {
     let nodes = first.cluster.nodes.pairs().map(|(id, node)| ("node", &node.name, Subject::Node(id)));
-    let groups = first.groups.pairs().map(|(id, group)| ("group", &group.name, Subject::Group(id)));
+    let groups = first.groups.pairs().map(|(id, group)| ("role", &group.name, Subject::Group(id)));
     let resources =
         first.resources.pairs().map(|(id, resource)| ("resource", &resource.name, Subject::Resource(id)));
     let mut is_same = true;
@@ -96,8 +115,8 @@ fn differing(
                 out,
                 "  {kind:8} {} {was} -> {is}",
                 printable(name),
-                was = printable(&was),
-                is = printable(&is)
+                was = states(&printable(&was)),
+                is = states(&printable(&is))
             )?;
         }
     }
@@ -109,19 +128,21 @@ fn differing(
     Ok(is_same)
 }
 
-/// Whether the cluster is at rest, and what is still to come by itself.
+/// Whether the cluster is when the cluster is stable, and what is still to come by itself.
 fn ending(chain: &Chain, played: &ChainOutcome, out: &mut dyn Write) -> io::Result<()> {
     let (estate, run) = (chain.scenario.in_force(played.run.last.estate), &played.run);
     let due = due::all(estate, &run.last);
     match played.rest {
-        _ if run.given_up => writeln!(out, "\ngiven up at {}: it does not settle", run.last.now)?,
-        Quiescence::UnderWay => writeln!(out, "\nstill under way at {}", chain.scenario.horizon)?,
-        Quiescence::Waiting => writeln!(out, "\nat rest from {} on; by itself comes", run.last.now)?,
-        Quiescence::Settled => return writeln!(out, "\nat rest from {} on; nothing is due", run.last.now),
+        _ if run.given_up => {
+            writeln!(out, "\nstopped at {}: the cluster keeps changing state", moment(run.last.now))?;
+        }
+        Quiescence::UnderWay => writeln!(out, "\nstill changing at {}", moment(chain.scenario.horizon))?,
+        Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", moment(run.last.now))?,
+        Quiescence::Settled => return writeln!(out, "\nstable after {}", moment(run.last.now)),
     }
     for due in &due {
         let rules = in_brackets(due::rules(due.event));
-        writeln!(out, "  {:>8}  {}{rules}", due.at.to_string(), printable(&due::text(estate, due)))?;
+        writeln!(out, "  {:>8}  {}{rules}", moment(due.at), printable(&due::text(estate, due)))?;
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! What every text needs, whoever reads it: safe characters, quotes, lines of a width.
 
 mod fingerprint;
+pub(crate) mod phrases;
 mod printable;
 pub mod prose;
 mod quoted;

@@ -1,12 +1,14 @@
 //! Prose in lines of a width.
 
+use unicode_width::UnicodeWidthStr;
+
 /// A text in lines, broken at spaces; a word that is longer than a line has one of its own.
 pub fn wrapped(text: &str, width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     let mut length = 0;
     for word in text.split_whitespace() {
         let line = lines.last_mut().expect("it begins with one");
-        let letters = word.chars().count();
+        let letters = word.width();
         if line.is_empty() {
             line.push_str(word);
             length = letters;

@@ -174,6 +174,8 @@ pub struct Node {
     pub starts_up: bool,
     /// Whether it is paused then (`wsfc:W-NODE-06`).
     pub starts_paused: bool,
+    /// Whether the estate has an export of its registry. Without one, what a service reads there is not known.
+    pub registry_known: bool,
     /// The registry values the estate's export shows.
     pub registry: Values,
     /// Registry keys, relative to HKLM, that a process of the node keeps open (`wsfc:W-CHK-07`).

@@ -116,6 +116,15 @@ impl Queue {
         self.due[top].iter().map(|due| due.key).min().map(due_of)
     }
 
+    /// The event that is due next, and when.
+    pub fn peek(&self) -> Option<(SimTime, Event)> {
+        self.occupied()
+            .iter()
+            .take(CHILDREN)
+            .min_by_key(|due| due.key)
+            .map(|due| (due_of(due.key), due.event))
+    }
+
     /// Calls off every event that `condemned` selects.
     pub fn cancel_all(&mut self, condemned: impl Fn(Event) -> bool) {
         let Some(last) = self.occupied().iter().rposition(|due| condemned(due.event)) else { return };

@@ -38,6 +38,8 @@ pub struct Rehearsal {
     pub id: Option<String>,
     /// The scenario.
     pub scenario: Scenario,
+    /// Where the expectations of its run are written, in the order in which they are judged.
+    pub places: Vec<Place>,
     /// Findings it expects.
     pub expected: Vec<ExpectedFinding>,
     /// What there is to learn.
@@ -276,6 +278,7 @@ fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Rep
             id: document.id.text().map(str::to_owned),
             scenario,
             expected,
+            places: document.expect.places(),
             lesson: document.lesson.text.text().map(str::to_owned),
         })),
         None if lower::is_blocked(&reader) || survey.is_sound() => Stage::Unreadable,

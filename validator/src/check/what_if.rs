@@ -79,16 +79,27 @@ pub fn read(
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
 ) -> Result<Chain, WhatIfError> {
-    read_with_warnings(files, name, asked, until).map(|(chain, _)| chain)
+    question(files, name, asked, until).map(|question| question.chain)
 }
 
-/// The same, with a report of what was read although it may not be what was meant.
-pub fn read_with_warnings(
+/// A what-if that can be simulated.
+#[derive(Debug)]
+pub struct Question {
+    /// The estate and what is done to it.
+    pub chain: Chain,
+    /// The words of each turn of the chain: `patch` has become three.
+    pub asked: Vec<RequestedAction>,
+    /// What was read although it may not be what was meant.
+    pub warnings: Report,
+}
+
+/// The same as [`read`], with all that reading has found.
+pub fn question(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
-) -> Result<(Chain, Report), WhatIfError> {
+) -> Result<Question, WhatIfError> {
     let mut reader = Reader::new(files);
     let Some((source, tree)) = estate_tree(&mut reader, name) else {
         return Err(WhatIfError::Estate(Box::new(check::estate(files, name))));
@@ -105,7 +116,9 @@ pub fn read_with_warnings(
     if !survey.is_sound() || lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    let spoken = ParsedActions::read(asked, &survey, &mut reader);
+    let asked: Vec<RequestedAction> =
+        asked.iter().flat_map(|one| script::everyday::expand(one, &survey)).collect();
+    let spoken = ParsedActions::read(&asked, &survey, &mut reader);
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
@@ -120,7 +133,7 @@ pub fn read_with_warnings(
     let chain = spoken
         .chain(estate, settings.unwrap_or_default(), &lowered, until)
         .map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
-    Ok((chain, check::report(reader, None, None)))
+    Ok(Question { chain, asked, warnings: check::report(reader, None, None) })
 }
 
 fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
@@ -140,9 +153,11 @@ fn words(reader: &Reader<'_>) -> Vec<InvalidArgument> {
         .kept()
         .filter(is_about_the_line)
         .filter(|finding| !reader.misses_refused_key(finding));
-    found
+    let mut said: Vec<InvalidArgument> = found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
-        .collect()
+        .collect();
+    said.dedup();
+    said
 }
 
 /// What is asked, resolved against the estate.

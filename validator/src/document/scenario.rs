@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 use super::any_value::AnyValue;
 use super::values::{Quantity, Side};
-use crate::source::Located;
+use crate::source::{Located, Place};
 use crate::syntax::field::{Entries, Field};
 
 /// An estate, what is changed in it, what happens to it, and what is expected.
@@ -44,6 +44,25 @@ pub struct ScenarioDocument {
 fn with_change(schema: &mut Schema) {
     if let Some(properties) = schema.get_mut("properties").and_then(|properties| properties.as_object_mut()) {
         properties.insert("change".to_owned(), Change::json_schema(&mut SchemaGenerator::default()).into());
+    }
+}
+
+impl ExpectDocument {
+    /// Where each expectation of a run is written, in the order in which they are judged.
+    pub(crate) fn places(&self) -> Vec<Place> {
+        fn of<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
+            list.iter().map(|one| one.place)
+        }
+        self.last
+            .0
+            .iter()
+            .map(|(name, _)| name.place)
+            .chain(of(&self.by))
+            .chain(of(&self.never))
+            .chain(of(&self.client))
+            .chain(of(&self.outage))
+            .chain(self.promises.place())
+            .collect()
     }
 }
 

@@ -292,6 +292,7 @@ impl Lowering<'_, '_> {
                 starts_up,
                 starts_paused,
                 registry: registry.values[index].clone(),
+                registry_known: facts.registry_known,
                 open_keys: document.open_keys.iter().map(|key| registry::key(&key.value)).collect(),
                 dcom: self.dcom(index),
             });

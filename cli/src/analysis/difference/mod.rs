@@ -18,7 +18,7 @@ pub use EndState as Course;
 /// How a run ended, by name.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EndState {
-    /// Each resource at rest.
+    /// Each resource when the cluster is stable.
     pub resources: BTreeMap<String, Resource>,
     /// The verdict for each client and store.
     pub clients: BTreeMap<String, String>,
@@ -28,7 +28,7 @@ pub struct EndState {
     pub file: Option<String>,
 }
 
-/// A resource at rest.
+/// A resource when the cluster is stable.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Resource {
     /// Its state.

@@ -6,7 +6,7 @@ use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::text::fingerprint;
 
-/// Of an estate, which was read first, and the artefacts that it names.
+/// Of an estate, which was read first, and the files that it names.
 pub(crate) fn of(sources: &Sources) -> String {
     let estate = sources.first().map(|id| of_value(&tree::parse(id, &sources.get(id).text).0));
     let artefacts = sources

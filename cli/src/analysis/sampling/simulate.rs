@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::Instant;
 
 use callboard_sim::sample::estimate::{self, Confidence};
 use callboard_sim::sample::rare::{Cycles, RareTally};
@@ -13,6 +12,7 @@ use callboard_sim::sample::tally::Tally;
 use super::worker_pool::{PoolResult, Request, Sum, Worker, WorkerPool};
 use crate::error::Error;
 use crate::io::Io;
+use crate::progress::Progress;
 
 // Earlier names.
 #[deprecated(note = "renamed to `SamplingOptions`")]
@@ -28,9 +28,9 @@ const THREADS_PER_CORE: usize = 4;
 pub struct SamplingOptions {
     /// The runs, by number.
     pub lives: Range<u64>,
-    /// What chance is drawn from.
+    /// Seed for random times and choices.
     pub seed: u64,
-    /// How many threads; without it one for each core.
+    /// Number of threads; the result is the same (default: one per core).
     pub threads: Option<usize>,
     /// The half-width of the interval, as a share of the unavailability, at which it is enough.
     pub precision: Option<f64>,
@@ -119,25 +119,8 @@ fn draw<S: Sum>(
         threads: options.threads.map_or_else(cores, |threads| threads.min(THREADS_PER_CORE * cores())),
         may_end: options.precision.is_some(),
     };
-    let (started, mut shown) = (Instant::now(), false);
-    let (watched, err) = (io.watched, &mut *io.err);
-    let drawn = pool.draw(&request, |simulated| {
-        let seconds = started.elapsed().as_secs_f64();
-        if watched && seconds > 1.0 {
-            shown = true;
-            let (simulated, all) = (simulated - options.lives.start, options.lives.end - options.lives.start);
-            let rate = simulated as f64 / seconds;
-            let left = (all - simulated) as f64 / rate.max(1e-9);
-            // The result does not depend on the progress being shown.
-            let _ = write!(err, "\r\x1b[2K{simulated} of {all}, {rate:.0}/s, at most {left:.0} s left");
-            let _ = err.flush();
-        }
-    });
-    if shown {
-        write!(io.err, "\r\x1b[2K")?;
-    }
-    // How much depends on the threads, so it is no part of the result.
-    let kilobytes = cache.0.load(Ordering::Relaxed).div_ceil(1024);
-    writeln!(io.err, "callboard: what was remembered of the course of events took at most {kilobytes} kB")?;
-    Ok(drawn)
+    let progress = Progress::start("simulating runs", io);
+    let Range { start, end } = options.lives;
+    let drawn = pool.draw(&request, |simulated| progress.at(simulated - start, end - start));
+    Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..drawn })
 }

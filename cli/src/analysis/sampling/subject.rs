@@ -62,13 +62,18 @@ type Part = (String, Vec<ResourceId>);
 /// Every group but the core group that has anything to bring online.
 fn roles(estate: &Estate) -> Vec<Part> {
     let roles = estate.groups.iter().filter(|group| !group.core && !group.resources.is_empty());
-    roles.map(|group| (group.name.clone(), group.resources.clone())).collect()
+    roles.map(|group| (group.name.clone(), needed(estate, &group.resources))).collect()
+}
+
+/// Of the addresses of several subnets only one is online at a time: the name that depends on them stands for all.
+fn needed(estate: &Estate, resources: &[ResourceId]) -> Vec<ResourceId> {
+    resources.iter().copied().filter(|resource| !estate.is_alternative(*resource)).collect()
 }
 
 fn part(estate: &Estate, name: &str) -> Result<Part, Error> {
     let same = |other: &str| same_name(other, name);
     if let Some(group) = estate.groups.iter().find(|group| same(&group.name)) {
-        return Ok((group.name.clone(), group.resources.clone()));
+        return Ok((group.name.clone(), needed(estate, &group.resources)));
     }
     if let Some(resource) = estate.resources.find(|resource| same(&resource.name)) {
         return Ok((estate.resources[resource].name.clone(), vec![resource]));
@@ -77,11 +82,11 @@ fn part(estate: &Estate, name: &str) -> Result<Part, Error> {
     let names =
         names.chain(estate.resources.iter().map(|resource| resource.name.as_str())).chain([QUORUM, NODES]);
     Err(Error::UnknownName {
-        kind: "group or resource",
+        kind: "role or resource",
         name: name.to_owned(),
         help: match nearest(name, names) {
             Some(near) => format!("did you mean `{near}`?"),
-            None => "name groups or resources of the estate, `quorum` or `nodes`".to_owned(),
+            None => "name roles or resources of the estate, `quorum` or `nodes`".to_owned(),
         },
     })
 }

@@ -39,6 +39,8 @@ pub struct PoolResult<S> {
     pub sum: S,
     /// Whether every run that was asked for was simulated, or fewer were enough.
     pub complete: bool,
+    /// What the caches of the workers took, where their maker counts it.
+    pub cache_bytes: usize,
 }
 
 /// What is added up: in whatever order, to the same.
@@ -80,7 +82,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
             }
         }
         let enough = next == request.lives.end || (request.may_end && (self.is_enough)(&sum));
-        PoolResult { complete: enough && sum.lives() == next - request.lives.start, sum }
+        PoolResult { complete: enough && sum.lives() == next - request.lives.start, sum, cache_bytes: 0 }
     }
 
     fn round(&self, threads: usize, lives: Range<u64>, tell: &mut impl FnMut(u64)) -> S {

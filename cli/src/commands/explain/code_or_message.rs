@@ -30,7 +30,7 @@ pub struct Args {
     /// Print every message and code that is known, a line each
     #[arg(long, conflicts_with = "words")]
     list: bool,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }

@@ -6,6 +6,7 @@ use callboard_sim::chain::{Chain, ChainOutcome, Ends};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::world::World;
 use callboard_validator::syntax::nearest::{listed, nearest};
+use callboard_validator::what_if::Question;
 
 use crate::commands::options::verbs::FollowingVerbs;
 use crate::commands::what_if;
@@ -19,20 +20,21 @@ use crate::io::Io;
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
-    /// What is explained, by its name
+    /// The name of what to explain
     pub(super) name: String,
     #[command(flatten)]
     then: FollowingVerbs,
-    /// The moment that is explained (46s); without it when the cluster is at rest after all that is asked
+    /// The time to explain, such as 46s (default: when the cluster is stable after the last step)
     #[arg(long, value_name = "T")]
     at: Option<String>,
-    /// Draw what is left to chance from this seed; without it everything takes its textbook course
+    /// Seed for random times and choices (default: typical values)
     #[arg(long)]
     seed: Option<u64>,
 }
 
 /// The simulation up to the moment.
 pub(super) struct Moment {
+    pub(super) path: String,
     chain: Chain,
     pub(super) played: ChainOutcome,
 }
@@ -42,9 +44,10 @@ impl Moment {
         io.keep_input();
         let asked = &args.then.0;
         let estate = inputs::file(&args.estate, io)?;
-        let chain = what_if::chain(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
-        let played = what_if::play(&chain, asked, args.seed)?;
-        Ok(Moment { chain, played })
+        let Question { chain, asked, .. } =
+            what_if::question(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
+        let played = what_if::play(&chain, &asked, args.seed)?;
+        Ok(Moment { path: estate, chain, played })
     }
 
     /// The estate in force.

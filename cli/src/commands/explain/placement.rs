@@ -5,27 +5,30 @@ use callboard_validator::survey::same_name;
 use clap::ValueEnum;
 
 use super::moment::{self, Moment, unknown};
-use crate::commands::Format;
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::output::placement::PlacementV1;
-use crate::output::write_json;
 use crate::render;
 
-/// Explain where a group would go: every node, chosen or skipped, and by which rule
+/// Show which node would take over a role, and why the others would not
 ///
-/// NAME is a group, or a resource that stands for its group. `--then` plays orders and faults first, as `what-if` does.
+/// NAME is a role, or one of its resources. `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(&["rules"])))]
 pub struct Args {
     #[command(flatten)]
     of: moment::Args,
     /// Why it would have to move
     #[arg(long, value_enum, default_value_t)]
     cause: Cause,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Why a group changes its owner.
@@ -34,9 +37,9 @@ enum Cause {
     /// Its owner is lost.
     #[default]
     NodeDown,
-    /// A resource used up its restarts.
+    /// A resource reached its restart threshold.
     ResourceFailure,
-    /// An operator moves it to the best node.
+    /// An administrator moves it to the best node.
     Operator,
     /// Its owner is drained.
     Drain,
@@ -62,12 +65,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(group) = group.or_else(|| by_resource().map(|resource| resource.group)) else {
         let groups = estate.groups.iter().map(|group| group.name.as_str());
         let known = groups.chain(estate.resources.iter().map(|resource| resource.name.as_str()));
-        return Err(unknown("group or resource", name, known));
+        return Err(unknown("role or resource", name, known));
     };
-    let answer = PlacementV1::of(estate, &moment.played.run, group, args.cause.into(), moment.at_ms());
-    match args.format {
-        Format::Json => write_json(&answer, io.out)?,
-        Format::Text => render::placement::render(&answer, io.out)?,
-    }
+    let result = PlacementV1::of(estate, &moment.played.run, group, args.cause.into(), moment.at_ms());
+    args.view.write(
+        args.format,
+        &answer::explain::of_placement(&moment.path, &result),
+        || &result,
+        (&["rules"], &|_, out| render::placement::render(&result, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }

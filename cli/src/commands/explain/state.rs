@@ -5,25 +5,27 @@ use callboard_sim::model::expectation::Subject;
 use callboard_validator::survey::same_name;
 
 use super::moment::{self, Moment, unknown};
-use crate::commands::Format;
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::output::state::StatesV1;
-use crate::output::write_json;
 use crate::render;
 
-/// Explain why a node, a group or a resource is in the state it is in
+/// Show why a node, a role or a resource is in its state
 ///
-/// What keeps it there, what brought it there, and what it waits for. `--then` plays orders and faults first, as
-/// `what-if` does.
+/// `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(&["rules"])))]
 pub struct Args {
     #[command(flatten)]
     of: moment::Args,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Simulates, looks, shows. Of several things with one name, all.
@@ -34,13 +36,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let subjects: Vec<Subject> =
         all.iter().filter(|(known, _)| same_name(known, name)).map(|(_, subject)| *subject).collect();
     if subjects.is_empty() {
-        return Err(unknown("node, group or resource", name, all.iter().map(|(known, _)| *known)));
+        return Err(unknown("node, role or resource", name, all.iter().map(|(known, _)| *known)));
     }
-    let answer = StatesV1::of(estate, &moment.played.run, &subjects, moment.at_ms());
-    match args.format {
-        Format::Json => write_json(&answer, io.out)?,
-        Format::Text => render::state::render(&answer, io.out)?,
-    }
+    let result = StatesV1::of(estate, &moment.played.run, &subjects, moment.at_ms());
+    args.view.write(
+        args.format,
+        &answer::explain::of_states(&moment.path, &result),
+        || &result,
+        (&["rules"], &|_, out| render::state::render(&result, out)),
+        io,
+    )?;
     Ok(Exit::Ok)
 }
 

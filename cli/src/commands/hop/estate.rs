@@ -12,37 +12,41 @@ use callboard_validator::words::names::{folded, same_name};
 use clap::ValueEnum;
 
 use super::Kdc;
+use crate::answer;
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::commands::playable;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::output::hops::HopsV1;
-use crate::output::write_json;
 use crate::render;
 
 /// Which ways are followed.
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
+#[command(mut_arg("show", sections(render::hops::SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
     estate: Option<PathBuf>,
-    /// Only from this seat: a client, or a node; may be repeated
+    /// Only from this client or node; may be repeated
     #[arg(long = "client", value_name = "NAME")]
     clients: Vec<String>,
     /// Only to stores whose name contains this, such as `msdb`; may be repeated
     #[arg(long = "target", value_name = "TEXT")]
     targets: Vec<String>,
-    /// Only with the groups where the estate states them
+    /// Only with the roles on their current owner nodes
     #[arg(long)]
     as_stated: bool,
-    /// The KDC that is played
+    /// The kind of domain controller (KDC) to simulate
     #[arg(long, value_enum, default_value_t = Kdc(Mode::Windows))]
     mode: Kdc,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: HopsFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// How ways are written.
@@ -53,7 +57,9 @@ enum HopsFormat {
     Text,
     /// For programs.
     Json,
-    /// A Mermaid sequence diagram of one way.
+    /// The answer alone, in at most 30 lines.
+    Brief,
+    /// A Mermaid sequence diagram for one client and one store.
     Mermaid,
 }
 
@@ -61,15 +67,28 @@ enum HopsFormat {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::file(path, io)?;
-    let estate = with_client_on_each_node(playable(&name, io)?);
+    let (estate, report) = playable(&name, io)?;
+    let estate = with_client_on_each_node(estate);
     let rows = follow(&estate, args, &name)?;
     if rows.is_empty() {
-        return Err(Error::NothingFound { name, what: "store to follow anybody to" });
+        return Err(Error::NothingFound { name, what: "package store" });
     }
     let hops = HopsV1::of(&estate, args.mode.0, &rows);
+    let mut answer = answer::hops::of(&name, &estate, &hops);
+    answer::add_problems_of_estate(&mut answer, &name, &estate, &report);
+    let mut write = |format| {
+        args.view.write(
+            format,
+            &answer,
+            || &hops,
+            (render::hops::SECTIONS, &|name, out| render::hops::section(&hops, name, out)),
+            io,
+        )
+    };
     match args.format {
-        HopsFormat::Json => write_json(&hops, io.out)?,
-        HopsFormat::Text => render::hops::render(&hops, io.out)?,
+        HopsFormat::Text => write(AnswerFormat::Text)?,
+        HopsFormat::Json => write(AnswerFormat::Json)?,
+        HopsFormat::Brief => write(AnswerFormat::Brief)?,
         HopsFormat::Mermaid => match hops.hops.as_slice() {
             [one] => render::sequence::render(one, io.out)?,
             several => {
@@ -87,7 +106,7 @@ fn follow(estate: &Estate, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
     for wanted in args.clients.iter().flat_map(|list| lists::names(list, |name| client(name).is_some())) {
         selection.clients.push(client(wanted).ok_or_else(|| {
             let names: Vec<&str> = estate.clients.iter().map(|client| client.name.as_str()).collect();
-            Error::none_of("seat", wanted, &names)
+            Error::none_of("client or node", wanted, &names)
         })?);
     }
     let all = Target::all(estate);
@@ -116,5 +135,5 @@ fn follow(estate: &Estate, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
     })
 }
 
-const COMBINATIONS: &str = "combinations of seat, store and places of the groups";
+const COMBINATIONS: &str = "combinations of client, store and owner nodes";
 const HOW_TO_CHOOSE: &str = "choose with --client, --target and --as-stated";

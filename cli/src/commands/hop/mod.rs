@@ -10,10 +10,10 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 
-/// Follow credentials: who can go on to whom in whose name, and who refuses
+/// Show who can manage which packages, and where a double hop blocks them
 ///
-/// Every client of an estate, and a seat at each of its nodes, to every msdb, package folder and share, with the groups
-/// in every place: exchange by exchange, with the verdict of the documented rule beside what a KDC would do.
+/// Tries each client, and a user on each node, against each msdb, package folder and share, with the roles on each
+/// possible owner.
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

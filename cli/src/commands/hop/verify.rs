@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use callboard_sim::delegation::mode::Mode;
-use callboard_validator::files::LARGEST_FILE;
 use callboard_validator::recorded::{self, CaseTable};
 
 use super::Kdc;
@@ -16,7 +15,7 @@ use crate::output::verify::VerifyV1;
 use crate::output::write_json;
 use crate::render;
 
-/// Play recorded delegation cases, and compare what comes with what was recorded
+/// Simulate recorded delegation cases and compare the results with the record
 ///
 /// A case says how the directory is set up, what is tried, what KDCs answered, and what the published rules say that
 /// Windows does. Parts that a case lacks are not compared.
@@ -27,7 +26,7 @@ pub struct Args {
     /// Compare this KDC only; may be repeated
     #[arg(long = "mode", value_enum, value_name = "MODE", value_delimiter = ',')]
     modes: Vec<Kdc>,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }
@@ -57,9 +56,6 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn read(name: &str, io: &Io<'_>) -> Result<CaseTable, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
     let bytes = inputs::read(name, io)?;
-    if bytes.len() > LARGEST_FILE {
-        return Err(unreadable(format!("it is larger than {LARGEST_FILE} bytes, the most that is read")));
-    }
     recorded::read(name, bytes).map_err(|undecodable| {
         unreadable(format!("it is not text at byte {}: {}", undecodable.offset, undecodable.reason))
     })

@@ -50,6 +50,7 @@ impl FileOptions {
             files: Box::new(WithLibrary(Box::new(files))),
             colour: io.colour && file.is_none(),
             watched: io.watched,
+            width: io.width.filter(|_| file.is_none()),
             stop: Arc::clone(&io.stop),
             interruptible: io.interruptible,
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|person| Box::new(person) as _),

@@ -3,11 +3,12 @@
 pub(crate) mod files;
 pub mod selection;
 pub mod verbs;
+pub(crate) mod view;
 
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
-/// How results are written.
+/// Output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum Format {
     /// For people.

@@ -14,14 +14,13 @@ use crate::error::Error;
 /// What a user wants to hear about.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Selection {
-    /// Report these rules alone: codes, or what codes begin with, such as SSIS or CLU01; errors that keep a file
-    /// from being read are reported all the same
+    /// Report only these rules: codes or prefixes, such as SSIS or CLU01. Unreadable files are always reported
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
     only: Vec<Codes>,
-    /// Do not report these rules: codes, or what codes begin with
+    /// Do not report these rules: codes or prefixes
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
     ignore: Vec<Codes>,
-    /// Do not report these rules where the finding stands in such a file; a pattern without `/` is that of a file name
+    /// Do not report these rules in matching files; a pattern without `/` matches the file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
     /// Leave out the warnings and notes that the estate accepts with [[acknowledge]]; GitHub makes an alert of each

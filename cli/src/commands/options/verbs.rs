@@ -25,10 +25,10 @@ impl clap::Args for Verbs {
         let at = Arg::new(AT).long("at").value_name("T").action(ArgAction::Append);
         command
             .arg(verb.help(
-                "What happens: a verb of a scenario's script, its targets, and its arguments as KEY=VALUE (to=N2, lasts=30s)",
+                "What happens, such as `patch N2`, `lose N1` or `move SQL to=N2`; --help lists the verbs",
             ))
             .arg(at.help(
-                "When the verb before it is played (60s, 1h 30min); by default the first at once, each other once the cluster has settled",
+                "When the preceding verb starts, such as 60s (default: as soon as the cluster is stable)",
             ))
             .arg(then())
     }
@@ -50,8 +50,7 @@ impl clap::Args for FollowingVerbs {
 
 fn then() -> Arg {
     let then = Arg::new(THEN).long(THEN).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
-    then.action(ArgAction::Append)
-        .help("What happens next; `at=T` among its words gives it a moment of its own")
+    then.action(ArgAction::Append).help("What happens next; add `at=T` to set its time")
 }
 
 impl FromArgMatches for Verbs {

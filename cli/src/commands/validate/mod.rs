@@ -13,30 +13,33 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
+use crate::commands::options::view::{View, sections};
 use crate::disk::{identity, name_of};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::{self, Checked, FindingsFormat};
 use crate::inputs::{self, InFolder, Input};
 use crate::io::Io;
+use crate::progress::Progress;
+use crate::render;
 
-/// Check estates, scenarios, configuration files or registry exports against the rules
+/// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::findings::SECTIONS)))]
 pub struct Args {
-    /// Files to check, `-` for standard input; of a folder, every estate and scenario in it, and every configuration
-    /// file and registry export that none of them names
+    /// Files or folders to check, `-` for standard input
     #[arg(required_unless_present = "show_harm")]
     paths: Vec<PathBuf>,
-    /// Check nothing: play the smallest scenario in which the finding of this code hurts
+    /// Show why a finding matters: simulate a small scenario that goes wrong
     #[arg(long, value_name = "CODE", conflicts_with_all = ["paths", "Selection"])]
     show_harm: Option<String>,
-    /// End with exit code 1 on findings of this severity or above
+    /// Exit with 1 on findings of this severity or above
     #[arg(long, value_enum, default_value_t)]
     fail_on: FailOn,
-    /// Judge dates against this day: acknowledgements that have ended no longer hold
+    /// Today's date; acknowledgements that ended before it do not count
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
-    /// Print a patch to the estates and artefacts that makes the findings go away, as far as rules know one
+    /// Print a patch that fixes every finding with an automatic fix
     #[arg(long, conflicts_with = "format")]
     suggest: bool,
     /// With `--suggest`: change the files in place
@@ -44,9 +47,11 @@ pub struct Args {
     write: bool,
     #[command(flatten)]
     selection: Selection,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: FindingsFormat,
+    #[command(flatten)]
+    view: View,
 }
 
 /// Reads, checks, renders.
@@ -56,7 +61,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let rules = args.selection.rules()?;
     let targets = Targets::of(&inputs::expanded(&args.paths), io)?;
+    let progress = Progress::start("checking files", io);
     let (names, mut reports, all_read) = check_all(&targets, args.today, io.files.as_ref())?;
+    drop(progress);
     for (name, report) in names.iter().zip(&mut reports) {
         args.selection.apply(name, report);
     }
@@ -77,6 +84,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let checked = Checked { names: &names, reports: &reports, rules: &rules, fail_on };
     export::write(args.format, checked, io)?;
+    if args.format == FindingsFormat::Text {
+        let colour = io.colour;
+        args.view.write_sections(
+            render::findings::SECTIONS,
+            &|name, out| render::findings::section(&reports, colour, name, out),
+            io,
+        )?;
+    }
     Ok(exit)
 }
 
@@ -86,7 +101,7 @@ struct Targets {
     in_folders: BTreeSet<String>,
     /// Files that were asked for, and every estate and scenario of a folder.
     asked: Vec<String>,
-    /// Artefacts that lie in a folder: checked alone, unless an estate names them.
+    /// Configuration files and exports that lie in a folder: checked alone, unless an estate names them.
     beside: Vec<String>,
 }
 
@@ -115,7 +130,7 @@ impl Targets {
     }
 }
 
-/// Checks each file by itself, then the artefacts that no estate names with each other. Tells too whether all could be read.
+/// Checks each file by itself, then the files that no estate names with each other. Tells too whether all could be read.
 fn check_all(
     targets: &Targets,
     today: Option<Date>,
@@ -195,11 +210,12 @@ impl TryFrom<FindingsFormat> for Format {
             FindingsFormat::Junit => "junit",
             FindingsFormat::Github => "github",
             FindingsFormat::Csv => "csv",
+            FindingsFormat::Brief => "brief",
         };
         Err(Error::UnknownName {
-            kind: "format of a rehearsal",
+            kind: "format of --show-harm",
             name: name.to_owned(),
-            help: "it is told as text or json".to_owned(),
+            help: "use text or json".to_owned(),
         })
     }
 }

@@ -1,16 +1,16 @@
 //! `validate --show-harm`.
 
 use crate::analysis::outcome::{Outcome, Terms};
+use crate::commands::options::view::{AnswerFormat, View};
 use callboard_validator::rule::{Harm, Rule};
 
-use crate::commands::{Format, explain};
+use crate::commands::{Format, explain, run};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::library::Library;
 use crate::output::runs::RunsV1;
 use crate::output::write_json;
-use crate::render;
 
 /// Simulates the smallest scenario in which a rule's finding does harm, or says why there is none.
 pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -18,7 +18,7 @@ pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     match rule.harm {
         Harm::Scenario(path) => play(rule, path, format, io),
         Harm::None(why) => {
-            let note = format!("{}: there is nothing to play: {why}", rule.code);
+            let note = format!("{}: there is nothing to simulate: {why}", rule.code);
             match format {
                 Format::Text => writeln!(io.out, "{note}")?,
                 Format::Json => write_json(&RunsV1 { note: Some(note), ..RunsV1::of(&[]) }, io.out)?,
@@ -32,13 +32,13 @@ fn play(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit
     let Ok(outcome) = Outcome::of(&Library, path, Terms::default()) else {
         return Err(Error::Unreadable { name: path.to_owned(), why: "the library is damaged".to_owned() });
     };
-    match format {
-        Format::Json => write_json(&RunsV1::of(std::slice::from_ref(&outcome)), io.out)?,
+    let format = match format {
+        Format::Json => AnswerFormat::Json,
         Format::Text => {
-            writeln!(io.out, "{} {}: {}", rule.code, rule.name, rule.summary)?;
-            writeln!(io.out, "the harm, as {path} plays it:\n")?;
-            render::run::render(&outcome, io)?;
+            writeln!(io.out, "{} asks that {}. This is what happens otherwise:\n", rule.code, rule.summary)?;
+            AnswerFormat::Text
         }
-    }
+    };
+    run::write(&View::showing("timeline"), format, (std::slice::from_ref(&outcome), &[]), None, io)?;
     Ok(if outcome.passed() { Exit::Ok } else { Exit::Failed })
 }

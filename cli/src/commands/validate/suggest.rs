@@ -35,7 +35,7 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
             Some(known) if known.after == file.after => {}
             Some(_) => writeln!(
                 io.err,
-                "callboard: two estates want {} different: the first one counts",
+                "callboard: two estates need different changes to {}; the first is used",
                 printable(&file.name)
             )?,
         }
@@ -66,16 +66,16 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     let with_suggestion = findings().filter(|finding| !finding.suggestion.is_empty()).count();
     writeln!(
         io.err,
-        "{with_suggestion} of {} with a suggestion, {} to change",
+        "{with_suggestion} of {} have an automatic fix, {} to change",
         plural(findings().count(), "finding"),
         plural(files.len(), "file")
     )?;
     if files.is_empty() && findings().any(|finding| finding.code.starts_with("SYN")) {
-        writeln!(io.err, "what cannot be read as meant (SYN) comes first, by hand")?;
+        writeln!(io.err, "fix the SYN findings by hand first")?;
     } else if !files.is_empty() {
         writeln!(
             io.err,
-            "the files describe the cluster: change it there too, as `callboard explain CODE` says"
+            "this changes only the files; `callboard explain CODE` shows how to change the cluster"
         )?;
     }
     Ok(())

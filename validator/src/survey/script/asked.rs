@@ -47,7 +47,7 @@ pub(crate) fn lines(
 }
 
 /// One word for each target and each argument, from `N1,N2`, `To=N2`, `to = N2`, and a name with blanks but no quotes.
-fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
+pub(super) fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
     /// Names have fewer words.
     const LONGEST_NAME: usize = 8;
     let is_name = |name: &str| {

@@ -1,6 +1,7 @@
 //! A scenario's script with its names resolved against a survey: what rules judge and what is lowered.
 
 pub mod asked;
+pub(crate) mod everyday;
 mod faults;
 mod files;
 mod lost_edits;

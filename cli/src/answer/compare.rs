@@ -1,0 +1,104 @@
+//! The answer of `compare`: what speaks for each place of SSIS.
+
+use callboard_sim::model::time::Millis;
+use callboard_sim::trade_off::Measured;
+
+use super::wording::{simulated_from, yes_or_no};
+use crate::output::answer::{AnswerV1, TableV1};
+use crate::output::comparison::table::Column;
+use crate::output::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
+use crate::text::phrases::{duration, list, name};
+
+/// For each row of the result, and the one that is added here: its heading, and what it means to be best at it.
+const ROWS: [(&str, &str); 6] = [
+    ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
+    ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
+    ("Network traffic per package", "there is less network traffic"),
+    ("SSIS is up without msdb, per SQL Server restart", "SSIS runs less without its msdb"),
+    ("SSIS is offline when it moves", "SSIS moves faster"),
+    ("SQL Server is offline when SSIS moves", "SQL Server is spared when SSIS moves"),
+];
+
+/// A cell in words, with its rank where it has one: less is better.
+type Ranked = (String, Option<u64>);
+
+pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1 {
+    let mut rows: Vec<Vec<Ranked>> =
+        result.rows.iter().map(|row| row.cells.named().map(|(_, one)| cell(one)).collect()).collect();
+    rows.push(columns.named().map(|(_, column)| sql_outage(&column.measured)).collect());
+    let mut answer = AnswerV1::new(String::new());
+    answer.table = TableV1::of(
+        &[""],
+        rows.iter()
+            .zip(ROWS)
+            .map(|(cells, (heading, _))| {
+                [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
+            })
+            .collect(),
+        ROWS.len(),
+    );
+    answer.sentences.clear();
+    for (at, (_, estate)) in result.estates.named().enumerate() {
+        let (heading, place) = match estate.placement {
+            "same-group" => ("SAME ROLE", "in the role of SQL Server"),
+            "different-group" => ("OWN ROLE", "in a role of its own"),
+            _ => ("NOT CLUSTERED", "outside the cluster"),
+        };
+        let is_best = |cells: &[Ranked]| {
+            let ranks = || cells.iter().filter_map(|(_, rank)| *rank);
+            cells[at].1 == ranks().min() && ranks().min() != ranks().max()
+        };
+        let strengths = list(
+            rows.iter()
+                .zip(ROWS)
+                .filter(|(cells, _)| is_best(cells))
+                .map(|(_, (_, strength))| strength.to_owned()),
+            "and",
+        );
+        answer.sentences.push(format!(
+            "With SSIS {place} ({}), {}.",
+            name(&estate.name),
+            if strengths.is_empty() { "nothing in this table is better" } else { &strengths }
+        ));
+        answer.table.columns.push(heading.to_owned());
+    }
+    answer.sentences.extend(result.notes.iter().map(|note| format!("Note: {note}")));
+    answer.to_do.push("Choose by the row that matters to you. Microsoft recommends running SSIS on each node, outside the cluster.".to_owned());
+    let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
+    answer.assumed = inputs
+        .filter(|input| input.assumed)
+        .map(|input| format!("{} = {}", input.name, input.value))
+        .collect();
+    answer.assumed.sort();
+    answer.assumed.dedup();
+    answer.basis =
+        simulated_from(&list(result.estates.named().map(|(_, estate)| estate.path.clone()), "and"));
+    answer
+}
+
+fn cell(cell: &CellV1) -> Ranked {
+    let (text, rank) = match (&cell.value, cell.unit) {
+        (ValueV1::Word(verdict), "verdict") => (yes_or_no(verdict), Some(u64::from(verdict != "allowed"))),
+        (ValueV1::Word(word), _) => (word.replace('-', " "), None),
+        (ValueV1::Number(number), unit) => (
+            match (*number, unit) {
+                (ms, "ms") => duration(Millis(ms)),
+                (0, _) => "none".to_owned(),
+                (bytes @ ..1_048_576, "bytes") => format!("{} KB", bytes.div_ceil(1024)),
+                (bytes, "bytes") => format!("{:.1} MB", bytes as f64 / 1_048_576.0),
+                (percent, _) => format!("{percent} %"),
+            },
+            Some(*number),
+        ),
+    };
+    // A figure that nobody stated speaks for neither side.
+    if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
+}
+
+fn sql_outage(measured: &Measured) -> Ranked {
+    let moves = measured.moves.iter().flatten().filter(|one| one.refused.is_none());
+    moves
+        .map(|one| one.sql_down)
+        .max()
+        .map_or(("does not move".to_owned(), None), |time| (duration(time), Some(time.0)))
+}

@@ -1,0 +1,91 @@
+//! The answer of `validate`.
+
+use std::cmp::Reverse;
+
+use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
+
+use crate::output::answer::{AnswerV1, TableV1};
+use crate::text::phrases::agree;
+use crate::text::plural;
+
+const MOST_ROWS: usize = 12;
+
+/// Every finding with its file and line: errors, then warnings, then notes; and first what keeps a file from being read.
+pub(crate) fn in_order(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
+    let place = |finding: &Finding, report: &Report| {
+        finding.place.map_or_else(
+            || finding.object.clone(),
+            |place| {
+                format!("{}:{}", report.sources.get(place.source).name, report.sources.position(place).line)
+            },
+        )
+    };
+    let mut all: Vec<_> = reports
+        .iter()
+        .flat_map(|report| {
+            report.findings.iter().map(move |finding| (place(finding, report), finding, report))
+        })
+        .collect();
+    all.sort_by_key(|(_, finding, _)| (Reverse(finding.severity), !finding.code.starts_with("SYN")));
+    all
+}
+
+/// A severity, for people.
+pub(crate) fn label(severity: Severity) -> &'static str {
+    if severity == Severity::Info { "note" } else { severity.name() }
+}
+
+pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
+    let all = in_order(reports);
+    let count = |severity| plural(reports.iter().map(|report| report.count(severity)).sum(), label(severity));
+    let errors = if all.first().is_some_and(|(_, worst, _)| worst.severity == Severity::Error) {
+        count(Severity::Error) + ","
+    } else {
+        "No errors.".to_owned()
+    };
+    let files = match names {
+        [one] => one.clone(),
+        _ => plural(names.len(), "file"),
+    };
+    let mut answer = AnswerV1::new(format!(
+        "{errors} {}, {} in {files}.",
+        count(Severity::Warning),
+        count(Severity::Info)
+    ));
+    for (name, profile) in
+        names.iter().zip(reports).filter_map(|(name, report)| Some((name, report.profile?)))
+    {
+        answer.sentences.push(format!("{name} is checked against the names and keys of profile {profile}."));
+    }
+    let rows = all.iter().map(|(place, finding, _)| {
+        vec![format!("{} {}", label(finding.severity), finding.code), place.clone(), finding.message.clone()]
+    });
+    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MOST_ROWS);
+    if let fixes @ 1.. = all.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
+        answer.to_do.push(format!(
+            "{} {} an automatic fix: add --suggest to see it.",
+            plural(fixes, "finding"),
+            agree(fixes, "has", "have")
+        ));
+    }
+    let skipped = || {
+        reports
+            .iter()
+            .flat_map(|report| &report.not_checked)
+            .filter(|one| one.why != SkipReason::NotApplicable)
+    };
+    answer.unknown = skipped()
+        .map(|one| match one.why {
+            SkipReason::NeedsAnEstate => {
+                "whether the file fits its cluster; check the estate that names it".to_owned()
+            }
+            _ => format!("{} (needed by {})", one.detail, one.code),
+        })
+        .collect();
+    answer.unknown.sort();
+    answer.unknown.dedup();
+    answer.basis =
+        "Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`."
+            .to_owned();
+    answer
+}

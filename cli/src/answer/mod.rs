@@ -1,0 +1,20 @@
+//! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
+
+mod actions;
+pub(crate) mod compare;
+pub(crate) mod diff;
+pub(crate) mod explain;
+pub(crate) mod findings;
+pub(crate) mod hops;
+mod impact;
+mod obstacles;
+mod risks;
+pub(crate) mod runs;
+pub(crate) mod sample;
+mod standing;
+pub(crate) mod sweep;
+mod timeline;
+pub(crate) mod what_if;
+pub(crate) mod wording;
+
+pub(crate) use standing::add_problems_of_estate;

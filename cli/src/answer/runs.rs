@@ -1,0 +1,135 @@
+//! The answer of `run`: whether it goes as the files expect, and what happens.
+
+use callboard_sim::choices::{Seeded, Stated};
+use callboard_sim::impact::Aftermath;
+use callboard_sim::judge::Judgement;
+use callboard_sim::world::World;
+use callboard_validator::finding::{Report, Severity};
+
+use super::impact::Simulated;
+use super::wording::{simulated_from, states};
+use crate::analysis::outcome::{Course, Outcome, Played};
+use crate::output::answer::{AnswerV1, TableV1};
+use crate::text::phrases::{agree, cut};
+use crate::text::plural;
+
+const MOST_FAILURES: usize = 5;
+const MOST_SCENARIOS: usize = 18;
+
+/// Of one scenario or of a suite.
+pub(crate) fn of(outcomes: &[Outcome], unreadable: &[(String, Report)], seed: Option<u64>) -> AnswerV1 {
+    match (outcomes, unreadable) {
+        ([one], []) => of_one(one, seed),
+        _ => of_suite(outcomes, unreadable),
+    }
+}
+
+fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
+    let mut answer = match &outcome.course {
+        Course::Played(played) => what_happens(&outcome.path, played, seed),
+        Course::Refused(_) => AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned()),
+    };
+    let (all, failures) = (outcome.judgements().len(), failures(outcome));
+    let count = match failures.len() {
+        0 if all == 0 => "the file expects nothing".to_owned(),
+        0 => format!("{all} of {} met", plural(all, "expectation")),
+        failed => format!("{failed} of {} not met", plural(all, "expectation")),
+    };
+    let mut first =
+        vec![format!("{}  {}: {count}", outcome.verdict().to_uppercase(), cut(outcome.title(), 160))];
+    first.extend(failures.iter().take(MOST_FAILURES).cloned());
+    if let more @ 1.. = failures.len().saturating_sub(MOST_FAILURES) {
+        first.push(format!("{more} more (--show expectations)"));
+    }
+    answer.sentences.splice(..0, first);
+    let errors = outcome
+        .report
+        .findings
+        .iter()
+        .filter(|finding| finding.severity == Severity::Error && outcome.expects(finding.code));
+    answer
+        .sentences
+        .extend(errors.take(2).map(|error| format!("Expected error {}: {}", error.code, error.message)));
+    answer.sentences.extend(
+        outcome
+            .lesson()
+            .map(|lesson| format!("Lesson: {}", lesson.split_whitespace().collect::<Vec<_>>().join(" "))),
+    );
+    if !failures.is_empty() {
+        answer.to_do.insert(
+            0,
+            "The file and the simulation disagree: correct the expectation, or the cluster's settings."
+                .to_owned(),
+        );
+    }
+    answer
+}
+
+fn what_happens(path: &str, played: &Played, seed: Option<u64>) -> AnswerV1 {
+    let (scenario, run) = (&played.rehearsal.scenario, &played.run);
+    let aftermath = match seed {
+        None => Aftermath::of_run(scenario, run, &mut Stated::new(&scenario.choices)),
+        Some(seed) => Aftermath::of_run(scenario, run, &mut Seeded::new(seed)),
+    };
+    let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
+    let (answer, _) =
+        Simulated { path, scenario, steps, before: &World::new(scenario), run, aftermath: &aftermath }
+            .answer();
+    let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
+    AnswerV1 { verdict: None, table, ..answer }
+}
+
+/// Each expectation that is not met, with the place where it is written.
+fn failures(outcome: &Outcome) -> Vec<String> {
+    let failure = |(number, judgement): (usize, &Judgement)| {
+        let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
+        let expected = match judgement.text.split_once(": ") {
+            Some(("final", state)) => format!("that {state} at the end"),
+            Some(("by", state)) => format!("that {state}"),
+            Some(("never", state)) => format!("that at no time {state}"),
+            Some(("validate", "no error that is not expected")) => "no other errors".to_owned(),
+            _ => format!("`{}`", judgement.text),
+        };
+        states(&format!("{}{line} expects {expected}. Found: {}", outcome.path, judgement.detail))
+    };
+    outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
+}
+
+fn of_suite(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
+    let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
+    let all = outcomes.len() + unreadable.len();
+    let verdict = if passed.len() == all { "PASS" } else { "FAIL" };
+    let errors =
+        if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
+    let mut answer = AnswerV1::new(format!(
+        "{verdict}  {}: {} passed, {} failed{errors}",
+        plural(all, "scenario"),
+        passed.len(),
+        failed.len()
+    ));
+    let broken =
+        unreadable.iter().map(|(path, _)| ("error", format!("{path} has errors and can't be simulated")));
+    let wrong = failed.iter().map(|one| {
+        (
+            one.verdict(),
+            failures(one)
+                .into_iter()
+                .next()
+                .unwrap_or_else(|| format!("{}: the cluster keeps changing state", one.path)),
+        )
+    });
+    let fine = passed.iter().filter(|_| all <= MOST_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
+    answer.table = TableV1::of(
+        &["RESULT", "SCENARIO"],
+        broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
+        MOST_SCENARIOS,
+    );
+    if !failed.is_empty() {
+        answer.to_do.push(format!(
+            "Run {} alone to see what happens.",
+            agree(failed.len(), "the failed scenario", "a failed scenario")
+        ));
+    }
+    answer.basis = simulated_from(&plural(all, "file"));
+    answer
+}

@@ -1,0 +1,143 @@
+//! The answer of `sample` and `merge`: downtime per year, and its causes.
+
+use callboard_sim::model::time::Millis;
+
+use crate::output::answer::{AnswerV1, TableV1};
+use crate::output::sample::{CauseV1, IntervalV1, LifeV1, RareV1, SampleV1};
+use crate::text::phrases::{duration, list, name};
+use crate::text::plural;
+
+const YEAR_MS: f64 = 365.0 * 86_400_000.0;
+const MOST_ROWS: usize = 8;
+
+pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
+    let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
+    let mut answer = estimate(&sample.of, &sample.unavailability, sample.complete, &sample.path);
+    answer.sentences.push(match &sample.outage_ms {
+        Some(outage) => format!(
+            "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
+            figure(sample.outages_per_year),
+            duration(Millis(outage.p50)),
+            figure(years),
+            duration(Millis(outage.max))
+        ),
+        None => format!(
+            "There was no outage in {} simulated years. For rarer ones, raise --runs or use --rare.",
+            figure(years)
+        ),
+    });
+    if sample.looks_well > 0.0 {
+        answer.sentences.push(format!(
+            "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
+            a_year(sample.looks_well)
+        ));
+    }
+    let packages = sample.packages.iter().map(|one| {
+        format!("{} of {}", figure(one.lost_per_year.mean + one.refused_per_year), name(&one.package))
+    });
+    if packages.len() > 0 {
+        answer.sentences.push(format!(
+            "Package runs that are aborted or can't start, per year: {}.",
+            list(packages, "and")
+        ));
+    }
+    let row = |cause: &CauseV1| {
+        vec![
+            failure(cause.failure.as_deref()),
+            format!("{:.0} %", cause.share * 100.0),
+            figure(cause.outages as f64 / years),
+            duration(Millis(cause.mean_ms)),
+        ]
+    };
+    answer.table = TableV1::of(
+        &["WHAT FAILS", "SHARE OF DOWNTIME", "OUTAGES A YEAR", "AVERAGE LENGTH"],
+        sample.causes.iter().map(row).collect(),
+        MOST_ROWS,
+    );
+    if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
+        answer.to_do.push(format!(
+            "Start with the largest cause, {}: `callboard what-if` shows where the time goes.",
+            name(cause)
+        ));
+    }
+    answer
+}
+
+pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
+    let mut answer = estimate(&rare.of, &rare.unavailability, rare.complete, &rare.path);
+    answer.sentences.push(format!(
+        "With {} % confidence it is between {} and {}.",
+        rare.unavailability.confidence * 100.0,
+        a_year(rare.unavailability.low),
+        a_year(rare.unavailability.high)
+    ));
+    if rare.given_up > 0 {
+        answer
+            .sentences
+            .insert(0, format!("Do not use these figures: {} cycles did not finish.", rare.given_up));
+    }
+    answer
+}
+
+pub(crate) fn of_run(run: &LifeV1) -> AnswerV1 {
+    let mark = if run.complete { "" } else { "INCOMPLETE: " };
+    let mut answer = AnswerV1::new(format!(
+        "{mark}Simulated run {} has {} of downtime in {}, over {}.",
+        run.run,
+        duration(Millis(run.down_ms)),
+        plural(run.outages.len(), "outage"),
+        duration(Millis(run.length_ms))
+    ));
+    let mut outages: Vec<_> = run.outages.iter().collect();
+    outages.sort_by_key(|outage| std::cmp::Reverse(outage.length_ms));
+    answer.table = TableV1::of(
+        &["CAUSE", "OUTAGE"],
+        outages
+            .iter()
+            .map(|one| vec![failure(one.failure.as_deref()), duration(Millis(one.length_ms))])
+            .collect(),
+        MOST_ROWS,
+    );
+    answer.basis = basis(&run.path);
+    answer
+}
+
+fn estimate(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
+    let what = match (of, of.strip_prefix("any of ")) {
+        ("quorum", _) => "for the cluster".to_owned(),
+        ("nodes", _) => "for a node".to_owned(),
+        (_, Some(names)) => format!("for {} at once", list(names.split(" or ").map(name), "and")),
+        _ if of.matches(" and ").count() > 2 => "in which at least one role is offline".to_owned(),
+        _ => format!("for {}", list(of.split(" and ").map(name), "or")),
+    };
+    // Two digits beyond the nines.
+    let digits =
+        if unavailability.mean > 0.0 { (-unavailability.mean.log10()).clamp(1.0, 12.0) as usize } else { 0 };
+    let mut answer = AnswerV1::new(format!(
+        "Estimated {} of downtime a year {what}: {:.digits$} % available.",
+        a_year(unavailability.mean),
+        (1.0 - unavailability.mean) * 100.0
+    ));
+    if !complete {
+        answer.sentences.push("INCOMPLETE: the figures cover only the runs that were finished.".to_owned());
+    }
+    AnswerV1 { basis: basis(path), ..answer }
+}
+
+fn basis(path: &str) -> String {
+    format!("Simulated from the failure rates in {path}, not measured. Planned work is not included.")
+}
+
+fn failure(failure: Option<&str>) -> String {
+    failure.map_or("not working from the start".to_owned(), name)
+}
+
+fn a_year(share: f64) -> String {
+    duration(Millis((share * YEAR_MS).round() as u64))
+}
+
+/// With the digits that matter.
+fn figure(number: f64) -> String {
+    let digits = if number > 0.0 { (1.0 - number.log10().floor()).max(0.0) as usize } else { 0 };
+    format!("{number:.digits$}")
+}

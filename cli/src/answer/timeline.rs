@@ -1,0 +1,53 @@
+//! The few moments of a run that people ask about.
+
+use callboard_sim::impact::RoleImpact;
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::SimTime;
+use callboard_sim::record::{Record, RecordKind};
+use callboard_sim::world::{NodeState, ResourceState};
+
+use super::actions::phrase;
+use super::impact::Simulated;
+use super::wording::{node, resource, role};
+use crate::text::phrases::duration;
+
+/// What was done, who noticed, and what became of these roles.
+pub(super) fn rows(of: &Simulated<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
+    let done = of.steps.iter().map(|(at, action)| (*at, phrase(of.estate(), action)));
+    let mut moments: Vec<(SimTime, String)> = done
+        .chain(of.run.trace.iter().filter_map(|record| Some((record.at, text(of, roles, record)?))))
+        .collect();
+    moments.sort_by_key(|(at, _)| *at);
+    moments.dedup_by(|later, earlier| later.1 == earlier.1);
+    moments.into_iter().map(|(at, text)| vec![duration(Millis(at.0)), text]).collect()
+}
+
+fn text(of: &Simulated<'_>, roles: &[RoleImpact], record: &Record) -> Option<String> {
+    let estate = of.estate();
+    let is_hit = |group| roles.iter().any(|hit| hit.role == group);
+    let is_missed = |one| roles.iter().any(|hit| hit.resources.contains(&one));
+    Some(match record.what {
+        RecordKind::NodeUnreachable { node: silent } => {
+            format!("{} gets no heartbeats from {}", node(estate, record.node?), node(estate, silent))
+        }
+        RecordKind::WitnessTaken => {
+            format!("{} wins the witness and keeps quorum", node(estate, record.node?))
+        }
+        RecordKind::QuorumLost { .. } => format!("{} loses quorum", node(estate, record.node?)),
+        RecordKind::NodeStateChanged {
+            node: back,
+            from: NodeState::Joining,
+            to: NodeState::Up | NodeState::Paused,
+        } => format!("{} is back in the cluster", node(estate, back)),
+        RecordKind::GroupMoved { group, to, .. } if is_hit(group) => {
+            format!("{} takes over role {}", node(estate, to), role(estate, group))
+        }
+        RecordKind::ResourceStateChanged { resource: one, to, .. } => match to {
+            ResourceState::Failed => format!("the cluster marks {} as failed", resource(estate, one)),
+            ResourceState::Online if is_missed(one) => format!("{} is online", resource(estate, one)),
+            ResourceState::OfflinePending if is_missed(one) => format!("{} stops", resource(estate, one)),
+            _ => return None,
+        },
+        _ => return None,
+    })
+}

@@ -1,0 +1,46 @@
+//! `completions` and `man`.
+
+use clap::Command;
+use clap_complete::Shell;
+
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::io::Io;
+
+/// Print the script for tab completion in a shell
+#[derive(Debug, clap::Args)]
+pub(crate) struct Completions {
+    /// The shell
+    shell: Shell,
+}
+
+/// Print the man page
+#[derive(Debug, clap::Args)]
+pub(crate) struct Man {
+    /// The page of this command (default: the overview)
+    command: Option<String>,
+}
+
+pub(crate) fn completions(args: &Completions, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
+    // The generator panics when it can't write.
+    let mut script = Vec::new();
+    clap_complete::generate(args.shell, &mut program, "callboard", &mut script);
+    io.out.write_all(&script)?;
+    Ok(Exit::Ok)
+}
+
+pub(crate) fn man(args: &Man, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
+    program.build();
+    let page = match &args.command {
+        None => &program,
+        Some(name) => program.find_subcommand(name).ok_or_else(|| {
+            Error::none_of(
+                "command",
+                name,
+                &program.get_subcommands().map(Command::get_name).collect::<Vec<_>>(),
+            )
+        })?,
+    };
+    clap_mangen::Man::new(page.clone()).render(io.out)?;
+    Ok(Exit::Ok)
+}

@@ -1,0 +1,117 @@
+//! How much of a result is shown, and for whom: `--format`, `-v` and `--show`.
+
+use clap::builder::PossibleValuesParser;
+use clap::{Arg, ValueEnum};
+use serde::Serialize;
+
+use crate::error::Error;
+use crate::io::Io;
+use crate::output::answer::{AnswerV1, Answered};
+use crate::output::write_json;
+use crate::render::layout::Layout;
+use crate::render::{self, Section};
+
+/// The formats of every command that has an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+pub(crate) enum AnswerFormat {
+    /// For people.
+    #[default]
+    Text,
+    /// The full result, for programs.
+    Json,
+    /// The answer alone, in at most 30 lines.
+    Brief,
+}
+
+/// The same where there are lines too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+pub(crate) enum LinesFormat {
+    /// For people.
+    #[default]
+    Text,
+    /// The full result, for programs.
+    Json,
+    /// The answer alone, in at most 30 lines.
+    Brief,
+    /// One line of key=value for each fact, for `grep`.
+    Lines,
+}
+
+impl LinesFormat {
+    /// Nothing for lines.
+    pub(crate) fn of_answer(self) -> Option<AnswerFormat> {
+        match self {
+            LinesFormat::Text => Some(AnswerFormat::Text),
+            LinesFormat::Json => Some(AnswerFormat::Json),
+            LinesFormat::Brief => Some(AnswerFormat::Brief),
+            LinesFormat::Lines => None,
+        }
+    }
+}
+
+#[derive(Debug, Default, clap::Args)]
+pub(crate) struct View {
+    /// Show everything below the answer
+    #[arg(long, short)]
+    pub(crate) verbose: bool,
+    /// Show this section below the answer
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    show: Vec<String>,
+}
+
+/// Tells `--show` which sections a command has.
+pub(crate) fn sections(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
+    move |show| show.value_parser(PossibleValuesParser::new(names))
+}
+
+impl View {
+    /// As with `--show`.
+    pub(crate) fn showing(section: &str) -> View {
+        View { verbose: false, show: vec![section.to_owned()] }
+    }
+
+    /// Writes an answer: as JSON with the full result, or as text with those of its sections that are asked for.
+    pub(crate) fn write<T: Serialize>(
+        &self,
+        format: AnswerFormat,
+        answer: &AnswerV1,
+        result: impl FnOnce() -> T,
+        (names, section): (&[&str], Section<'_>),
+        io: &mut Io<'_>,
+    ) -> Result<(), Error> {
+        match format {
+            AnswerFormat::Json => write_json(&Answered { answer: Some(answer), result: result() }, io.out),
+            AnswerFormat::Brief => Ok(render::answer::brief(answer, io.out)?),
+            AnswerFormat::Text => {
+                render::answer::text(
+                    answer,
+                    if self.verbose || !self.show.is_empty() { &[] } else { names },
+                    &mut Layout::of(io),
+                )?;
+                self.write_sections(names, section, io)
+            }
+        }
+    }
+
+    pub(crate) fn write_sections(
+        &self,
+        names: &[&str],
+        section: Section<'_>,
+        io: &mut Io<'_>,
+    ) -> Result<(), Error> {
+        let wanted: Vec<&str> = names
+            .iter()
+            .copied()
+            .filter(|name| self.verbose || self.show.iter().any(|shown| shown.eq_ignore_ascii_case(name)))
+            .collect();
+        let mut text = Vec::new();
+        render::sections(&wanted, section, &mut text)?;
+        if text.is_empty() && !self.show.is_empty() {
+            text = format!("This result has no {}.\n", self.show.join(" or ")).into_bytes();
+        }
+        if !text.is_empty() {
+            writeln!(io.out)?;
+        }
+        Ok(io.out.write_all(&text)?)
+    }
+}

@@ -1,0 +1,137 @@
+//! Lines and tables that fit a terminal. In a pipe nothing is wrapped or cut, and color only repeats what words say.
+
+use std::io::{self, Write};
+
+use clap::builder::styling::Style;
+use unicode_width::UnicodeWidthStr;
+
+use crate::io::Io;
+use crate::output::answer::TableV1;
+use crate::text::printable;
+use crate::text::prose::wrapped;
+
+/// A narrower column is harder to read than a line that is too long.
+const NARROWEST: usize = 12;
+const GAP: &str = "  ";
+
+/// Where text goes, and what is known of it. Everything that passes is made printable.
+pub(crate) struct Layout<'a> {
+    pub(crate) out: &'a mut dyn Write,
+    width: Option<usize>,
+    color: bool,
+}
+
+impl<'a> Layout<'a> {
+    pub(crate) fn of(io: &'a mut Io<'_>) -> Self {
+        Layout { out: io.out, width: io.width, color: io.colour }
+    }
+
+    pub(crate) fn plain(out: &'a mut dyn Write) -> Self {
+        Layout { out, width: None, color: false }
+    }
+
+    fn style(&self, style: Style) -> Style {
+        if self.color { style } else { Style::new() }
+    }
+
+    /// A text behind a label; further lines begin below its start. The style is the label's, or without one the text's.
+    pub(crate) fn paragraph(&mut self, label: &str, style: Style, text: &str) -> io::Result<()> {
+        let (style, indent) = (self.style(style), label.width());
+        for (at, line) in
+            fitted(&printable(text), self.width.map(|width| width.saturating_sub(indent))).iter().enumerate()
+        {
+            match (label, at) {
+                ("", _) => writeln!(self.out, "{style}{line}{style:#}")?,
+                (_, 0) => writeln!(self.out, "{style}{label}{style:#}{line}")?,
+                _ => writeln!(self.out, "{:indent$}{line}", "")?,
+            }
+        }
+        Ok(())
+    }
+
+    /// A table; without headings a timeline, whose times are aligned to the right.
+    pub(crate) fn table(&mut self, table: &TableV1) -> io::Result<()> {
+        let is_timeline = table.columns.is_empty();
+        let rows = [&table.columns].into_iter().filter(|_| !is_timeline).chain(&table.rows);
+        let rows: Vec<Vec<_>> = rows.map(|row| row.iter().map(|cell| printable(cell)).collect()).collect();
+        let widest = |measure: fn(&str) -> usize| -> Vec<usize> {
+            (0..)
+                .map_while(|column| {
+                    rows.iter().filter_map(|row| row.get(column)).map(|cell| measure(cell)).max()
+                })
+                .collect()
+        };
+        let widths = self.narrowed(
+            widest(str::width),
+            &widest(|cell| cell.split(' ').map(str::width).fold(NARROWEST, usize::max)),
+        );
+        for (number, row) in rows.iter().enumerate() {
+            let style =
+                self.style(if number == 0 && !is_timeline { Style::new().dimmed() } else { Style::new() });
+            let cells: Vec<Vec<String>> =
+                row.iter().zip(&widths).map(|(cell, width)| fitted(cell, Some(*width))).collect();
+            for at in 0..cells.iter().map(Vec::len).max().unwrap_or_default() {
+                let padded = cells.iter().zip(&widths).enumerate().map(|(column, (cell, width))| {
+                    let text = cell.get(at).map_or("", String::as_str);
+                    let blanks = " ".repeat(width.saturating_sub(text.width()));
+                    if is_timeline && column == 0 { blanks + text } else { format!("{text}{blanks}") }
+                });
+                writeln!(self.out, "{style}{}{style:#}", padded.collect::<Vec<_>>().join(GAP).trim_end())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes from the widest columns until all fit.
+    fn narrowed(&self, mut widths: Vec<usize>, least: &[usize]) -> Vec<usize> {
+        let total = widths.iter().map(|width| width + GAP.len()).sum::<usize>().saturating_sub(GAP.len());
+        for _ in self.width.unwrap_or(total)..total {
+            if let Some((widest, _)) =
+                widths.iter_mut().zip(least).filter(|(width, least)| **width > **least).max()
+            {
+                *widest -= 1;
+            }
+        }
+        widths
+    }
+}
+
+fn fitted(text: &str, width: Option<usize>) -> Vec<String> {
+    match width {
+        Some(width) if text.width() > width => wrapped(text, width.max(NARROWEST)),
+        _ => vec![text.to_owned()],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn wide_characters_are_aligned_and_only_a_terminal_wraps() {
+        let table = TableV1::of(
+            &["ROLE", "WHY"],
+            vec![vec!["倉庫倉庫".into(), "no other node is a possible owner".into()]],
+            1,
+        );
+        let shown = |width, color| {
+            let mut out = Vec::new();
+            let mut layout = Layout { out: &mut out, width, color };
+            layout.table(&table).unwrap();
+            layout.paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
+            String::from_utf8(out).unwrap()
+        };
+        assert_eq!(
+            shown(None, false),
+            "ROLE      WHY\n倉庫倉庫  no other node is a possible owner\nTo do: make another node an owner\n"
+        );
+        assert_eq!(
+            shown(Some(26), false),
+            "ROLE      WHY\n倉庫倉庫  no other node is\n          a possible owner\nTo do: make another node\n       an owner\n"
+        );
+        assert_eq!(
+            shown(Some(43), true),
+            "\x1b[2mROLE      WHY\x1b[0m\n倉庫倉庫  no other node is a possible owner\n\x1b[1mTo do: \x1b[0mmake another node an owner\n"
+        );
+    }
+}

@@ -1,0 +1,125 @@
+//! Names, lists and lengths of time as they stand in a sentence.
+
+use callboard_sim::model::time::{Millis, SimTime};
+
+use super::printable;
+
+/// A name from a file: in quotes, on one line and short, so that no reader takes it for our own words.
+pub(crate) fn name(name: &str) -> String {
+    format!("\"{}\"", cut(&printable(name).replace('"', "'"), 60))
+}
+
+/// The name of a computer, which needs no quotes where it is one word.
+pub(crate) fn host(host: &str) -> String {
+    let is_word = host.len() < 32 && host.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
+    if is_word { host.to_owned() } else { name(host) }
+}
+
+/// At most so many characters.
+pub(crate) fn cut(text: &str, most: usize) -> String {
+    if text.chars().nth(most).is_none() {
+        return text.to_owned();
+    }
+    text.chars().take(most - 3).chain("...".chars()).collect()
+}
+
+/// `a`, `a and b`, `a, b and c`; of many, the first few and a number.
+pub(crate) fn list(items: impl IntoIterator<Item = String>, glue: &str) -> String {
+    joined(items.into_iter().collect(), glue)
+}
+
+fn joined(mut items: Vec<String>, glue: &str) -> String {
+    const MOST: usize = 6;
+    if items.len() > MOST {
+        let more = items.split_off(MOST - 1).len();
+        items.push(format!("{more} more"));
+    }
+    match items.split_last() {
+        Some((last, first @ [_, ..])) => format!("{} {glue} {last}", first.join(", ")),
+        _ => items.concat(),
+    }
+}
+
+/// The form of a word that goes with one thing, or with several.
+pub(crate) fn agree<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
+    if count == 1 { one } else { several }
+}
+
+/// A length of time in a useful size: `32.6 s`, `6 min 9 s`, `9 h 23 min`.
+pub(crate) fn duration(Millis(ms): Millis) -> String {
+    let two = |small: u64, per_large: u64, [large_unit, small_unit]: [&str; 2]| {
+        let count = ms.saturating_add(small / 2) / small;
+        match count % per_large {
+            0 => format!("{} {large_unit}", count / per_large),
+            rest => format!("{} {large_unit} {rest} {small_unit}", count / per_large),
+        }
+    };
+    match ms {
+        1..100 => format!("{ms} ms"),
+        0 | 100..120_000 => format!("{} s", ((ms + 50) / 100) as f64 / 10.0),
+        120_000..3_600_000 => two(1_000, 60, ["min", "s"]),
+        3_600_000..172_800_000 => two(60_000, 60, ["h", "min"]),
+        _ => two(3_600_000, 24, ["days", "h"]),
+    }
+}
+
+/// A moment, as the time since the start. It is exact, because a timeline tells moments apart by it.
+pub(crate) fn moment(SimTime(ms): SimTime) -> String {
+    if ms < 120_000 {
+        return format!("{} s", ms as f64 / 1e3);
+    }
+    let parts = [
+        ((ms / 3_600_000) as f64, "h"),
+        ((ms / 60_000 % 60) as f64, "min"),
+        ((ms % 60_000) as f64 / 1e3, "s"),
+    ];
+    parts
+        .iter()
+        .filter(|(count, _)| *count > 0.0)
+        .map(|(count, unit)| format!("{count} {unit}"))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// With a capital at its start and a period at its end.
+pub(crate) fn sentence(text: &str) -> String {
+    let mut letters = text.trim_end_matches('.').chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+}
+
+/// A word of a command line, as PowerShell takes it.
+pub(crate) fn argument(word: &str) -> String {
+    const APOSTROPHES: [char; 5] = ['\'', '\u{2018}', '\u{2019}', '\u{201a}', '\u{201b}'];
+    if word.chars().all(|c| c.is_alphanumeric() || "-_./:=".contains(c)) {
+        return word.to_owned();
+    }
+    format!(
+        "'{}'",
+        word.chars()
+            .flat_map(|c| std::iter::repeat_n(c, 1 + usize::from(APOSTROPHES.contains(&c))))
+            .collect::<String>()
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn phrases_are_short_and_say_what_they_leave_out() {
+        assert_eq!(
+            [0, 52, 32_649, 119_950, 369_400, 3_600_000, 33_790_000, 180_000_000]
+                .map(|ms| duration(Millis(ms))),
+            ["0 s", "52 ms", "32.6 s", "120 s", "6 min 9 s", "1 h", "9 h 23 min", "2 days 2 h"]
+        );
+        assert_eq!(
+            [1, 2, 6, 7].map(|count| list((1..=count).map(|n| n.to_string()), "or")),
+            ["1", "1 or 2", "1, 2, 3, 4, 5 or 6", "1, 2, 3, 4, 5 or 2 more"]
+        );
+        assert_eq!([60, 61].map(|count| name(&"ä".repeat(count)).matches('ä').count()), [60, 57]);
+        assert_eq!(
+            [host("N-1"), host("say \"yes\""), argument("a/b.toml"), argument("Tonight's $x")],
+            ["N-1", "\"say 'yes'\"", "a/b.toml", "'Tonight''s $x'"]
+        );
+    }
+}

@@ -1,0 +1,124 @@
+//! What only a second look at a run shows: its promises, its weak moments, and what comes back later.
+
+use std::collections::BTreeMap;
+
+use super::next_failure::{self, Risk};
+use super::roles::{is_used, wrong_configurations};
+use crate::chain::{Chain, ChainOutcome};
+use crate::decisions::ssis::Effective;
+use crate::engine::step::step_into;
+use crate::history::record::{Detail, Step};
+use crate::judge::Judgement;
+use crate::judge::promise::PromiseWatch;
+use crate::model::ids::{NodeId, ResourceId};
+use crate::model::scenario::Scenario;
+use crate::model::time::{Millis, SimTime};
+use crate::run::{Run, step_limit};
+use crate::world::World;
+use crate::world::choices::{Choices, Nominal};
+use crate::world::event::Event;
+
+/// How long the cluster's own retries are waited for.
+const PATIENCE: Millis = Millis::hours(6);
+
+/// A run, looked at again.
+#[derive(Debug, Clone, Default)]
+pub struct Aftermath {
+    /// The promises of the estate that cover its faults and are broken.
+    pub broken_promises: Vec<Judgement>,
+    /// Each SSIS service that starts with a wrong configuration, at any time: where, and with which.
+    pub wrong_starts: BTreeMap<ResourceId, (NodeId, Effective)>,
+    /// When resources that are offline at the end come back without anybody's help.
+    pub back_later: BTreeMap<ResourceId, SimTime>,
+    /// What must not fail meanwhile.
+    pub risks: Vec<Risk>,
+}
+
+impl Aftermath {
+    /// Of a what-if, given choices like those that it was simulated with. The chain is as it was afterwards: it is lent so that
+    /// a large estate need not be copied.
+    pub fn of_chain(chain: &mut Chain, played: &ChainOutcome, choices: &mut impl Choices) -> Aftermath {
+        let script = chain.script(&played.starts);
+        let lent = (std::mem::replace(&mut chain.scenario.script, script), chain.scenario.horizon);
+        let (mut aftermath, states) = Aftermath::of(&mut chain.scenario, &played.run, choices);
+        if let [before, later @ ..] = states.as_slice() {
+            aftermath.risks = next_failure::risks(&mut chain.scenario, before, later);
+        }
+        (chain.scenario.script, chain.scenario.horizon) = lent;
+        aftermath
+    }
+
+    /// Of the run of a scenario, given choices like those that it was simulated with. It has no risks: a scenario says
+    /// itself what fails next.
+    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> Aftermath {
+        Aftermath::of(&mut scenario.clone(), run, choices).0
+    }
+
+    fn of(scenario: &mut Scenario, run: &Run, choices: &mut impl Choices) -> (Aftermath, Vec<World>) {
+        let mut aftermath = Aftermath::default();
+        if run.given_up {
+            return (aftermath, Vec::new());
+        }
+        scenario.horizon = run.last.now;
+        let states = aftermath.replay(scenario, choices);
+        scenario.horizon = run.last.now + PATIENCE;
+        aftermath.wait(scenario, run);
+        (aftermath, states)
+    }
+
+    /// Simulates the run again. Gives the state before each moment at which a line is due or a node is back, and the last.
+    fn replay(&mut self, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
+        let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
+        let mut promises = PromiseWatch::of(scenario);
+        let mut wrong = wrong_configurations(&scenario.estate, &world);
+        let (mut states, mut kept_at) = (Vec::new(), None);
+        loop {
+            if let Some((at, Event::ScriptStepDue(_) | Event::NodeBooted(_))) = world.queue.peek()
+                && kept_at.replace(at) != Some(at)
+            {
+                states.push(world.clone());
+            }
+            if !step_into(scenario, &mut world, choices, &mut told) {
+                break;
+            }
+            let estate = scenario.in_force(world.estate);
+            promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
+            let earlier = std::mem::replace(&mut wrong, wrong_configurations(estate, &world));
+            for (resource, effective) in wrong.iter().filter(|one| !earlier.contains(one)) {
+                self.wrong_starts.insert(*resource, (world.owner_of(estate, *resource), *effective));
+            }
+        }
+        self.broken_promises = promises
+            .into_iter()
+            .map(|watch| watch.conclude(world.now))
+            .filter(|promise| !promise.held)
+            .collect();
+        states.push(world);
+        states
+    }
+
+    /// Lets the cluster go on by itself.
+    fn wait(&mut self, scenario: &Scenario, run: &Run) {
+        let (mut world, mut told) = (run.last.clone(), Step::telling(Detail::Nothing));
+        world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
+        let estate = scenario.in_force(world.estate);
+        let offline: Vec<ResourceId> = run
+            .outages
+            .iter()
+            .filter(|outage| outage.to.is_none() && is_used(estate, outage.resource))
+            .map(|outage| outage.resource)
+            .collect();
+        for _ in 0..step_limit(world.resources.len()) {
+            if offline.is_empty() || !step_into(scenario, &mut world, &mut Nominal, &mut told) {
+                break;
+            }
+            for resource in &offline {
+                if world.serving(estate, *resource) {
+                    self.back_later.entry(*resource).or_insert(world.now);
+                } else {
+                    self.back_later.remove(resource);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! From resources to roles: what clients use, and whether they can.
+
+use std::collections::BTreeMap;
+
+use crate::decisions::clients::{self, Answer, Verdict};
+use crate::decisions::ssis::{self, Effective};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, ResourceId};
+use crate::model::resource::ResourceKind;
+use crate::model::time::{Millis, SimTime};
+use crate::model::verb::{Request, RequestAction, StoreName};
+use crate::run::{Outage, Run};
+use crate::world::World;
+
+/// What a run does to one role.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RoleImpact {
+    /// The role.
+    pub role: GroupId,
+    /// Its services that are hit; where none is, the other resources that are. If some stay offline, only those.
+    pub resources: Vec<ResourceId>,
+    /// Whether all of its services are among them.
+    pub is_whole: bool,
+    /// For how long at least one of them is offline; `None` when they are not back at the end.
+    pub offline: Option<Millis>,
+    /// In how many separate outages.
+    pub outages: usize,
+}
+
+/// Whether clients miss a resource. They don't miss the witness, the cluster's own name, or one of several alternatives.
+pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
+    let of = &estate.resources[resource];
+    match estate.groups[of.group].core {
+        true => matches!(of.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
+        false => {
+            !estate.is_alternative(resource)
+                && estate.cluster.witness.is_none_or(|witness| witness.resource != resource)
+        }
+    }
+}
+
+/// What a role is there for, rather than the disks, names and agents around it; all of it where it has only those.
+pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
+    let used = estate.groups[role].resources.iter().copied().filter(|resource| is_used(estate, *resource));
+    let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
+        matches!(
+            estate.resources[*resource].kind,
+            ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. } | ResourceKind::Other
+        )
+    });
+    if services.is_empty() { others } else { services }
+}
+
+/// The roles that a run interrupts, the worst first.
+pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
+    let mut by_role: BTreeMap<GroupId, Vec<Outage>> = BTreeMap::new();
+    for outage in run.outages.iter().filter(|outage| is_used(estate, outage.resource)) {
+        by_role.entry(estate.resources[outage.resource].group).or_default().push(*outage);
+    }
+    let mut all: Vec<RoleImpact> =
+        by_role.into_iter().map(|(role, outages)| of_role(estate, role, outages)).collect();
+    all.sort_by_key(|impact| impact.offline.map(std::cmp::Reverse));
+    all
+}
+
+fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpact {
+    let services = services(estate, role);
+    let mut prefer = |wanted: &dyn Fn(&Outage) -> bool| {
+        if outages.iter().any(wanted) {
+            outages.retain(wanted);
+        }
+    };
+    prefer(&|outage| outage.to.is_none());
+    prefer(&|outage| services.contains(&outage.resource));
+    let mut resources: Vec<ResourceId> = outages.iter().map(|outage| outage.resource).collect();
+    resources.sort();
+    resources.dedup();
+    // Outages are in the order of their start; those that overlap are one.
+    let mut spans: Vec<(SimTime, SimTime)> = Vec::new();
+    for (from, to) in outages.iter().filter_map(|outage| Some((outage.from, outage.to?))) {
+        match spans.last_mut() {
+            Some((_, end)) if from <= *end => *end = to.max(*end),
+            _ => spans.push((from, to)),
+        }
+    }
+    let offline = spans.iter().map(|(from, to)| to.since(*from)).reduce(|sum, one| sum + one);
+    RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len().max(1) }
+}
+
+/// The SSIS services that run with another configuration than the intended one.
+pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, Effective)> {
+    let running = estate
+        .intended
+        .iter()
+        .filter_map(|intended| Some((intended.resource, ssis::effective(estate, world, intended.resource)?)));
+    running.filter(|(_, effective)| *effective != Effective::AsIntended).collect()
+}
+
+/// What clients are told who could list the packages of a store in the first state, and can't in the second.
+pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
+    let requests = before.0.clients.ids().flat_map(|client| {
+        [StoreName::Msdb, StoreName::FileSystem]
+            .map(|store| (client, Request { action: RequestAction::List, store, package: None }))
+    });
+    let could = requests.filter(|(client, request)| {
+        clients::ask(before.0, before.1, *client, *request).verdict == Verdict::Allowed
+    });
+    could
+        .map(|(client, request)| clients::ask(after.0, after.1, client, request))
+        .filter(|answer| answer.verdict != Verdict::Allowed)
+        .collect()
+}
