@@ -209,7 +209,7 @@ pub struct NodeDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ServiceDocument {
-    /// Short name, as `sc query` shows it: `MsDtsServer130`, `MSSQLSERVER`, `MSSQL$INSTANCE`.
+    /// Short name, as `sc.exe query state= all` shows it: `MsDtsServer130`, `MSSQLSERVER`, `MSSQL$INSTANCE`.
     pub name: Field<String>,
     /// "Automatic", "Manual" or "Disabled". Default "Automatic", as setup leaves it.
     pub start_type: Field<String>,
