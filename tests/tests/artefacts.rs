@@ -39,7 +39,7 @@ fn a_registry_export_alone_tells_which_shape_its_entry_has() {
     let (code, report) = json("scenarios/estates/k2/n1.reg");
     assert_eq!(code, 0);
     let message = report["findings"][0]["message"].as_str().unwrap();
-    assert!(message.starts_with("the entry is the default value of the key"), "{message}");
+    assert!(message.starts_with("the configuration path (default value of the key"), "{message}");
     assert_eq!(not_checked(&report), ["SSIS010", "SSIS012", "SSIS017", "SSIS018"]);
 
     let folder = std::env::temp_dir().join(format!("callboard-shape-{}", std::process::id()));
@@ -52,7 +52,7 @@ fn a_registry_export_alone_tells_which_shape_its_entry_has() {
     std::fs::remove_dir_all(&folder).unwrap();
     let message = report["findings"][0]["message"].as_str().unwrap();
     assert_eq!(code, 1);
-    assert!(message.starts_with("the entry is the value `ServiceConfigFile` of the key"), "{message}");
+    assert!(message.starts_with("the configuration path (value `ServiceConfigFile` of the key"), "{message}");
     assert!(message.ends_with("it names a folder, not a file"), "{message}");
 }
 

@@ -121,12 +121,12 @@ fn estates_that_contradict_themselves_are_told_where() {
         )
     };
     let cycle = format!("{ESTATE}{}{}", resource("A", "\"B\""), resource("B", "\"A\""));
-    says(&validate(&folder.file("cycle.toml", cycle)), 1, "`A` and `B` wait for each other");
+    says(&validate(&folder.file("cycle.toml", cycle)), 1, "`A` and `B` depend on each other");
     let missing = ESTATE.replace("name = \"N1\"", "name = \"N1\"\nregistry = \"gone.reg\"");
     says(&validate(&folder.file("missing.toml", missing)), 1, "cannot be read: there is no such file");
     let twins = format!("{ESTATE}{}{}", resource("Disk", ""), resource("DISK", ""));
     let said = validate(&folder.file("twins.toml", twins));
-    says(&said, 1, "Windows does not tell them apart by case");
+    says(&said, 1, "Windows ignores case");
     assert!(said.out.contains("the first one"), "{}", said.out);
 }
 

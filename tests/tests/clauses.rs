@@ -84,11 +84,11 @@ fn groups_kept_apart_by_force_need_a_node_to_spare() {
     let third = "[[node]]\nname = \"N3\"\n";
     check_all("CLU018", &[("k2d", apart, WARNING), ("k2d", &format!("{apart}{third}"), None)]);
     let [two] = &found("k2d", apart, "CLU018")[..] else { panic!() };
-    assert!(two.message.contains("after the loss of a node"), "{}", two.message);
+    assert!(two.message.contains("if a node fails"), "{}", two.message);
     let one = format!(
         "{apart}[[node]]\nname = \"N2\"\nremove = true\n[[group]]\nname = \"Cluster Group\"\nowner-node = \"N1\"\n[[group]]\nname = \"ISG\"\nowner-node = \"N1\"\n"
     );
-    assert!(found("k2d", &one, "CLU018")[0].message.contains("whatever happens"));
+    assert!(found("k2d", &one, "CLU018")[0].message.contains("always offline"));
 }
 
 #[test]
@@ -212,11 +212,7 @@ fn a_group_that_is_full_is_not_over() {
     );
     let both = found("k2d", &load(17, 6), "CLU008");
     let losses: Vec<&str> = both.iter().filter_map(|finding| finding.message.split(',').next()).collect();
-    assert_eq!(
-        losses,
-        ["after the loss of `N2`", "after the loss of `N1`"],
-        "either loss puts both on one node"
-    );
+    assert_eq!(losses, ["if `N2` fails", "if `N1` fails"], "either loss puts both on one node");
     let own = format!("{}[[node]]\nname = \"N1\"\ncapacity = {{ cpu = 99 }}\n", load(17, 6));
     assert_eq!(found("k2d", &own, "CLU008").len(), 1, "N1 has room of its own");
 }
@@ -263,10 +259,10 @@ fn each_way_in_which_an_entry_misses_the_file() {
         (r#"" S:\\SSIS\\MsDtsSrvr.ini.xml""#, "SSIS017", "blank"),
         (r#""\"S:\\SSIS\\MsDtsSrvr.ini.xml\"""#, "SSIS017", "quotation marks"),
         (r#""SSIS\\MsDtsSrvr.ini.xml""#, "SSIS017", "not a full path"),
-        ("dword:00000001", "SSIS017", "no text"),
-        (r#""""#, "SSIS017", "is empty (event 274)"),
+        ("dword:00000001", "SSIS017", "not a string"),
+        (r#""""#, "SSIS017", "is empty, so SSIS loads each node's local file (event 274)"),
         (r#""Y:\\SSIS\\MsDtsSrvr.ini.xml""#, "SSIS012", "no clustered disk has `Y:`"),
-        (r#""\\\\n2.contoso.com\\ssis\\MsDtsSrvr.ini.xml""#, "SSIS012", "a share of a node"),
+        (r#""\\\\n2.contoso.com\\ssis\\MsDtsSrvr.ini.xml""#, "SSIS012", "a node's share"),
     ] {
         let found = with_entry(&format!("{ENTRY}{data}\n"), code);
         assert!(!found.is_empty() && found[0].message.contains(part), "{data}: {found:?}");
@@ -435,7 +431,7 @@ fn a_site_that_holds_the_share_takes_it_along() {
     };
     check_all("CLU007", &[("k2", &share("A"), WARNING), ("k2", &share("D"), None)]);
     let message = &found("k2", &share("A"), "CLU007")[0].message;
-    assert_eq!(message, "the loss of site `A` and of the witness in it stops the cluster");
+    assert_eq!(message, "the cluster can stop if it loses site `A` with the witness in it");
 }
 
 #[test]
@@ -518,9 +514,7 @@ fn a_missing_ssis_service_is_told_with_what_was_probably_meant() {
         |findings: Vec<Finding>| findings.into_iter().filter_map(|finding| finding.help).collect::<Vec<_>>();
     let of_release = help(found("k2", "sql-server = \"2014\"\n", "SSIS002"));
     assert!(
-        of_release
-            .iter()
-            .all(|help| help.ends_with("correct `sql-server` if `MsDtsServer130` is the one to use")),
+        of_release.iter().all(|help| help.ends_with("correct `sql-server` if you use `MsDtsServer130`")),
         "{of_release:?}"
     );
     assert_eq!(of_release.len(), 2);
@@ -529,10 +523,10 @@ fn a_missing_ssis_service_is_told_with_what_was_probably_meant() {
     files.0.insert("e.toml".to_owned(), estate.as_bytes().to_vec());
     let missing =
         check::check(&files, "e.toml").findings.into_iter().filter(|finding| finding.code == "SSIS002");
-    let setup = |node: &str| format!("run setup on `{node}` with the feature Integration Services");
+    let setup = |node: &str| format!("install the feature Integration Services on `{node}`");
     assert_eq!(
         help(missing.collect()),
-        [format!("{}, or correct `MsDtsServer13` if `MsDtsServer130` is meant", setup("A")), setup("B")]
+        [format!("{}, or correct `MsDtsServer13` to `MsDtsServer130`", setup("A")), setup("B")]
     );
 }
 

@@ -51,7 +51,7 @@ fn the_seeds_own_order_is_found_before_the_run_and_seen_in_it() {
     let name = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
     let before = callboard(&["validate", name]);
     assert_eq!(before.code, 1);
-    assert!(before.out.contains("error[SSIS018]: hazard"), "{}", before.out);
+    assert!(before.out.contains("error[SSIS018]: `SSIS` is offline"), "{}", before.out);
     let run: serde_json::Value =
         serde_json::from_str(&callboard(&["run", name, "--format", "json"]).out).unwrap();
     let ssis = &run["runs"][0]["final"]["resources"]["SSIS"];

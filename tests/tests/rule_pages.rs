@@ -95,7 +95,7 @@ fn every_page_does_what_it_says() {
 fn every_page_has_what_a_reader_looks_for() {
     for rule in RULES {
         let exempt = rule.code.starts_with("SYN") || rule.code.starts_with("EXP");
-        for part in ["**What it checks.**", "**Why it matters.**", "**What people see.**", "**Fix.**"] {
+        for part in ["**What it checks.**", "**What it means.**", "**What people see.**", "**Fix.**"] {
             assert!(rule.page.contains(part), "{} has no {part}", rule.code);
         }
         assert!(exempt || rule.page.contains("```powershell"), "{} shows no PowerShell", rule.code);

@@ -140,7 +140,7 @@ fn places_and_levels_are_those_of_the_findings() {
     let related = validate(&["scenarios/estates/k2d.toml"]);
     let hop =
         related["results"].as_array().unwrap().iter().find(|one| one["ruleId"] == "DEL001").cloned().unwrap();
-    assert_eq!(hop["relatedLocations"][0]["message"]["text"], "a separate virtual server");
+    assert_eq!(hop["relatedLocations"][0]["message"]["text"], "runs as a separate server");
     assert_eq!(hop["relatedLocations"][0]["id"], 1);
 }
 

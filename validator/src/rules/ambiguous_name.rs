@@ -1,4 +1,4 @@
-//! CLU011: names of nodes, groups, resources and clients are present and unique, ignoring case.
+//! CLU011: every node, role, resource and client must have a unique name.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU011",
     name: "ambiguous-name",
     severity: Severity::Error,
-    summary: "names of nodes, groups, resources and clients are present and unique, ignoring case",
+    summary: "every node, role, resource and client must have a unique name",
     grade: Grade::Documented,
     sources: &["seed:054"],
     page: include_str!("ambiguous_name.md"),
@@ -24,10 +24,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 findings.report(problem.kind, problem.place, message).help("add `name = \"...\"`");
             }
             Some(first) => {
-                let message = format!(
-                    "two {}s are called `{}`; Windows does not tell them apart by case",
-                    problem.kind, problem.name
-                );
+                let message =
+                    format!("two {}s are named `{}` (Windows ignores case)", problem.kind, problem.name);
                 findings
                     .report(&problem.name, problem.place, message)
                     .help("rename one of them")

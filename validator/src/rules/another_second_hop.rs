@@ -1,4 +1,4 @@
-//! DEL002: the package store is on another server: a second hop of its own.
+//! DEL002: the package folder should not be on another server (double hop).
 
 use crate::artefact::service_configuration::FolderKind;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "DEL002",
     name: "another-second-hop",
     severity: Severity::Warning,
-    summary: "the package store is on another server: a second hop of its own",
+    summary: "the package folder should not be on another server (double hop)",
     grade: Grade::Derived,
     sources: &["seed:038", "ssis:S-16", "ssis:F-06", "delegation:D-51"],
     page: include_str!("another_second_hop.md"),
@@ -33,12 +33,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 }
                 applies = true;
                 let message = format!(
-                    "from {}, the packages in `{}` need a second hop: `{name}` cannot pass credentials on to `{host}`",
+                    "users on {} cannot open the packages in `{}`: `{name}` cannot pass credentials to `{host}` (double hop)",
                     survey.third_computers(),
                     path.value
                 );
                 findings.report(name, path.place, message).help(
-                    "use a folder on a shared disk of the group, or run Management Studio on the SSIS host",
+                    "use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS",
                 );
             }
         }
@@ -46,7 +46,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 name,
                 SkipReason::NotApplicable,
-                "no store of its packages is on another server",
+                "none of its package folders is on another server",
             );
         }
     }

@@ -1,4 +1,4 @@
-//! SSIS025: a changed configuration takes effect only after the service is restarted.
+//! SSIS025: SSIS should be restarted right after its configuration changes.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS025",
     name: "change-waits-for-restart",
     severity: Severity::Warning,
-    summary: "a changed configuration takes effect only after the service is restarted",
+    summary: "SSIS should be restarted right after its configuration changes",
     grade: Grade::Documented,
     sources: &["tension:T14", "ssis:S-15"],
     page: include_str!("change_waits_for_restart.md"),
@@ -27,11 +27,11 @@ fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
                 && !restarted(survey, ssis, &script.lines[position + 1..])
             {
                 let message = format!(
-                    "`{what}` changes while `{name}` runs, and nothing restarts it: the change waits for the next failover"
+                    "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
                 );
                 findings
                     .report(name, line.place, message)
-                    .help("restart the resource right after the change, in daylight");
+                    .help("restart the resource right after the change");
             }
         }
     }

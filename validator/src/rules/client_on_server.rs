@@ -1,4 +1,4 @@
-//! DEL003: the client sits on one of the two servers: the documented rule does not block it.
+//! DEL003: a client on a cluster node should expect a double hop after a failover.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,11 +8,11 @@ pub(super) static RULE: Rule = Rule {
     code: "DEL003",
     name: "client-on-server",
     severity: Severity::Info,
-    summary: "the client sits on one of the two servers: the documented rule does not block it",
+    summary: "a client on a cluster node should expect a double hop after a failover",
     grade: Grade::Documented,
     sources: &["seed:041"],
     page: include_str!("client_on_server.md"),
-    harm: Harm::None("there is no harm: it says that something works"),
+    harm: Harm::None("the finding is only information"),
     checks: &[Check::Estate(check)],
 };
 
@@ -30,12 +30,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 _ => continue,
             };
             let message = format!(
-                "`{}` sits on the node that runs {host} now: the documented rule does not block it there",
+                "client `{}` is on the node that owns {host} now, so Microsoft's double-hop rule does not apply to it",
                 client.name.value
             );
             findings
                 .report(&client.name.value, client.name.place, message)
-                .help("it is a third computer again as soon as a failover moves that group away");
+                .help("work on the node that owns SSIS, and check the owner again after a failover");
         }
     }
 }

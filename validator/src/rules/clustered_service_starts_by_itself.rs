@@ -1,4 +1,4 @@
-//! CLU022: a clustered service is started by the cluster alone.
+//! CLU022: a clustered service should have the startup type Manual.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,11 +9,11 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU022",
     name: "clustered-service-starts-by-itself",
     severity: Severity::Warning,
-    summary: "a clustered service is started by the cluster alone",
+    summary: "a clustered service should have the startup type Manual",
     grade: Grade::Secondary,
     sources: &["wsfc:W-GS-07"],
     page: include_str!("clustered_service_starts_by_itself.md"),
-    harm: Harm::None("it depends on the service what two copies of it do to each other; SSIS has SSIS035"),
+    harm: Harm::None("the effect of two running copies depends on the service"),
     checks: &[Check::Estate(check)],
 };
 
@@ -25,16 +25,17 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let start_type = &survey.document.node[node].value.service[service].value.start_type;
             let (node, name) = (&survey.nodes[node].name, &survey.nodes[node].services[service].name);
             let (severity, how) = match start_type.text() {
-                Some(stated) if same_name(stated, "Automatic") => {
-                    (Severity::Warning, "starts by itself, whichever node owns its resource")
-                }
+                Some(stated) if same_name(stated, "Automatic") => (
+                    Severity::Warning,
+                    "is set to Automatic, so it also runs while another node owns its resource",
+                ),
                 Some(stated) if same_name(stated, "Disabled") => {
-                    (Severity::Error, "is Disabled: the cluster cannot start it there (1041)")
+                    (Severity::Error, "is Disabled, so the cluster cannot start it there (event 1041)")
                 }
-                None => (Severity::Info, "states no start type, and setup leaves Automatic"),
+                None => (Severity::Info, "has no `start-type` in the file, and may be set to Automatic"),
                 Some(_) => continue,
             };
-            let message = format!("`{}` on `{}` {how}", name.value, node.value);
+            let message = format!("service `{}` on `{}` {how}", name.value, node.value);
             findings
                 .report(&node.value, start_type.place().unwrap_or(name.place), message)
                 .severity(severity)
@@ -43,7 +44,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     "start-type",
                     "Manual",
                 ))
-                .help("set the start type to Manual on every possible owner");
+                .help("set the startup type to Manual on every possible owner");
         }
     }
 }

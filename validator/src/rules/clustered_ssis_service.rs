@@ -1,4 +1,4 @@
-//! SSIS001: the vendor does not recommend clustering the SSIS service.
+//! SSIS001: SSIS should run outside the cluster, as Microsoft recommends.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS001",
     name: "clustered-ssis-service",
     severity: Severity::Warning,
-    summary: "the vendor does not recommend clustering the SSIS service",
+    summary: "SSIS should run outside the cluster, as Microsoft recommends",
     grade: Grade::Documented,
     sources: &["seed:005", "seed:006", "ssis:S-01"],
     page: include_str!("clustered_ssis_service.md"),
@@ -23,12 +23,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for resource in ssis {
         let name = &survey.resources[resource].name;
-        let message = format!(
-            "`{}` runs the SSIS service as a cluster resource, which the vendor does not recommend",
-            name.value
-        );
+        let message =
+            format!("`{}` runs SSIS as a cluster resource. Microsoft does not recommend this.", name.value);
         findings.report(&name.value, name.place, message).help(
-            "run the service stand-alone on each node with one configuration that lists every instance, or accept it with [[acknowledge]] rule = \"SSIS001\"",
+            "run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = \"SSIS001\"",
         );
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS012: the configuration file lies on a shared disk in the group of SSIS.
+//! SSIS012: the configuration file must be on a shared disk in the role of SSIS.
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS012",
     name: "configuration-file-off-group-disk",
     severity: Severity::Error,
-    summary: "the configuration file lies on a shared disk in the group of SSIS",
+    summary: "the configuration file must be on a shared disk in the role of SSIS",
     grade: Grade::Documented,
     sources: &["seed:064", "seed:067", "seed:030", "ssis:S-11", "ssis:F-06"],
     page: include_str!("configuration_file_off_group_disk.md"),
@@ -51,45 +51,47 @@ fn judge(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findi
     let (path, place) = (&found.value.data, found.value.place);
     let right = survey.only_configuration_file(resource);
     let there = right
-        .map_or("the registry entry there".to_owned(), |right| format!("the registry entry to `{right}`"));
+        .map_or("the registry entry to it".to_owned(), |right| format!("the registry entry to `{right}`"));
     match survey.path_kind(path) {
         PathKind::Local => {
             let message = format!(
-                "`{path}` is on a disk of the node itself ({}): after a failover every node reads its own file, or none",
+                "the configuration file `{path}` is on a local disk ({}), so it does not fail over",
                 survey.no_disk_has(path)
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the group and point {there}"))
+                .help(format!("copy the file to a shared disk of the role, and point {there}"))
                 .suggest(right.map(|right| Edit::registry_data(place, right)));
         }
         PathKind::Disk(disk) if !survey.shares_group(disk, resource) => {
             let disk = &survey.resources[disk];
-            let group = disk.group.map_or("another group", |group| &survey.groups[group].name.value);
+            let group = disk.group.map_or("another role", |group| &survey.groups[group].name.value);
             let message = format!(
-                "`{path}` is on `{}`, which belongs to `{group}`, not to the group of `{}`",
+                "the configuration file `{path}` is on `{}` in role `{group}`, not in the role of `{}`",
                 disk.name.value, facts.name.value
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(
-                    "shared is not enough: move the file to a disk of this group, or the disk into the group",
-                )
+                .help("copy the file to a disk in the role of SSIS, and point the registry entry to it")
                 .also(disk.name.place, "the disk");
         }
         PathKind::Unc if survey.node_of_share(path).is_some() => {
-            let message = format!("`{path}` is a share of a node: it is gone when that node is");
+            let message = format!(
+                "the configuration file `{path}` is on a node's share, which is lost when that node fails"
+            );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the group and point {there}"))
+                .help(format!("copy the file to a shared disk of the role, and point {there}"))
                 .suggest(right.map(|right| Edit::registry_data(place, right)));
         }
         PathKind::Unc => {
-            let message = format!("`{path}` is on a share, not on a disk of the group");
+            let message = format!(
+                "the configuration file `{path}` is on a file share, which the cluster does not monitor"
+            );
             findings
                 .report(&facts.name.value, place, message)
                 .severity(Severity::Warning)
-                .help("a known practice outside the documented steps: the service then depends on a file server that the cluster does not see");
+                .help("copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts");
         }
         PathKind::Disk(_) | PathKind::ClusterStorage | PathKind::Relative | PathKind::Empty => {}
     }
@@ -102,14 +104,14 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
         let PathKind::Disk(disk) = survey.path_kind(&entry.data) else { continue };
         let (name, disk) = (&survey.nodes[node].name.value, &survey.resources[disk].name);
         let message = format!(
-            "the service on `{name}` is outside the cluster, and `{}` is on `{}`: it is there only while `{name}` owns the disk",
+            "SSIS on `{name}` runs outside the cluster, and can read `{}` only while `{name}` owns `{}`",
             entry.data, disk.value
         );
         findings
             .report(name, entry.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("use a file on the node's own disk, the same on every node")
+            .help("keep the same configuration file on a local disk of every node")
             .also(disk.place, "the clustered disk");
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS010: the registry key that locates the configuration file is replicated.
+//! SSIS010: SSIS must have a registry checkpoint for the path of its configuration file.
 
 use crate::finding::suggestion::{Edit, EstateEdit};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS010",
     name: "configuration-key-not-replicated",
     severity: Severity::Error,
-    summary: "the registry key that locates the configuration file is replicated",
+    summary: "SSIS must have a registry checkpoint for the path of its configuration file",
     grade: Grade::Documented,
     sources: &["seed:063", "ssis:S-10"],
     page: include_str!("configuration_key_not_replicated.md"),
@@ -24,7 +24,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 &facts.name.value,
                 SkipReason::Unknown,
-                "no release of SQL Server is stated",
+                "the SQL Server release is not known",
             );
             continue;
         };
@@ -33,12 +33,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "no checkpoint replicates the key that locates the configuration file of `{}`",
+            "`{}` has no registry checkpoint for its configuration path, so each node can load a different file",
             facts.name.value
         );
         findings
             .report(&facts.name.value, facts.name.place, message)
-            .help(format!("set the value on every node, then register `{}`", profile.configuration_key))
+            .help(format!(
+                "set the path on every node, then add a checkpoint for `{}`",
+                profile.configuration_key
+            ))
             .suggest(Edit::Estate(EstateEdit::Checkpoint {
                 resource: facts.name.value.clone(),
                 key: profile.configuration_key.to_owned(),

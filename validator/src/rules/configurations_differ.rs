@@ -1,4 +1,4 @@
-//! SSIS032: where SSIS runs stand-alone, the configuration of every node lists the same instances.
+//! SSIS032: outside the cluster, SSIS should list the same instances on every node.
 
 use std::collections::BTreeMap;
 
@@ -14,11 +14,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS032",
     name: "configurations-differ",
     severity: Severity::Warning,
-    summary: "where SSIS runs stand-alone, the configuration of every node lists the same instances",
+    summary: "outside the cluster, SSIS should list the same instances on every node",
     grade: Grade::Documented,
     sources: &["ssis:D-16"],
     page: include_str!("configurations_differ.md"),
-    harm: Harm::None("a service outside the cluster does not move, so no fault shows it"),
+    harm: Harm::None("a service outside the cluster does not fail over"),
     checks: &[Check::Estate(check), Check::Together(check_together)],
 };
 
@@ -35,7 +35,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 findings.not_checked(
                     &name.value,
                     SkipReason::Unknown,
-                    "its configuration file is not listed; as shipped it has the local default instance only",
+                    "its configuration file is not in the estate",
                 );
             }
         }
@@ -90,13 +90,13 @@ fn compare(known: &[Configuration<'_>], findings: &mut Findings<'_>) {
             continue;
         };
         let message = format!(
-            "the configuration of `{}` does not list {}, that of `{}` does",
+            "the SSIS configuration of `{}` does not list {}, but that of `{}` does",
             one.whose,
             missing.join(", "),
             other.whose
         );
         let finding = findings.report(one.whose, one.place, message);
-        finding.help("use one file on every node, with a folder for each instance");
+        finding.help("use the same file on every node, with one folder for each instance");
         let others = known.iter().filter(|other| !lacks(other).is_empty());
         for other in others.take(MOST_OTHERS) {
             finding.also(other.place, "another configuration");

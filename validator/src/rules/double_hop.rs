@@ -1,4 +1,4 @@
-//! DEL001: SSIS and SQL Server are separate servers and the client is a third computer.
+//! DEL001: client computers should reach msdb through SSIS without a double hop.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "DEL001",
     name: "double-hop",
     severity: Severity::Warning,
-    summary: "SSIS and SQL Server are separate servers and the client is a third computer",
+    summary: "client computers should reach msdb through SSIS without a double hop",
     grade: Grade::Documented,
     sources: &["seed:016", "seed:038", "seed:039", "seed:040", "tension:T10", "ssis:S-21"],
     page: include_str!("double_hop.md"),
@@ -32,7 +32,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 &facts.name.value,
                 SkipReason::NotApplicable,
-                "it is in the group of the SQL Server it serves, or serves none",
+                "it is in the role of its SQL Server, or serves none",
             );
         }
         for sql in servers {
@@ -46,13 +46,13 @@ fn report(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<
     let who = survey.third_computers();
     let sql = &survey.resources[sql].name;
     let message = format!(
-        "from {who}, the packages in msdb cannot be managed: `{}` cannot pass credentials on to `{}`",
+        "users on {who} cannot manage packages in msdb: `{}` cannot pass credentials to `{}` (double hop). Packages still run.",
         facts.name.value, sql.value
     );
     findings
         .report(&facts.name.value, facts.name.place, message)
-        .help("put SSIS into the SQL Server group, run Management Studio on the SSIS host, or use a local service whose configuration lists the instance")
-        .also(sql.place, "a separate virtual server");
+        .help("put SSIS in the role of SQL Server, or run Management Studio on the node that owns SSIS")
+        .also(sql.place, "runs as a separate server");
 }
 
 /// A service outside the cluster and a clustered SQL Server are separate servers too.
@@ -67,12 +67,12 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let (name, sql) = (&survey.nodes[node].name.value, &survey.resources[*sql].name);
         let message = format!(
-            "from {}, the packages in msdb cannot be managed: the service on `{name}` cannot pass credentials on to `{}`",
+            "users on {} cannot manage packages in msdb: SSIS on `{name}` cannot pass credentials to `{}` (double hop)",
             client.name.value, sql.value
         );
         findings
             .report(&client.name.value, typed.place, message)
-            .help("run Management Studio on that node, or use a local service whose configuration lists the instance")
-            .also(sql.place, "a separate virtual server");
+            .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
+            .also(sql.place, "runs as a separate server");
     }
 }

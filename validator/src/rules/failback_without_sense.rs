@@ -1,4 +1,4 @@
-//! CLU006: a failback policy has a preferred owner and a sane window.
+//! CLU006: a role that fails back should have a preferred owner and a valid failback window.
 
 use crate::document::estate::GroupDocument;
 use crate::finding::{Findings, Grade, Severity};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU006",
     name: "failback-without-sense",
     severity: Severity::Warning,
-    summary: "failback policy has a preferred owner and a sane window",
+    summary: "a role that fails back should have a preferred owner and a valid failback window",
     grade: Grade::Documented,
     sources: &["wsfc:W-FB-01", "wsfc:W-FB-03", "wsfc:W-FB-05", "wsfc:W-FB-06"],
     page: include_str!("failback_without_sense.md"),
@@ -26,14 +26,20 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let place = document.failback_window_start.place().or(document.failback_window_end.place());
         match (start, end) {
             (Hour::Beyond(hour), _) | (_, Hour::Beyond(hour)) => {
-                report(group, place, &format!("there is no hour {hour}"), WINDOW, findings);
+                report(
+                    group,
+                    place,
+                    &format!("has the hour {hour} in its failback window, which is not from 0 to 23"),
+                    WINDOW,
+                    findings,
+                );
             }
             (Hour::At(_), Hour::None) | (Hour::None, Hour::At(_)) => {
-                let message = "one of the window's two hours is missing: there is no window";
+                let message = "has only one of the two failback hours, so it has no failback window";
                 report(group, place, message, WINDOW, findings);
             }
             (Hour::At(start), Hour::At(end)) if start == end => {
-                let message = format!("a window from {start} to {end} o'clock has no time in it");
+                let message = format!("has an empty failback window, from {start}:00 to {end}:00");
                 report(group, place, &message, WINDOW, findings);
             }
             _ => check_policy(group, document, matches!(start, Hour::None), findings),
@@ -41,8 +47,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-const WINDOW: &str =
-    "set both hours, 0 to 23; the window ends when the second begins, on the next day if it is the smaller";
+const WINDOW: &str = "set `failback-window-start` and `failback-window-end` to different hours from 0 to 23";
 
 /// An hour of a window, as written.
 #[derive(Clone, Copy)]
@@ -60,7 +65,7 @@ fn hour(written: Option<&i64>) -> Hour {
     }
 }
 
-/// Allowed failback needs somebody to fail back to, and should not come in the middle of the day.
+/// Allowed failback needs a preferred owner, and should not come in the middle of the day.
 fn check_policy(group: &GroupFacts, document: &GroupDocument, no_window: bool, findings: &mut Findings<'_>) {
     let place = document.auto_failback_type.place();
     let allowed = document.auto_failback_type.value().map(ToString::to_string);
@@ -68,16 +73,22 @@ fn check_policy(group: &GroupFacts, document: &GroupDocument, no_window: bool, f
         return;
     }
     if group.preferred.is_empty() {
-        let message = "failback is allowed, and without preferred owners there is nobody to fail back to";
-        let help = "state `preferred-owners`, or leave `auto-failback-type` out";
+        let message = "allows failback, which has no effect because it has no preferred owners";
+        let help = "add `preferred-owners`, or remove `auto-failback-type`";
         report(group, place, message, help, findings);
     } else if no_window {
-        let message = "the group fails back the moment a preferred owner is back, whatever the hour, as often as it returns";
-        report(group, place, message, "give it a window of quiet hours, or move it back by hand", findings);
+        let message = "fails back as soon as a preferred owner is up, at any time of day";
+        report(
+            group,
+            place,
+            message,
+            "set a failback window in quiet hours, or prevent failback and move the role yourself",
+            findings,
+        );
     }
 }
 
 fn report(group: &GroupFacts, place: Option<Place>, message: &str, help: &str, findings: &mut Findings<'_>) {
     let name = &group.name.value;
-    findings.report(name, place.unwrap_or(group.name.place), format!("`{name}`: {message}")).help(help);
+    findings.report(name, place.unwrap_or(group.name.place), format!("role `{name}` {message}")).help(help);
 }

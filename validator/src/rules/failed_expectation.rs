@@ -1,4 +1,4 @@
-//! EXP001: the run did what the scenario expects. Reported by the judge of a run.
+//! EXP001: a run must meet the expectations of its scenario. Reported by the judge of a run.
 
 use crate::finding::{Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: "EXP001",
     name: "failed-expectation",
     severity: Severity::Error,
-    summary: "the run did what the scenario expects",
+    summary: "a run must meet the expectations of its scenario",
     grade: Grade::Documented,
     sources: &["format"],
     page: include_str!("failed_expectation.md"),
-    harm: Harm::None("the run that failed is the harm"),
+    harm: Harm::None("the failed run already shows the problem"),
     checks: &[Check::Reading],
 };

@@ -1,4 +1,4 @@
-//! CLU005: the failover budget fits the planned drill.
+//! CLU005: the failover threshold should allow every failover of the scenario.
 
 use callboard_sim::model::group::Group;
 use callboard_sim::model::resource::RestartAction;
@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU005",
     name: "failover-budget-below-drill",
     severity: Severity::Warning,
-    summary: "failover budget (threshold and period) fits the planned drill",
+    summary: "the failover threshold should allow every failover of the scenario",
     grade: Grade::Documented,
     sources: &["wsfc:W-FO-04", "wsfc:W-FO-05", "wsfc:W-FO-11"],
     page: include_str!("failover_budget_below_drill.md"),
@@ -31,12 +31,12 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
         match refused {
             Some((at, count, limit)) => {
                 let message = format!(
-                    "at {at} `{}` needs failover {count} within FailoverPeriod, {limit} allowed: it stays where it is",
+                    "at {at}, role `{}` exceeds its failover threshold ({limit}) at failover {count} and does not fail over",
                     group.name
                 );
                 findings
                     .report(&group.name, rehearsed.cause(at), message)
-                    .help("raise `failover-threshold` for the drill and put it back after, or wait for FailoverPeriod between its parts");
+                    .help("raise `failover-threshold` during the test, or wait for FailoverPeriod between the failures");
             }
             None => check_no_budget(rehearsed, group, findings),
         }
@@ -53,10 +53,10 @@ fn check_no_budget(rehearsed: &Rehearsed<'_>, group: &Group, findings: &mut Find
     let index = survey.group(&group.name).expect("lowering takes its groups from the survey");
     let place = survey.document.group[index].value.failover_threshold.place();
     let message = format!(
-        "FailoverThreshold 0: `{}` never fails over for a failed resource, though `{resource}` asks for it",
+        "role `{}` does not fail over when `{resource}` fails, because its failover threshold is 0",
         group.name
     );
-    findings.report(&group.name, place, message).help(
-        "leave `failover-threshold` out, or let no resource of the group ask with `restart-action = 2`",
-    );
+    findings
+        .report(&group.name, place, message)
+        .help("remove `failover-threshold`, or set `restart-action = 1` on every resource of the role");
 }

@@ -1,4 +1,4 @@
-//! CLU023: failures of SQL Server count, outside maintenance.
+//! CLU023: FailureConditionLevel of SQL Server should be 0 only during maintenance.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU023",
     name: "failures-do-not-count",
     severity: Severity::Warning,
-    summary: "failures of SQL Server count, outside maintenance",
+    summary: "FailureConditionLevel of SQL Server should be 0 only during maintenance",
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-02"],
     page: include_str!("failures_do_not_count.md"),
@@ -28,11 +28,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let name = &survey.resources[resource].name.value;
-        let message =
-            format!("FailureConditionLevel of `{name}` is 0: no failure restarts it or fails it over");
+        let message = format!(
+            "the cluster never restarts `{name}` or fails it over when it fails, because its FailureConditionLevel is 0"
+        );
         findings
             .report(name, level.place, message)
-            .help("set it back to 3, the default, after the maintenance")
+            .help("set FailureConditionLevel back to 3 (the default) after the maintenance")
             .suggest(Edit::number(EstateTable::Listed("resource", resource), "failure-condition-level", 3));
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS029: files and shares of other roles do not sit on the disks of SQL Server.
+//! SSIS029: the disks of SQL Server should not hold other files or shares.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,11 +8,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS029",
     name: "files-on-the-sql-disk",
     severity: Severity::Info,
-    summary: "files and shares of other roles do not sit on the disks of SQL Server",
+    summary: "the disks of SQL Server should not hold other files or shares",
     grade: Grade::Documented,
     sources: &["ssis:D-07"],
     page: include_str!("files_on_the_sql_disk.md"),
-    harm: Harm::None("nothing fails by itself: it is advice on how disks are used"),
+    harm: Harm::None("this is advice on disk layout, and causes no failure by itself"),
     checks: &[Check::Estate(check)],
 };
 
@@ -27,7 +27,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for share in survey.of_kind(ResourceType::FileServer) {
         for disk in disks.iter().filter(|disk| survey.requires(share, **disk)) {
-            report(survey, share, *disk, "shares folders of", Severity::Warning, findings);
+            report(survey, share, *disk, "shares folders on", Severity::Warning, findings);
         }
     }
 }
@@ -57,6 +57,6 @@ fn report(
     findings
         .report(&name.value, name.place, message)
         .severity(severity)
-        .help("the vendor advises a disk of their own for files and shares of other roles")
+        .help("move these files to a separate disk, as Microsoft recommends")
         .also(disk.place, "the disk");
 }

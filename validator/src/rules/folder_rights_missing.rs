@@ -1,4 +1,4 @@
-//! SSIS014: the intended users and groups hold List Folders and Write on the package folder.
+//! SSIS014: users must have List Folders and Write on the package folder.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS014",
     name: "folder-rights-missing",
     severity: Severity::Error,
-    summary: "the intended users and groups hold List Folders and Write on the package folder",
+    summary: "users must have List Folders and Write on the package folder",
     grade: Grade::Documented,
     sources: &["seed:069", "seed:085", "tension:T9", "ssis:S-14"],
     page: include_str!("folder_rights_missing.md"),
@@ -32,7 +32,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 name,
                 SkipReason::Unknown,
-                "no permissions of its package folder are stated",
+                "the estate lists no permissions for its package folder",
             );
         }
     }
@@ -46,7 +46,10 @@ fn check_folder(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &m
         false => users.iter().any(|user| rights(user).lists_and_writes()),
     };
     if users.is_empty() && !someone_may_save {
-        let message = format!("nobody holds List Folders and Write on `{}`", folder.path.value);
+        let message = format!(
+            "nobody can save packages in `{}`: no account has both List Folders and Write",
+            folder.path.value
+        );
         report(folder, message, Severity::Error, findings);
     }
     for user in users {
@@ -65,21 +68,20 @@ fn check_folder(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &m
 
 fn report(folder: &FolderFacts, message: String, severity: Severity, findings: &mut Findings<'_>) {
     let help = match severity {
-        Severity::Error => {
-            "grant List Folders and Write, and Read for whoever opens a package, to a domain group"
-        }
-        _ => "others may save here: right if these users are only meant to look",
+        Severity::Error => "grant List Folders, Read and Write on the folder to a domain group of the users",
+        _ => "grant List Folders and Write if this user must save packages",
     };
     findings.report(&folder.path.value, folder.path.place, message).severity(severity).help(help);
 }
 
 /// List Folders and Write do not plainly include reading (`tension:T9`): advice, never an error.
 fn advise_read(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
-    let message = format!("`{user}` may list and save in `{}`, and not read", folder.path.value);
+    let message =
+        format!("`{user}` can list and save packages in `{}`, but cannot open them", folder.path.value);
     findings
         .report(&folder.path.value, folder.path.place, message)
         .severity(Severity::Info)
-        .help("the documented steps name List Folders and Write only: add Read for whoever opens a package");
+        .help("grant Read too, although Microsoft's procedure does not mention it");
 }
 
 /// The service works in the folder too, under its own account (inferred).
@@ -89,12 +91,15 @@ fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, fin
         !held.lists_and_writes()
     });
     if let Some(account) = lacking {
-        let message = format!("the service's account `{account}` is not named on `{}`", folder.path.value);
+        let message = format!(
+            "the SSIS service account `{account}` is not granted List Folders and Write on `{}`",
+            folder.path.value
+        );
         findings
             .report(&folder.path.value, folder.path.place, message)
             .severity(Severity::Info)
             .grade(Grade::Derived)
-            .help("check that it may read and write there by some other way, such as a group");
+            .help("grant both, unless the account has them through a group");
     }
 }
 
@@ -106,13 +111,13 @@ fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Find
             continue;
         }
         let message = format!(
-            "`{name}` is an account of one node: on another node its permission on `{}` means nobody",
+            "`{name}` is a local account, so its permission on `{}` has no effect after a failover",
             folder.path.value
         );
         findings
             .report(&folder.path.value, folder.path.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("grant it to a domain group");
+            .help("grant the permission to a domain group");
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS009: the service name is the one of the installed release.
+//! SSIS009: the SSIS resource must use the service name of the installed release.
 
 use callboard_sim::model::version::ssis_versions_of_service;
 
@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS009",
     name: "foreign-service-name",
     severity: Severity::Error,
-    summary: "the service name is the one of the installed release",
+    summary: "the SSIS resource must use the service name of the installed release",
     grade: Grade::Documented,
     sources: &["seed:062", "seed:076", "tension:T3", "ssis:S-05"],
     page: include_str!("foreign_service_name.md"),
@@ -27,15 +27,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 &facts.name.value,
                 SkipReason::Unknown,
-                "no release of SQL Server is stated",
+                "the SQL Server release is not known",
             );
             continue;
         };
         let Some(name) = survey.service_name(resource) else {
-            let message = format!("`{}` states no `service-name`", facts.name.value);
+            let message = format!("`{}` has no `service-name`, so it cannot start SSIS", facts.name.value);
             findings
                 .report(&facts.name.value, facts.name.place, message)
-                .help(format!("the service of this release is `{}`", profile.service_name))
+                .help(format!("set `service-name` to `{}`", profile.service_name))
                 .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
             continue;
         };
@@ -43,20 +43,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "the service is called `{}`, profile {} expects `{}`",
+            "the SSIS resource has the service name `{}`, but profile {} expects `{}`",
             name.value, profile.name, profile.service_name
         );
         let of_other = ssis_versions_of_service(name.value).next();
         let whose = of_other.map_or(String::new(), |version| {
             format!("; `{}` is the service of SQL Server {version}", name.value)
         });
-        let finding = findings.report(&facts.name.value, name.place, message);
-        finding
-            .help(format!("set service-name to `{}`{whose}", profile.service_name))
+        findings
+            .report(&facts.name.value, name.place, message)
+            .help(format!("set `service-name` to `{}`{whose}", profile.service_name))
             .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
-        let expected = ssis_versions_of_service(profile.service_name).next();
-        if expected.is_some_and(|version| version.literals().by_pattern) {
-            finding.grade(Grade::Derived);
-        }
     }
 }

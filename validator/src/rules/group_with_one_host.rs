@@ -1,4 +1,4 @@
-//! CLU003: each group survives the loss of any one node.
+//! CLU003: every role should have at least two possible owner nodes.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU003",
     name: "group-with-one-host",
     severity: Severity::Warning,
-    summary: "each group survives the loss of any one node",
+    summary: "every role should have at least two possible owner nodes",
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_with_one_host.md"),
@@ -24,11 +24,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let [only] = *survey.hosts_of(group) else { continue };
         let node = &survey.nodes[only].name.value;
         let message = format!(
-            "only `{node}` may run everything in `{}`: without it the group has nowhere to go",
+            "only `{node}` can own role `{}`: if that node fails, the role cannot fail over",
             facts.name.value
         );
         let finding = findings.report(&facts.name.value, facts.name.place, message);
-        finding.help("the narrowest list of possible owners decides for the whole group: widen it");
+        finding.help("make a second node a possible owner of every resource in the role");
         for resource in survey.resources_in(group) {
             if survey.resources[resource].owners.len() < survey.nodes.len() {
                 finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));

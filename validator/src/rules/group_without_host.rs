@@ -1,4 +1,4 @@
-//! CLU002: each group has a node that is a possible owner of all its resources.
+//! CLU002: every role must have a node that is a possible owner of all its resources.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU002",
     name: "group-without-host",
     severity: Severity::Error,
-    summary: "each group has a node that is a possible owner of all its resources",
+    summary: "every role must have a node that is a possible owner of all its resources",
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],
     page: include_str!("group_without_host.md"),
@@ -20,11 +20,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (group, facts) in survey.groups.iter().enumerate() {
         if !survey.nodes.is_empty() && survey.hosts_of(group).is_empty() {
             let message = format!(
-                "no node may run everything in `{}`: its resources' possible owners have none in common",
+                "no node can own role `{}`, because its resources have no possible owner in common",
                 facts.name.value
             );
             let finding = findings.report(&facts.name.value, facts.name.place, message);
-            finding.help("the narrowest list decides for the whole group: widen it");
+            finding.help("give every resource in the role the same possible owners");
             for resource in survey.resources_in(group) {
                 if survey.resources[resource].owners.len() < survey.nodes.len() {
                     finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));

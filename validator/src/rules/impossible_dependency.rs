@@ -1,4 +1,4 @@
-//! CLU001: dependencies name existing resources, stay in one group and form no cycle.
+//! CLU001: dependencies must name resources of the same role and form no cycle.
 
 use crate::finding::suggestion::{Edit, EstateEdit};
 use crate::finding::{Findings, Grade, Severity};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU001",
     name: "impossible-dependency",
     severity: Severity::Error,
-    summary: "dependencies name existing resources, stay in one group and form no cycle",
+    summary: "dependencies must name resources of the same role and form no cycle",
     grade: Grade::Documented,
     sources: &["seed:058", "wsfc:W-DEP-01", "wsfc:W-DEP-02"],
     page: include_str!("impossible_dependency.md"),
@@ -24,14 +24,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         match problem {
             DependencyProblem::Malformed { resource, why } => {
                 let message =
-                    format!("the dependency expression of `{}` is malformed: {}", name(resource), why.value);
+                    format!("the dependency expression of `{}` is invalid: {}", name(resource), why.value);
                 findings
                     .report(name(resource), why.place, message)
-                    .help("for example `([a] or [b]) and [c]`, or a list of names");
+                    .help("write a list of names, or an expression such as `([a] or [b]) and [c]`");
             }
             DependencyProblem::Unknown { resource, name: provider } => {
                 let message = format!(
-                    "`{}` depends on `{}`, and no resource has that name",
+                    "`{}` depends on `{}`, but no resource has that name",
                     name(resource),
                     provider.value
                 );
@@ -39,7 +39,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 let near = findings.nearest(&provider, names).map(str::to_owned);
                 let help = match &near {
                     Some(near) => format!("did you mean `{near}`?"),
-                    None => "name a resource of the same group".to_owned(),
+                    None => "name a resource of the same role".to_owned(),
                 };
                 let rename =
                     near.map(|near| EstateEdit::Rename { resource, from: provider.value.clone(), to: near });
@@ -48,24 +48,27 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             }
             DependencyProblem::OtherGroup { resource, name: written, provider } => {
                 let message = format!(
-                    "`{}` depends on `{}`, which is in another group: refused (87)",
+                    "`{}` depends on `{}` in another role, which Windows rejects (error 87)",
                     name(resource),
                     written.value
                 );
                 findings
                     .report(name(resource), written.place, message)
-                    .help("a dependency stays inside one group")
-                    .also(survey.resources[provider].name.place, "in another group");
+                    .help("remove the dependency, or put both resources in one role")
+                    .also(survey.resources[provider].name.place, "in another role");
             }
             DependencyProblem::Cycle { members, place } => {
                 let names: Vec<String> =
                     members.iter().map(|member| format!("`{}`", name(*member))).collect();
                 let message = match names.len() {
                     1 => format!("{} depends on itself", names[0]),
-                    _ => format!("{} wait for each other: none can ever come online", names.join(" and ")),
+                    _ => format!(
+                        "{} depend on each other, so none of them can come online",
+                        names.join(" and ")
+                    ),
                 };
                 let finding = findings.report(name(members[0]), place, message);
-                finding.help("keep only the direction in which one really needs the other");
+                finding.help("remove one dependency of the cycle");
                 for member in &members[1..] {
                     finding.also(survey.resources[*member].name.place, "in the cycle");
                 }

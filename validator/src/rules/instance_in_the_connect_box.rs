@@ -1,4 +1,4 @@
-//! SSIS030: clients connect to a server name without an instance.
+//! SSIS030: clients must connect to SSIS by a server name without an instance.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS030",
     name: "instance-in-the-connect-box",
     severity: Severity::Error,
-    summary: "clients connect to a server name without an instance",
+    summary: "clients must connect to SSIS by a server name without an instance",
     grade: Grade::Documented,
     sources: &["ssis:D-09"],
     page: include_str!("instance_in_the_connect_box.md"),
@@ -25,12 +25,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let message = format!(
-            "`{}` types `{}`: the SSIS service has no instances (0xC00060AB)",
+            "client `{}` cannot connect to SSIS as `{}`, because SSIS has no instances (0xC00060AB)",
             client.name.value, typed.value
         );
         findings
             .report(&client.name.value, typed.place, message)
-            .help(format!("type the name of the server alone: `{}`", server.trim()))
+            .help(format!("connect to `{}`, without the instance name", server.trim()))
             .suggest(Edit::set(EstateTable::Listed("client", position), "connects-to", server.trim()));
     }
 }

@@ -1,4 +1,4 @@
-//! CLU025: no two resources replicate the same key.
+//! CLU025: a registry key should be in the checkpoint of only one resource.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU025",
     name: "key-shared-by-resources",
     severity: Severity::Warning,
-    summary: "no two resources replicate the same key",
+    summary: "a registry key should be in the checkpoint of only one resource",
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-10"],
     page: include_str!("key_shared_by_resources.md"),
@@ -31,10 +31,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let (a, b) = (&survey.resources[a].name.value, &survey.resources[b].name.value);
-        let message = format!("`{a}` and `{b}` both replicate `{}`", second.key.value);
+        let message = format!(
+            "`{a}` and `{b}` both have a checkpoint for `{}`, and can overwrite each other's values",
+            second.key.value
+        );
         findings
             .report(b, second.key.place, message)
-            .help("a failover of one writes its saved values over those of the other: let one of them replicate the key")
+            .help("remove the checkpoint from one of the two resources")
             .also(first.key.place, "the other one");
     }
 }

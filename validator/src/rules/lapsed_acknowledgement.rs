@@ -1,4 +1,4 @@
-//! SYN012: an acknowledgement has a reason and has not expired.
+//! SYN012: an acknowledgement should have a reason and should not have expired.
 
 use crate::finding::codes::SYN012;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN012.code,
     name: "lapsed-acknowledgement",
     severity: SYN012.severity,
-    summary: "an acknowledgement has a reason and has not expired",
+    summary: "an acknowledgement should have a reason and should not have expired",
     grade: SYN012.grade,
     sources: SYN012.sources,
     page: include_str!("lapsed_acknowledgement.md"),
-    harm: Harm::None("it is about the file, not about the cluster"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

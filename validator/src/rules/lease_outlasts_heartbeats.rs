@@ -1,21 +1,22 @@
-//! CLU024: half of an availability group's lease ends before the heartbeats do.
+//! CLU024: half of an availability group's lease timeout should be shorter than the heartbeat timeout.
 
 use callboard_sim::model::version::WindowsVersion;
 
 use crate::document::values::Unit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::with_unit;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU024",
     name: "lease-outlasts-heartbeats",
     severity: Severity::Warning,
-    summary: "half of an availability group's lease ends before the heartbeats do",
+    summary: "half of an availability group's lease timeout should be shorter than the heartbeat timeout",
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-07"],
     page: include_str!("lease_outlasts_heartbeats.md"),
-    harm: Harm::None("availability groups are not played"),
+    harm: Harm::None("callboard does not simulate the lease of an availability group"),
     checks: &[Check::Estate(check)],
 };
 
@@ -24,28 +25,29 @@ const DELAY: u64 = 1_000;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(windows) = survey.windows else { return };
-    let patience = patience(survey, windows);
+    let heartbeat_timeout = heartbeat_timeout(survey, windows);
     for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
         let written = &survey.document.resource[resource].value.lease_timeout;
         let stated = written.value().and_then(|value| value.time(Unit::Milliseconds));
         let lease = stated.map_or(LEASE_TIMEOUT, |time| time.0);
-        if lease / 2 < patience {
+        if lease / 2 < heartbeat_timeout {
             continue;
         }
         let name = &survey.resources[resource].name;
         let message = format!(
-            "half of the LeaseTimeout of `{}` is {} ms, and must be shorter than SameSubnetThreshold x SameSubnetDelay, {patience} ms",
+            "`{}` can have two primaries: half of its LeaseTimeout ({}) is not shorter than the heartbeat timeout ({})",
             name.value,
-            lease / 2
+            with_unit(lease / 2),
+            with_unit(heartbeat_timeout)
         );
         findings
             .report(&name.value, written.place().unwrap_or(name.place), message)
-            .help("raise SameSubnetThreshold, or lower LeaseTimeout: the old primary must give up before another node takes over");
+            .help("raise SameSubnetThreshold (and CrossSubnetThreshold to match), or lower LeaseTimeout");
     }
 }
 
 /// Delay x Threshold within a subnet.
-fn patience(survey: &Survey, windows: WindowsVersion) -> u64 {
+fn heartbeat_timeout(survey: &Survey, windows: WindowsVersion) -> u64 {
     let cluster = &survey.document.cluster;
     let delay = cluster.same_subnet_delay.value().and_then(|delay| delay.time(Unit::Milliseconds));
     let threshold = cluster.same_subnet_threshold.value().copied().map(u64::from);

@@ -1,4 +1,4 @@
-//! SSIS031: users of remote clients have domain accounts.
+//! SSIS031: users who connect from a client computer should have domain accounts.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,11 +8,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS031",
     name: "local-account",
     severity: Severity::Warning,
-    summary: "users of remote clients have domain accounts",
+    summary: "users who connect from a client computer should have domain accounts",
     grade: Grade::Documented,
     sources: &["ssis:D-12"],
     page: include_str!("local_account.md"),
-    harm: Harm::None("what a second machine makes of a local account is not played"),
+    harm: Harm::None("callboard does not simulate local accounts on other computers"),
     checks: &[Check::Estate(check)],
 };
 
@@ -29,11 +29,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "`{}` is an account of one computer: it must exist, with the same name and password, on every node",
+            "`{}` is a local account, and works only on nodes that have the same name and password",
             user.value
         );
         findings
             .report(&client.name.value, user.place, message)
-            .help("use a domain account, or create the same local account on every node and keep the passwords alike");
+            .help("use a domain account, or create the account with the same password on every node");
     }
 }

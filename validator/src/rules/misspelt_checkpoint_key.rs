@@ -1,4 +1,4 @@
-//! SSIS011: the replicated key is exact: relative to HKLM, and the one that locates the file.
+//! SSIS011: the registry checkpoint of SSIS must name the exact key, relative to HKEY_LOCAL_MACHINE.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS011",
     name: "misspelt-checkpoint-key",
     severity: Severity::Error,
-    summary: "the replicated key is exact: relative to HKLM, and the one that locates the file",
+    summary: "the registry checkpoint of SSIS must name the exact key, relative to HKEY_LOCAL_MACHINE",
     grade: Grade::Documented,
     sources: &["seed:065", "seed:081", "tension:T15", "ssis:S-10"],
     page: include_str!("misspelt_checkpoint_key.md"),
@@ -29,28 +29,28 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 keys::Judgement::LocatesNothing if replicated => {}
                 keys::Judgement::LocatesNothing => {
                     let message = format!(
-                        "the key `{}` locates nothing: the entry of this release is not there",
+                        "the checkpoint key `{}` does not hold the configuration path of this SSIS release",
                         key.value
                     );
                     findings
                         .report(name, key.place, message)
-                        .help(format!("write `{}`", profile.configuration_key))
+                        .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
                         .suggest(checkpoint.with_key(profile.configuration_key));
                 }
                 keys::Judgement::Right | keys::Judgement::OtherRelease(_) | keys::Judgement::Unrelated => {}
                 keys::Judgement::Doubled => {
-                    let message = format!("the key `{}` has doubled backslashes", key.value);
+                    let message = format!("the checkpoint key `{}` has doubled backslashes", key.value);
                     findings
                         .report(name, key.place, message)
                         .severity(Severity::Info)
-                        .help(format!("it is read as `{}`", keys::undoubled(&key.value)))
+                        .help(format!("write it as `{}`", keys::undoubled(&key.value)))
                         .suggest(checkpoint.with_key(&keys::undoubled(&key.value)));
                 }
                 keys::Judgement::Wrong(why) => {
-                    let message = format!("the key `{}` {why}", key.value);
+                    let message = format!("the checkpoint key `{}` {why}", key.value);
                     findings
                         .report(name, key.place, message)
-                        .help(format!("write `{}`", profile.configuration_key))
+                        .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
                         .suggest(checkpoint.with_key(profile.configuration_key));
                 }
             }
@@ -73,13 +73,13 @@ fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<
         {
             let name = &survey.resources[resource].name.value;
             let message = format!(
-                "`{}` names no key on `{}`: there the entry is the value `{}` of `{}`",
+                "the checkpoint key `{}` does not exist on `{}`, where the entry is the value `{}` of `{}`",
                 checkpoint.key.value, survey.nodes[named.node].name.value, named.value.name, named.value.key
             );
             findings
                 .report(name, checkpoint.key.place, message)
                 .grade(Grade::Derived)
-                .help(format!("register the parent key `{}`", named.value.key))
+                .help(format!("add the checkpoint for the parent key `{}` instead", named.value.key))
                 .suggest(checkpoint.with_key(&named.value.key))
                 .also(named.value.place, "the entry");
         }

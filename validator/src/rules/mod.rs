@@ -172,9 +172,23 @@ pub fn by_name(name: &str) -> Option<&'static Rule> {
     RULES.iter().copied().find(|rule| rule.name.eq_ignore_ascii_case(name))
 }
 
+/// The value of a property in the largest unit that keeps it exact.
+fn with_unit(milliseconds: u64) -> String {
+    match milliseconds {
+        1.. if milliseconds.is_multiple_of(60_000) => format!("{} min", milliseconds / 60_000),
+        _ if milliseconds.is_multiple_of(1_000) => format!("{} s", milliseconds / 1_000),
+        _ => format!("{milliseconds} ms"),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_duration_is_never_rounded() {
+        assert_eq!([0, 1_500, 90_000, 900_000].map(with_unit), ["0 s", "1500 ms", "90 s", "15 min"]);
+    }
 
     #[test]
     fn codes_and_names_are_unique_and_in_order_and_pages_begin_with_both() {

@@ -1,4 +1,4 @@
-//! SSIS019: in the end the service is online as a cluster resource.
+//! SSIS019: the SSIS resource must be online after the last step.
 
 use callboard_sim::states::ResourceState;
 
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS019",
     name: "never-brought-online",
     severity: Severity::Error,
-    summary: "in the end the service is online as a cluster resource",
+    summary: "the SSIS resource must be online after the last step",
     grade: Grade::Documented,
     sources: &["seed:034", "seed:035", "seed:066", "seed:073", "seed:074", "ssis:S-19"],
     page: include_str!("never_brought_online.md"),
@@ -36,18 +36,20 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         let message = match state {
-            ResourceState::Failed => format!("`{}` does not come online: it ends Failed", name.value),
-            _ => format!("`{}` ends {}: nothing brings it online", name.value, state.name()),
+            ResourceState::Failed => {
+                format!("`{}` does not come online, and is Failed at the end", name.value)
+            }
+            _ => format!("`{}` is {} at the end, because no step brings it online", name.value, state.name()),
         };
         let finding = findings.report(&name.value, place(rehearsed, ssis), message);
         finding.help(match state {
-            ResourceState::Failed => "see why it fails, mend that, and bring it online as a cluster resource",
-            _ => "end with bringing it online as a cluster resource, not with `net start`",
+            ResourceState::Failed => "fix the cause of the failure, then bring the resource online",
+            _ => "bring the cluster resource online as the last step; do not use `net start`",
         });
     }
 }
 
-/// Not after an operator took it down and nothing else was done: that was the wish.
+/// False if an administrator only took it offline, which is intended.
 fn is_meant_to_run(survey: &Survey, ssis: usize, lines: &[Line]) -> bool {
     let starts_offline = starts_offline(survey, ssis);
     let group = survey.resources[ssis].group;
@@ -75,7 +77,7 @@ fn place(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
     last.or(stated).unwrap_or(survey.resources[ssis].name.place)
 }
 
-/// What an operator who configures the service does not do.
+/// Steps that are not part of configuring the service.
 fn is_fault(step: &Step) -> bool {
     matches!(
         step,

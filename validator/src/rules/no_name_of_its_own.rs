@@ -1,4 +1,4 @@
-//! SSIS027: a resource added to the SQL Server group brings its own network name and address.
+//! SSIS027: a resource in the SQL Server role should have its own network name and IP address.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,13 +8,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS027",
     name: "no-name-of-its-own",
     severity: Severity::Warning,
-    summary: "a resource added to the SQL Server group brings its own network name and address",
+    summary: "a resource in the SQL Server role should have its own network name and IP address",
     grade: Grade::Documented,
     sources: &["ssis:D-04", "tension:T16"],
     page: include_str!("no_name_of_its_own.md"),
-    harm: Harm::None(
-        "it shows at service packs, at setup and in outages of SQL Server, which are not played",
-    ),
+    harm: Harm::None("callboard does not simulate SQL Server setup or updates"),
     checks: &[Check::Estate(check)],
 };
 
@@ -24,7 +22,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(sql) =
             survey.of_kind(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, resource))
         else {
-            findings.not_checked(&name.value, SkipReason::NotApplicable, "no SQL Server is in its group");
+            findings.not_checked(&name.value, SkipReason::NotApplicable, "its role has no SQL Server");
             continue;
         };
         let is_own = |network_name: &usize| {
@@ -34,12 +32,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "`{}` has no network name of its own beside `{}`: the documented procedure adds it as an equal, the page on dependencies asks for its own name and address",
+            "`{}` has no network name of its own. Microsoft asks for one in the role of `{}`.",
             name.value, survey.resources[sql].name.value
         );
         findings
             .report(&name.value, name.place, message)
-            .help("add an IP Address and a Network Name that SSIS depends on and SQL Server does not, or acknowledge SSIS027")
-            .also(survey.resources[sql].name.place, "the SQL Server of the group");
+            .help("add an IP Address and a Network Name that only SSIS depends on, or acknowledge SSIS027")
+            .also(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

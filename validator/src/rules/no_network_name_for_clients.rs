@@ -1,4 +1,4 @@
-//! SSIS026: in its own group, SSIS has a network name for clients.
+//! SSIS026: SSIS in a separate role must have a network name for clients.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS026",
     name: "no-network-name-for-clients",
     severity: Severity::Error,
-    summary: "in its own group, SSIS has a network name for clients",
+    summary: "SSIS in a separate role must have a network name for clients",
     grade: Grade::Documented,
     sources: &["seed:017", "seed:042", "ssis:S-21"],
     page: include_str!("no_network_name_for_clients.md"),
@@ -23,7 +23,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             |kind: ResourceType| survey.of_kind(kind).any(|other| survey.shares_group(other, resource));
         let is_core = survey.resources[resource].group.is_some_and(|group| survey.groups[group].is_core());
         if in_its_group(ResourceType::SqlServer) || is_core {
-            let why = "it is in a group that has a name for clients already";
+            let why = "its role already has a network name";
             findings.not_checked(&name.value, SkipReason::NotApplicable, why);
             continue;
         }
@@ -31,12 +31,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "`{}` holds no Network Name: clients have no name that follows `{}` from node to node",
+            "role `{}` has no Network Name, so clients cannot find `{}` after a failover",
             survey.group_name(resource),
             name.value
         );
         findings
             .report(&name.value, name.place, message)
-            .help("add an IP Address and a Network Name to the group, and let SSIS depend on the name");
+            .help("add an IP Address and a Network Name to the role, and let SSIS depend on the name");
     }
 }

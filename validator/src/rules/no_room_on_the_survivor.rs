@@ -1,4 +1,4 @@
-//! CLU008: after losing a node, the survivors have room for what lands on them.
+//! CLU008: every node should have the capacity for its roles, also after another node fails.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::ids::NodeId;
@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU008",
     name: "no-room-on-the-survivor",
     severity: Severity::Warning,
-    summary: "after losing a node, the survivors have room for what lands on them",
+    summary: "every node should have the capacity for its roles, also after another node fails",
     grade: Grade::Derived,
     sources: &["seed:020", "seed:021", "tension:T5"],
     page: include_str!("no_room_on_the_survivor.md"),
@@ -24,7 +24,7 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Rehearsal(check)],
 };
 
-/// What becomes of a lost node's groups is decided long before.
+/// Every failover has ended long before this.
 const LONG_ENOUGH: Millis = Millis::hours(1);
 
 fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
@@ -35,7 +35,7 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let start = World::new(rehearsed.scenario);
     let before = overloads(rehearsed, &start);
     for overload in &before {
-        report(survey, overload, "from the start", findings);
+        report(survey, overload, "in normal operation", findings);
     }
     if survey.nodes.len() < 2 {
         return;
@@ -45,7 +45,7 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         let after = run::run(&without(rehearsed.scenario, lost), &mut Nominal).last;
-        let when = format!("after the loss of `{}`", rehearsed.scenario.estate.cluster.nodes[lost].name);
+        let when = format!("if `{}` fails", rehearsed.scenario.estate.cluster.nodes[lost].name);
         for overload in overloads(rehearsed, &after) {
             if !before.contains(&overload) {
                 report(survey, &overload, &when, findings);
@@ -64,14 +64,14 @@ fn without(scenario: &Scenario, lost: NodeId) -> Scenario {
     }
 }
 
-/// A node on which more is wanted than it has.
+/// A node whose load exceeds its capacity.
 #[derive(PartialEq, Eq)]
 struct Overload {
     node: usize,
     unit: &'static str,
     wanted: u64,
     capacity: u64,
-    /// The resources that want something, by their index in the survey.
+    /// The resources that have a load, by their index in the survey.
     who: Vec<usize>,
 }
 
@@ -107,7 +107,7 @@ fn report(survey: &Survey, overload: &Overload, when: &str, findings: &mut Findi
     let who: Vec<&str> =
         overload.who.iter().map(|index| survey.resources[*index].name.value.as_str()).collect();
     let message = format!(
-        "{when}, {} want {} {} of `{}`, which has {}",
+        "{when}, the load of {} is {} {} on `{}`, which has only {}",
         who.join(" and "),
         overload.wanted,
         overload.unit,
@@ -117,5 +117,5 @@ fn report(survey: &Survey, overload: &Overload, when: &str, findings: &mut Findi
     let place = survey.document.node[overload.node].value.capacity_place().unwrap_or(node.place);
     findings
         .report(&node.value, place, message)
-        .help("they compete: leave room on every node for what may land there, or keep a group away from it");
+        .help("add capacity to the node, lower the load, or keep a role off this node");
 }

@@ -1,4 +1,4 @@
-//! SSIS033: every node that runs SSIS needs a licence of SQL Server, a passive one too.
+//! SSIS033: every node that runs SSIS must have a SQL Server license, even a passive node.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,11 +8,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS033",
     name: "node-needs-a-licence",
     severity: Severity::Info,
-    summary: "every node that runs SSIS needs a licence of SQL Server, a passive one too",
+    summary: "every node that runs SSIS must have a SQL Server license, even a passive node",
     grade: Grade::Documented,
     sources: &["ssis:D-17"],
     page: include_str!("node_needs_a_licence.md"),
-    harm: Harm::None("licences are not played"),
+    harm: Harm::None("licenses do not affect a failover"),
     checks: &[Check::Estate(check)],
 };
 
@@ -20,10 +20,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
     let Some(first) = nodes.first() else { return };
     let names: Vec<&str> = nodes.iter().map(|node| survey.nodes[*node].name.value.as_str()).collect();
-    let message =
-        format!("SSIS is installed on {}: each of them needs a licence of SQL Server", names.join(", "));
+    let message = format!("SSIS is installed on {}: each node needs a SQL Server license", names.join(", "));
     let name = &survey.nodes[*first].name;
     findings
         .report(&name.value, name.place, message)
-        .help("count the passive nodes too; running packages without the service needs no less");
+        .help("check your licenses; include passive nodes, and nodes that only run packages");
 }

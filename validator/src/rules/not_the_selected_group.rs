@@ -1,4 +1,4 @@
-//! SSIS024: the resource is in the group that was selected for it.
+//! SSIS024: the SSIS resource must be in the role that `[ssis] group` names.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS024",
     name: "not-the-selected-group",
     severity: Severity::Error,
-    summary: "the resource is in the group that was selected for it",
+    summary: "the SSIS resource must be in the role that `[ssis] group` names",
     grade: Grade::Documented,
     sources: &["seed:029", "seed:050", "seed:056", "ssis:S-06"],
     page: include_str!("not_the_selected_group.md"),
@@ -26,13 +26,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in resources {
         let name = &survey.resources[resource].name.value;
         let message = format!(
-            "`{name}` is in `{}`; the group that was selected is `{}`",
+            "`{name}` is in role `{}`, but `[ssis] group` names `{}`",
             survey.group_name(resource),
             survey.groups[group].name.value
         );
         findings
             .report(name, survey.place_of_group(resource), message)
-            .help("the wizard takes the group from what is selected when it starts: leave its Group as it is")
-            .also(selected.place, "the selected group");
+            .help("move the resource to that role, or correct `[ssis] group`")
+            .also(selected.place, "the intended role");
     }
 }

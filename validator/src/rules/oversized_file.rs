@@ -1,4 +1,4 @@
-//! SYN008: no file is larger than any real one. Reported by the readers.
+//! SYN008: files must stay within callboard's size limits. Reported by the readers.
 
 use crate::finding::codes::SYN008;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN008.code,
     name: "oversized-file",
     severity: SYN008.severity,
-    summary: "no file is larger than any real one",
+    summary: "files must stay within callboard's size limits",
     grade: SYN008.grade,
     sources: SYN008.sources,
     page: include_str!("oversized_file.md"),
-    harm: Harm::None("a file that cannot be read as meant cannot be rehearsed either"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -1,4 +1,4 @@
-//! CLU026: the core group holds nothing but what belongs to the cluster.
+//! CLU026: the core group should hold only the cluster's name, addresses and witness.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU026",
     name: "own-resource-in-core-group",
     severity: Severity::Warning,
-    summary: "the core group holds nothing but what belongs to the cluster",
+    summary: "the core group should hold only the cluster's name, addresses and witness",
     grade: Grade::Documented,
     sources: &["wsfc:W-GRP-05"],
     page: include_str!("own_resource_in_core_group.md"),
@@ -35,11 +35,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 continue;
             }
             let name = &facts.name;
-            let message =
-                format!("`{}` is in `{}`, the core group", name.value, survey.groups[group].name.value);
+            let message = format!(
+                "`{}` is in the core group `{}`, so its failure can move the cluster name and the witness",
+                name.value, survey.groups[group].name.value
+            );
             findings
                 .report(&name.value, survey.place_of_group(resource), message)
-                .help("move it to a group of its own: one failing resource fails the whole core group over");
+                .help("move the resource to another role");
         }
     }
 }

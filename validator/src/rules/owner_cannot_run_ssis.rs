@@ -1,4 +1,4 @@
-//! SSIS005: possible owners are cluster nodes, and each has SSIS installed.
+//! SSIS005: every possible owner of SSIS must be a cluster node with SSIS installed.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS005",
     name: "owner-cannot-run-ssis",
     severity: Severity::Error,
-    summary: "possible owners are cluster nodes, and each has SSIS installed",
+    summary: "every possible owner of SSIS must be a cluster node with SSIS installed",
     grade: Grade::Documented,
     sources: &["seed:057", "ssis:S-07"],
     page: include_str!("owner_cannot_run_ssis.md"),
@@ -21,13 +21,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let facts = &survey.resources[resource];
         for owner in &facts.unknown_owners {
             let message = format!(
-                "the possible owner `{}` of `{}` is no node of the cluster",
+                "the possible owner `{}` of `{}` is not a node of the cluster",
                 owner.value, facts.name.value
             );
             let nodes: Vec<&str> = survey.nodes.iter().map(|node| node.name.value.as_str()).collect();
             findings
                 .report(&facts.name.value, owner.place, message)
-                .help(format!("the nodes are {}", nodes.join(", ")));
+                .help(format!("correct or remove the name; the nodes are {}", nodes.join(", ")));
         }
         check_owners_of_sql(survey, resource, findings);
         let Some(version) = survey.intended_version(resource) else { continue };
@@ -42,12 +42,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 .and_then(|listed| listed.iter().find(|name| same_name(&name.value, &node.name.value)))
                 .map_or(facts.name.place, |name| name.place);
             let message = format!(
-                "`{}` may run on `{}`, which has no service `{expected}`",
+                "`{}` would fail on its possible owner `{}`, which has no service `{expected}`",
                 facts.name.value, node.name.value
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("install SSIS on `{}`, or take it off the possible owners", node.name.value))
+                .help(format!(
+                    "install SSIS on `{}`, or remove that node from the possible owners",
+                    node.name.value
+                ))
                 .also(node.name.place, "this node");
         }
     }
@@ -55,7 +58,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 
 /// Where the group's SQL Server may run and SSIS may not, the whole group may not (derived).
 fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
-    // With one host or none the group's own rules speak: CLU003, CLU002.
+    // CLU003 and CLU002 report a role with one possible owner or none.
     let hosts = survey.resources[ssis].group.map_or(0, |group| survey.hosts_of(group).len());
     if hosts < 2 {
         return;
@@ -74,7 +77,7 @@ fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>
         let place =
             survey.document.resource[ssis].value.possible_owners.place().unwrap_or(of_ssis.name.place);
         let message = format!(
-            "`{}` may not run on {}, where `{}` of its group may: the group never goes there",
+            "`{}` is not allowed on {}, so `{}` in the same role cannot fail over there",
             of_ssis.name.value,
             missing.join(", "),
             of_sql.name.value
@@ -83,7 +86,7 @@ fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>
             .report(&of_ssis.name.value, place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("give SSIS the possible owners of SQL Server, and install it there")
-            .also(of_sql.name.place, "may run there");
+            .help("install SSIS there, and give it the same possible owners as SQL Server")
+            .also(of_sql.name.place, "is allowed there");
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS007: SSIS depends on the shared disk that holds its packages and its configuration file.
+//! SSIS007: SSIS must depend on the disks that hold its packages and its configuration file.
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS007",
     name: "package-disk-not-required",
     severity: Severity::Error,
-    summary: "SSIS depends on the shared disk that holds its packages and its configuration file",
+    summary: "SSIS must depend on the disks that hold its packages and its configuration file",
     grade: Grade::Documented,
     sources: &["seed:060", "ssis:S-09"],
     page: include_str!("package_disk_not_required.md"),
@@ -21,7 +21,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if !survey.dependencies_are_known(resource) {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "its dependencies cannot be understood (CLU001)");
+            findings.not_checked(name, SkipReason::Unknown, "its dependencies are invalid (CLU001)");
             continue;
         }
         let facts = &survey.resources[resource];
@@ -38,7 +38,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 survey.document.resource[resource].value.depends_on.place().unwrap_or(facts.name.place);
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("add `{}` to its dependencies; otherwise a failover ends in event 272 and built-in defaults", provider.value))
+                .help(format!("add `{}` to the dependencies of SSIS", provider.value))
                 .suggest(Edit::depend(resource, &provider.value))
                 .also(provider.place, "must be online first");
         }

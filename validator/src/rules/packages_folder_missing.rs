@@ -1,4 +1,4 @@
-//! SSIS013: a folder named `Packages` exists on the shared disk.
+//! SSIS013: the package folder must exist on the shared disk.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS013",
     name: "packages-folder-missing",
     severity: Severity::Error,
-    summary: "a folder named `Packages` exists on the shared disk",
+    summary: "the package folder must exist on the shared disk",
     grade: Grade::Documented,
     sources: &["seed:068", "seed:080", "ssis:S-13"],
     page: include_str!("packages_folder_missing.md"),
@@ -26,7 +26,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let stores = survey.store_folders(resource);
         if stores.iter().all(|store| store.folder.is_none() && !survey.folders_are_known(store.disk)) {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "no folder is listed on the disks of its group");
+            findings.not_checked(
+                name,
+                SkipReason::Unknown,
+                "the estate lists no folders on the disks of its role",
+            );
         }
         let some_right = stores.iter().any(|store| is_called_packages(store));
         for store in stores {
@@ -49,10 +53,14 @@ fn check_store(
     let disk = &survey.resources[store.disk].name;
     match store.folder {
         Some(folder) if !some_right => {
-            let message = format!("the package folder `{}` is not called `{NAME}`", store.path);
+            let message = format!(
+                "the package folder `{}` is not named `{NAME}`, as in Microsoft's procedure",
+                store.path
+            );
             let strict = survey.profile_for(ssis) == Some(SEED_STRICT);
             let severity = if strict { Severity::Error } else { Severity::Info };
-            let help = "allowed, as long as `StorePath` names it; the documented steps call it `Packages`";
+            let help =
+                "any name works if `StorePath` matches; only the profile seed-strict requires `Packages`";
             findings.report(store.path, folder.path.place, message).severity(severity).help(help);
         }
         Some(_) => {}
@@ -60,7 +68,7 @@ fn check_store(
         None if survey.only_packages_folder(ssis).is_some() => {}
         None if !survey.folders_are_known(store.disk) => {}
         None => {
-            let message = format!("`{}` does not exist on `{}`", store.path, disk.value);
+            let message = format!("the package folder `{}` does not exist on `{}`", store.path, disk.value);
             let place: Place = store.place;
             let finding = findings.report(store.path, place, message);
             finding.help(help(survey, store)).also(disk.place, "the disk");
@@ -72,6 +80,10 @@ fn help(survey: &Survey, store: &StoreFolder<'_>) -> String {
     let there: Vec<&str> = survey.folders_on(store.disk).map(|folder| folder.path.value.as_str()).collect();
     match there.is_empty() {
         true => format!("create `{}` on the shared disk", store.path),
-        false => format!("create `{}` on the shared disk; there is {}", store.path, there.join(", ")),
+        false => format!(
+            "create `{}` on the shared disk, or set `StorePath` to an existing folder ({})",
+            store.path,
+            there.join(", ")
+        ),
     }
 }

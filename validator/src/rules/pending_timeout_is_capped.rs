@@ -1,9 +1,10 @@
-//! CLU013: PendingTimeout is no longer than DeadlockTimeout.
+//! CLU013: PendingTimeout should not be longer than DeadlockTimeout.
 
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::with_unit;
 use crate::source::Place;
 use crate::survey::{Survey, same_name};
 use crate::syntax::field::Field;
@@ -12,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU013",
     name: "pending-timeout-is-capped",
     severity: Severity::Warning,
-    summary: "PendingTimeout is no longer than DeadlockTimeout",
+    summary: "PendingTimeout should not be longer than DeadlockTimeout",
     grade: Grade::Documented,
     sources: &["wsfc:W-RES-05", "wsfc:W-RES-04"],
     page: include_str!("pending_timeout_is_capped.md"),
@@ -37,11 +38,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let name = &survey.resources[resource].name.value;
         let message = format!(
-            "PendingTimeout of `{name}` is {pending} ms, DeadlockTimeout {deadlock} ms: the shorter one ends a pending call"
+            "PendingTimeout of `{name}` is {}, but DeadlockTimeout limits it to {}",
+            with_unit(pending),
+            with_unit(deadlock)
         );
         findings
             .report(name, place, message)
-            .help("raise DeadlockTimeout as well, or lower PendingTimeout to what really holds")
+            .help("raise DeadlockTimeout to the same value, or lower PendingTimeout")
             .suggest(i64::try_from(pending).ok().map(|pending| {
                 Edit::number(EstateTable::Listed("resource", resource), "deadlock-timeout", pending)
             }));

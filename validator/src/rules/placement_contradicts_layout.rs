@@ -1,4 +1,4 @@
-//! SSIS003: the choice `same group as SQL Server` or `different group` is stated and matches the layout.
+//! SSIS003: `[ssis] placement` must match the role that SSIS is in.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS003",
     name: "placement-contradicts-layout",
     severity: Severity::Error,
-    summary: "the choice `same group as SQL Server` or `different group` is stated and matches the layout",
+    summary: "`[ssis] placement` must match the role that SSIS is in",
     grade: Grade::Documented,
     sources: &["seed:011", "seed:012", "seed:029", "seed:050", "seed:051", "seed:052"],
     page: include_str!("placement_contradicts_layout.md"),
@@ -24,7 +24,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in resources.iter().copied() {
         let name = &survey.resources[resource].name;
         if survey.of_kind(ResourceType::SqlServer).next().is_none() {
-            findings.not_checked(&name.value, SkipReason::NotApplicable, "no SQL Server is in the estate");
+            findings.not_checked(&name.value, SkipReason::NotApplicable, "the estate has no SQL Server");
             continue;
         }
         let layout = layout(survey, resource);
@@ -35,7 +35,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             Some(_) => {}
             None => {
                 let message = format!(
-                    "the choice of a group for `{}` is not stated; the layout is `{}`",
+                    "the file does not say where `{}` belongs; its placement is now `{}`",
                     name.value,
                     layout.name()
                 );
@@ -43,7 +43,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     .report(&name.value, name.place, message)
                     .severity(Severity::Info)
                     .help(format!(
-                        "add `placement = \"{}\"` to `[ssis]`, so that a later move is noticed",
+                        "add `placement = \"{}\"` to `[ssis]`, so that callboard reports a later change",
                         layout.name()
                     ))
                     .suggest(Edit::set(EstateTable::Single("ssis"), "placement", layout.name()));
@@ -65,19 +65,22 @@ fn report(survey: &Survey, ssis: usize, stated: &str, layout: Placement, finding
     let group = survey.group_name(ssis);
     let message = match layout {
         Placement::SameGroup => {
-            format!("the choice is `{stated}`, and `{}` is in `{group}` beside SQL Server", facts.name.value)
+            format!(
+                "`placement` is `{stated}`, but `{}` is in role `{group}` with SQL Server",
+                facts.name.value
+            )
         }
         Placement::DifferentGroup => {
             format!(
-                "the choice is `{stated}`, and `{}` is in `{group}`, without SQL Server",
+                "`placement` is `{stated}`, but `{}` is in role `{group}` without SQL Server",
                 facts.name.value
             )
         }
     };
     let finding = findings.report(&facts.name.value, survey.place_of_group(ssis), message);
     finding
-        .help("move the resource into a group that fits the choice, or correct the choice")
-        .also(survey.document.ssis.placement.place(), "the choice");
+        .help("move SSIS to the intended role, or correct `[ssis] placement`")
+        .also(survey.document.ssis.placement.place(), "the intended placement");
     for sql in survey.of_kind(ResourceType::SqlServer) {
         finding.also(survey.resources[sql].name.place, "SQL Server");
     }

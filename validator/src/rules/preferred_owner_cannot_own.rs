@@ -1,4 +1,4 @@
-//! CLU015: every preferred owner of a group is a possible owner of all its resources.
+//! CLU015: every preferred owner of a role should be a possible owner of all its resources.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU015",
     name: "preferred-owner-cannot-own",
     severity: Severity::Warning,
-    summary: "every preferred owner of a group is a possible owner of all its resources",
+    summary: "every preferred owner of a role should be a possible owner of all its resources",
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-01", "wsfc:W-PLC-02"],
     page: include_str!("preferred_owner_cannot_own.md"),
@@ -26,17 +26,21 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let place = written
                 .and_then(|listed| listed.iter().find(|listed| survey.node(&listed.value) == Some(*node)))
                 .map_or(facts.name.place, |listed| listed.place);
-            let message = format!("`{}` prefers `{name}`, where not all of it may run", facts.name.value);
+            let message = format!(
+                "role `{}` cannot run on its preferred owner `{name}`, which is not a possible owner of all its resources",
+                facts.name.value
+            );
             let finding = findings.report(&facts.name.value, place, message);
-            finding
-                .help("take the node off the preferred owners, or let every resource of the group run there");
+            finding.help(
+                "remove the node from the preferred owners, or make it a possible owner of every resource",
+            );
             let rest = facts.preferred.iter().filter(|node| hosts.contains(node));
             let rest = rest.map(|node| survey.nodes[*node].name.value.clone()).collect();
             finding.suggest(Edit::list(EstateTable::Listed("group", group), "preferred-owners", rest));
             for resource in survey.resources_in(group) {
                 let resource = &survey.resources[resource];
                 if !resource.owners.contains(node) {
-                    finding.also(resource.name.place, "may not run there");
+                    finding.also(resource.name.place, "is not allowed there");
                 }
             }
         }

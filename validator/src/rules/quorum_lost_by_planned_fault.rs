@@ -1,4 +1,4 @@
-//! CLU007: quorum survives the planned faults, and the loss of any one thing.
+//! CLU007: the cluster should keep quorum in the scenario, and after losing any one node, subnet or witness.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU007",
     name: "quorum-lost-by-planned-fault",
     severity: Severity::Warning,
-    summary: "quorum survives the planned faults, and the loss of any one node, subnet or witness",
+    summary: "the cluster should keep quorum in the scenario, and after losing any one node, subnet or witness",
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-01", "wsfc:W-Q-09", "wsfc:W-Q-13"],
     page: include_str!("quorum_lost_by_planned_fault.md"),
@@ -34,17 +34,17 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     });
     let Some((at, held, votes)) = lost else { return check_single_losses(rehearsed, estate, findings) };
     let message = format!(
-        "at {at} the members that are left hold {held} of {} votes and need {}: the cluster stops",
+        "at {at} the cluster stops: the remaining nodes have {held} of {} votes and need {}",
         votes.total(),
         votes.needed()
     );
     findings
         .report(&estate.cluster.name, rehearsed.cause(at).unwrap_or(place_of_quorum(rehearsed)), message)
         .severity(Severity::Error)
-        .help("count the votes at every step: add a witness, or change the order or the pace of the steps");
+        .help("add a witness, reorder the steps, or leave more time between them");
 }
 
-/// What stops the cluster by itself, as it stands before anything happens.
+/// Reports single failures that would stop the cluster in its initial state.
 fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findings: &mut Findings<'_>) {
     let at_risk = AtRisk::new(rehearsed, estate);
     let cluster = &estate.cluster;
@@ -61,29 +61,38 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
     let even = cluster.witness.is_none() && voters.is_multiple_of(2);
     let mut facts = Vec::new();
     if even {
-        facts.push(format!("{voters} votes of nodes and no witness"));
+        facts.push(format!("there are {voters} voting nodes and no witness"));
     }
     if !nodes.is_empty() {
-        facts.push(format!("the loss of {} alone stops the cluster", nodes.join(" or of ")));
+        facts.push(format!("the cluster can stop if {} fails", nodes.join(" or ")));
     }
     if !facts.is_empty() {
         let help = if even {
             "add a witness"
         } else {
-            "give the cluster an odd number of votes that no one node outweighs"
+            "add a witness or give more nodes a vote, so that a majority remains without any one node"
         };
         report(rehearsed, &facts.join(": "), help, findings);
     }
     if at_risk.stops(NodeSet::EMPTY, true) {
-        report(rehearsed, "the loss of the witness alone stops the cluster", "let the nodes vote", findings);
+        report(
+            rehearsed,
+            "the cluster stops if the witness fails",
+            "give the nodes votes: use a node majority with a witness",
+            findings,
+        );
     }
     for part in at_risk.parts(rehearsed) {
         if part.members.len() > 1 && at_risk.stops(part.members, part.has_witness) {
-            let with = if part.has_witness { " and of the witness in it" } else { "" };
-            let fact = format!("the loss of {} `{}`{with} stops the cluster", part.what, part.name);
+            let with = if part.has_witness { " with the witness in it" } else { "" };
+            let lost = match part.name.as_str() {
+                "" => format!("the nodes that have no `{}`", part.what),
+                name => format!("{} `{name}`", part.what),
+            };
+            let fact = format!("the cluster can stop if it loses {lost}{with}");
             let help = match part.has_witness {
-                true => "put the witness into a place of its own",
-                false => "give the other places more votes together, or take votes from this one",
+                true => "move the witness to a separate site",
+                false => "spread the votes so that the other sites or subnets keep a majority",
             };
             report(rehearsed, &fact, help, findings);
         }

@@ -1,4 +1,4 @@
-//! CLU019: checkpointed keys are relative to HKEY_LOCAL_MACHINE and registered once.
+//! CLU019: a checkpoint key must be relative to HKEY_LOCAL_MACHINE and added only once.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU019",
     name: "refused-checkpoint",
     severity: Severity::Error,
-    summary: "checkpointed keys are relative to HKEY_LOCAL_MACHINE and registered once",
+    summary: "a checkpoint key must be relative to HKEY_LOCAL_MACHINE and added only once",
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-01"],
     page: include_str!("refused_checkpoint.md"),
@@ -24,20 +24,26 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         // What is meant to locate the configuration file of SSIS is SSIS011's.
         let is_ssis = keys::is_attempt(&key.value) && survey.is_ssis(resource);
         if let Some(why) = keys::refused(&key.value).filter(|_| !is_ssis) {
-            let message = format!("the key `{}` of `{name}` {why}", key.value);
-            let help = format!("write `{}`", keys::relative(&key.value));
+            let message = format!("the checkpoint key `{}` of `{name}` {why}", key.value);
             let right = keys::relative(&key.value);
+            let help = match right.is_empty() {
+                true => "name a key below HKEY_LOCAL_MACHINE".to_owned(),
+                false => format!("change the checkpoint key to `{right}`"),
+            };
             findings.report(name, key.place, message).help(help).suggest(checkpoint.with_key(&right));
         }
         let earlier = survey.checkpoints[..position]
             .iter()
             .find(|other| other.resource == Some(resource) && keys::same(&other.key.value, &key.value));
         if let Some(earlier) = earlier {
-            let message = format!("the key `{}` is registered twice with `{name}`: refused (183)", key.value);
+            let message = format!(
+                "`{name}` has two checkpoints for `{}`, which Windows rejects (error 183)",
+                key.value
+            );
             findings
                 .report(name, key.place, message)
-                .help("register it once")
-                .also(earlier.key.place, "the first time");
+                .help("remove one of the two checkpoints")
+                .also(earlier.key.place, "the first one");
         }
     }
 }

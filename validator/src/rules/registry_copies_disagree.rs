@@ -1,4 +1,4 @@
-//! SSIS018: the replicated copy and every node's value agree, and the order of steps does not lose the edit.
+//! SSIS018: the registry checkpoint and every node must have the same configuration path.
 
 use callboard_sim::model::version::LITERALS;
 
@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS018",
     name: "registry-copies-disagree",
     severity: Severity::Error,
-    summary: "the replicated copy and every node's value agree, and the order of steps does not lose the edit",
+    summary: "the registry checkpoint and every node must have the same configuration path",
     grade: Grade::Derived,
     sources: &["seed:032", "seed:072", "tension:T4", "tension:T7", "ssis:S-18", "ssis:D-06", "wsfc:W-CHK-03"],
     page: include_str!("registry_copies_disagree.md"),
@@ -36,7 +36,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             survey.resources[resource].owners.iter().filter(|node| !survey.nodes[**node].registry_known)
         {
             let name = &survey.nodes[*node].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "its registry export is not given");
+            findings.not_checked(name, SkipReason::Unknown, "the estate has no registry export for it");
         }
         let key = version.literals().configuration_key;
         let replicated =
@@ -44,12 +44,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         if let Some(empty) = survey.copy_without_entry(resource, version) {
             let name = &survey.resources[resource].name.value;
             let message = format!(
-                "the saved copy of `{}` holds no entry that locates the configuration file",
+                "the checkpoint of `{}` has no configuration path, so SSIS loads its default file (event 274)",
                 empty.key.value
             );
-            findings.report(name, empty.key.place, message).help(
-                "coming online writes the copy over the node's key: event 274 and the default file. Remove the checkpoint, set the value, add it again",
-            );
+            findings
+                .report(name, empty.key.place, message)
+                .help("remove the checkpoint, set the path on every node, and add the checkpoint again");
         } else if let Some(copy) = survey.saved_copy(resource, version) {
             compare_with_copy(survey, resource, copy, &values, findings);
         } else if let Some(right) = reference_value(survey, resource, &values) {
@@ -82,20 +82,23 @@ fn compare_with_copy(
     let right = survey.only_configuration_file(ssis);
     for found in values.iter().filter(|found| canonical(&found.value.data) != canonical(&copy.data)) {
         let node = &survey.nodes[found.node].name.value;
-        let message =
-            format!("`{node}` holds {}, the replicated copy {}", held(&found.value.data), held(&copy.data));
+        let message = format!(
+            "the configuration path on `{node}` is {}, but the checkpoint will overwrite it with {}",
+            held(&found.value.data),
+            held(&copy.data)
+        );
         findings
             .report(resource, found.value.place, message)
-            .help("the copy wins at the next online: make both agree (remove the checkpoint, set the value, add it again)")
+            .help("remove the checkpoint, set the path on every node, and add the checkpoint again")
             .suggest(right_at(found.value, right))
             .suggest(right_at(copy, right))
-            .also(copy.place, "the replicated copy");
+            .also(copy.place, "the registry checkpoint");
     }
 }
 
 /// What an entry holds, in words.
 fn held(data: &str) -> String {
-    if data.trim().is_empty() { "nothing (event 274)".to_owned() } else { format!("`{data}`") }
+    if data.trim().is_empty() { "an empty value (event 274)".to_owned() } else { format!("`{data}`") }
 }
 
 /// The right path in place of another one.
@@ -119,21 +122,19 @@ fn compare_nodes(
         let (severity, help) = match (replicated, Some(*node) == owner) {
             (true, true) => (
                 Severity::Error,
-                "the replicated copy was taken from this node and carries its value to every other: remove the checkpoint, set the value, add it again",
+                "remove the checkpoint, which has this node's value; set the path, and add the checkpoint again",
             ),
             (true, false) => (
                 Severity::Warning,
-                "replication will bring the owner's value at the next failover; set it on every node all the same, as documented",
+                "set the same path on this node, although the checkpoint restores it at the next failover",
             ),
-            (false, _) => {
-                (Severity::Error, "set the value on every node: without replication each node uses its own")
-            }
+            (false, _) => (Severity::Error, "set the same path on every node, and add a registry checkpoint"),
         };
         match values.iter().find(|found| found.node == *node) {
             Some(found) if canonical(&found.value.data) != canonical(&right.value.data) => {
                 let other = &survey.nodes[right.node].name.value;
                 let message = format!(
-                    "`{}` holds {}, `{other}` holds {}",
+                    "the configuration path on `{}` is {}, but on `{other}` it is {}",
                     name.value,
                     held(&found.value.data),
                     held(&right.value.data)
@@ -148,7 +149,7 @@ fn compare_nodes(
             Some(_) => {}
             None => {
                 let message =
-                    format!("`{}` has no entry at all that locates the configuration file", name.value);
+                    format!("`{}` has no registry entry for the SSIS configuration file", name.value);
                 let finding = findings.report(&resource.value, name.place, message);
                 finding.severity(severity).help(help).also(right.value.place, "the other node's value");
                 for (value, label) in survey.entries_elsewhere(*node, &right.value.key) {
@@ -175,27 +176,30 @@ fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
         let Some(((first_name, first), rest)) = known.split_first() else { continue };
         for (name, value) in rest.iter().filter(|(_, value)| canonical(&value.data) != canonical(&first.data))
         {
-            let message = format!("`{name}` holds `{}`, `{first_name}` holds `{}`", value.data, first.data);
+            let message = format!(
+                "the configuration path in `{name}` is `{}`, but in `{first_name}` it is `{}`",
+                value.data, first.data
+            );
             findings
                 .report(*name, value.place, message)
                 .severity(Severity::Warning)
-                .help("set one value on every node, unless the key is replicated and this node waits for its copy")
+                .help("set the same path on every node, unless a registry checkpoint restores it at failover")
                 .also(first.place, "the other one");
         }
     }
 }
 
-/// The order of steps, played on paper: an edit below a registered key while the resource is offline is
+/// Checks the order of steps without a run: an edit below a registered key while the resource is offline is
 /// overwritten by the copy when the resource comes online.
 fn check_steps(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
         for edit in lost_edits(survey, script, ssis) {
             let message = format!(
-                "hazard: this edit is lost: `{name}` is offline and the key is registered already, so coming online writes the saved copy over it"
+                "`{name}` is offline, so the cluster will overwrite this registry change with its checkpoint"
             );
             findings.report(name, edit, message).help(
-                "set the value before the key is registered, or bring the resource online, edit on its owner, then take it offline and online",
+                "set the value before you add the checkpoint, or on the owner node while SSIS is online",
             );
         }
     }

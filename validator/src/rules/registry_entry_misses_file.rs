@@ -1,4 +1,4 @@
-//! SSIS017: the registry entry is the full path and file name of the shared configuration file.
+//! SSIS017: the registry entry must be the full path of the shared configuration file.
 
 use callboard_sim::model::version::LITERALS;
 
@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS017",
     name: "registry-entry-misses-file",
     severity: Severity::Error,
-    summary: "the registry entry is the full path and file name of the shared configuration file",
+    summary: "the registry entry must be the full path of the shared configuration file",
     grade: Grade::Documented,
     sources: &["seed:030", "seed:072", "seed:079", "seed:082", "ssis:S-17"],
     page: include_str!("registry_entry_misses_file.md"),
@@ -31,7 +31,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(version) = survey.intended_version(resource) else { continue };
         let owners = &survey.resources[resource].owners;
         if owners.iter().all(|node| !survey.nodes[*node].registry_known) {
-            findings.not_checked(&name.value, SkipReason::Unknown, "no node's registry export is given");
+            findings.not_checked(&name.value, SkipReason::Unknown, "the estate has no registry exports");
             continue;
         }
         let values = survey.configuration_values(resource, version);
@@ -40,34 +40,35 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         match values.first() {
             None => {
                 let key = version.literals().configuration_key;
-                let message =
-                    format!("no node's export has the entry that locates the configuration file (`{key}`)");
+                let message = format!(
+                    "no node has the registry entry `{key}`, so SSIS loads each node's local configuration file"
+                );
                 let elsewhere: Vec<_> =
                     owners.iter().flat_map(|node| survey.entries_elsewhere(*node, key)).collect();
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
                 let finding = findings.report(&name.value, place, message);
-                finding.help(format!("set it to {}, on every node", named(right)));
+                finding.help(format!("set the entry to {} on every node", named(right)));
                 for (value, label) in elsewhere {
                     finding.also(value.place, label);
                 }
             }
             Some(found) if unchanged => {
                 let message = match found.value.data.trim().is_empty() {
-                    true => "the entry is empty (event 274): every node uses its own default file".to_owned(),
+                    true => "the ServiceConfigFile entry is empty, so SSIS loads each node's local file (event 274)".to_owned(),
                     false => format!(
-                        "the entry still is `{}`: every node uses its own file, and edits of a shared copy have no effect",
+                        "the ServiceConfigFile entry is still `{}`, so SSIS loads each node's local file",
                         found.value.data
                     ),
                 };
                 let finding = findings.report(&name.value, found.value.place, message);
-                finding.help(format!("set it to {}, on every node", named(right)));
+                finding.help(format!("set the entry to {} on every node", named(right)));
                 suggest(finding, &values, right);
             }
             Some(_) => {
                 for found in values.iter().filter(|found| !stays_put(&found.value.data)) {
                     if let Some(finding) = judge(survey, found, findings) {
                         if let Some(right) = right {
-                            finding.help(format!("set it to `{right}`"));
+                            finding.help(format!("set the entry to `{right}`"));
                         }
                         suggest(finding, &values, right);
                     }
@@ -107,27 +108,30 @@ fn judge<'f>(
     let is_folder = survey.folders.iter().any(|folder| canonical(&folder.path.value) == canonical(path));
     let with_name = format!(r"add the file name: `{}\MsDtsSrvr.ini.xml`", path.trim_end_matches('\\'));
     let (message, help) = if !found.value.is_text {
-        let message = format!("the entry on `{node}` is no text (REG_SZ): `{path}`");
-        (message, "delete the value and create it again as a string".to_owned())
+        let message = format!("the ServiceConfigFile entry on `{node}` is not a string (REG_SZ): `{path}`");
+        (message, "create the value again as a string; do not delete its key".to_owned())
     } else if path.trim() != path {
-        let message = format!("the entry on `{node}` has a blank at its beginning or end: `{path}`");
+        let message =
+            format!("the ServiceConfigFile entry on `{node}` starts or ends with a blank: `{path}`");
         (message, "write the path without blanks around it".to_owned())
     } else if path.contains('"') {
-        let message = format!("the entry on `{node}` contains quotation marks: `{path}`");
-        (message, "the path stands bare, without quotation marks".to_owned())
+        let message = format!("the ServiceConfigFile entry on `{node}` contains quotation marks: `{path}`");
+        (message, "remove the quotation marks".to_owned())
     } else if kind == PathKind::Relative {
-        let message = format!("the entry on `{node}` is not a full path: `{path}`");
-        (message, "begin with the drive letter of the shared disk".to_owned())
+        let message = format!("the ServiceConfigFile entry on `{node}` is not a full path: `{path}`");
+        (message, "start the path with the drive letter of the shared disk".to_owned())
     } else if is_folder || path.ends_with(['\\', '/']) || !file_name(path).contains('.') {
-        (format!("the entry on `{node}` names a folder, not a file: `{path}`"), with_name)
+        (format!("the ServiceConfigFile entry on `{node}` names a folder, not a file: `{path}`"), with_name)
     } else if is_missing(survey, kind, path, found.node) {
-        let message =
-            format!("the entry on `{node}` names `{path}`, and the estate shows no such file there");
-        (message, "the service would start with event 272 and built-in defaults: copy the file there, or correct the path".to_owned())
+        let message = format!(
+            "the ServiceConfigFile entry on `{node}` names the missing file `{path}`, so SSIS uses its defaults (event 272)"
+        );
+        (message, "copy the file there, or correct the path".to_owned())
     } else if !file_name(path).eq_ignore_ascii_case("MsDtsSrvr.ini.xml") {
-        let message = format!("the file is called `{}` rather than `MsDtsSrvr.ini.xml`", file_name(path));
+        let message =
+            format!("the configuration file is named `{}`, not `MsDtsSrvr.ini.xml`", file_name(path));
         let finding = findings.report(node, place, message);
-        finding.severity(Severity::Info).help("allowed: the entry may name any file");
+        finding.severity(Severity::Info).help("nothing to do, because any file name works");
         return None;
     } else {
         return None;
@@ -162,22 +166,22 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let values = values(export);
     let mut judged: Vec<Place> = Vec::new();
     if !values.iter().any(is_some_entry) {
-        let message = "the export has no entry that locates the configuration file of any release";
+        let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)";
         findings.report("ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
             .severity(Severity::Info)
-            .help(r"export `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS` (130 is SQL Server 2016); without an entry the service reads the file that setup installed (event 274)");
+            .help(r"check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`");
     }
     for row in &LITERALS {
         let [key, named] = Survey::configuration_entries(row.version);
         let of_32_bit = key.0.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let is_there = values.iter().any(|value| value.is(&key.0, &key.1) || value.is(&named.0, &named.1));
         for value in values.iter().filter(|value| value.is(&of_32_bit, "") && !is_there) {
-            let message = "the entry is only in the 32-bit registry, which the 64-bit service does not read";
+            let message = "the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read";
             findings
                 .report(&*value.key, value.place, message)
                 .severity(Severity::Warning)
                 .grade(Grade::Derived)
-                .help(format!("set it below `{}`", key.0));
+                .help(format!("set the entry in `{}`", key.0));
         }
         for (is_key, (path, name)) in [(true, key), (false, named)] {
             if let Some(value) = values.iter().find(|value| value.is(&path, &name))
@@ -192,14 +196,14 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
 
 fn judge_alone(value: &RegistryValue, is_key: bool, findings: &mut Findings<'_>) {
     let shape = match is_key {
-        true => format!("the entry is the default value of the key `{}`", value.key),
-        false => format!("the entry is the value `{}` of the key `{}`", value.name, value.key),
+        true => format!("the configuration path (default value of the key `{}`)", value.key),
+        false => format!("the configuration path (value `{}` of the key `{}`)", value.name, value.key),
     };
     let data = value.data.trim();
     let fault = if data.is_empty() {
-        Some("it is empty: event 274, and the service uses the file that setup installed")
+        Some("it is empty, so SSIS loads its default file (event 274)")
     } else if data.contains('"') {
-        Some("it contains quotation marks: the path stands bare")
+        Some("it contains quotation marks")
     } else if paths::kind(data, &Volumes::new()) == PathKind::Relative {
         Some("it is not a full path")
     } else if data.ends_with(['\\', '/']) || !file_name(data).contains('.') {
@@ -208,18 +212,18 @@ fn judge_alone(value: &RegistryValue, is_key: bool, findings: &mut Findings<'_>)
         None
     };
     let message = match fault {
-        Some(fault) => format!("{shape}, `{data}`: {fault}"),
-        None => format!("{shape}, `{data}`"),
+        Some(fault) => format!("{shape} is `{data}`: {fault}"),
+        None => format!("{shape} is `{data}`"),
     };
     let finding = findings.report(&*value.key, value.place, message);
     match (fault, is_key) {
-        (Some(_), _) => finding.help("set it to the full path and file name of the file on the shared disk"),
-        (None, true) => {
-            finding.severity(Severity::Info).help("the usual shape: a checkpoint can name this key")
-        }
+        (Some(_), _) => finding.help("set the entry to the full path of the file on the shared disk"),
+        (None, true) => finding
+            .severity(Severity::Info)
+            .help("if SSIS is a cluster resource, use this key for its registry checkpoint"),
         (None, false) => finding
             .severity(Severity::Info)
             .grade(Grade::Derived)
-            .help("a checkpoint must name a key: register the parent key"),
+            .help("add the registry checkpoint for the parent key, because a checkpoint cannot name a value"),
     };
 }

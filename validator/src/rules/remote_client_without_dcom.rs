@@ -1,4 +1,4 @@
-//! SSIS020: DCOM access is in place for each remote client identity on each possible owner.
+//! SSIS020: remote users should have DCOM access to SSIS on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS020",
     name: "remote-client-without-dcom",
     severity: Severity::Warning,
-    summary: "DCOM access is in place for each remote client identity on each possible owner",
+    summary: "remote users should have DCOM access to SSIS on every possible owner",
     grade: Grade::Derived,
     sources: &["seed:036", "seed:037", "ssis:S-20"],
     page: include_str!("remote_client_without_dcom.md"),
@@ -37,7 +37,11 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
         return;
     }
     let Some(allowed) = &facts.dcom else {
-        findings.not_checked(&facts.name.value, SkipReason::Unknown, "its DCOM permissions are not stated");
+        findings.not_checked(
+            &facts.name.value,
+            SkipReason::Unknown,
+            "the estate does not list its DCOM permissions",
+        );
         return;
     };
     let mut locked_out: Vec<&str> = remote
@@ -52,14 +56,14 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
     }
     let place = survey.document.node[node].value.dcom_access.place().unwrap_or(facts.name.place);
     let message = format!(
-        "`{}` does not let {} in from another computer: DCOM answers \"Access is denied\"",
+        "while `{}` owns SSIS, {} cannot connect from another computer (DCOM: \"Access is denied\")",
         facts.name.value,
         locked_out.join(", ")
     );
     findings
         .report(&facts.name.value, place, message)
-        .help("grant Launch and Activation and Access on the SSIS DCOM application, on every node: nothing copies it")
-        .also(survey.resources[resource].name.place, "it may run there");
+        .help("on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg")
+        .also(survey.resources[resource].name.place, "can run on that node");
 }
 
 /// Whether what the client types leads to the SSIS service on this node.

@@ -1,4 +1,4 @@
-//! CLU016: resources depend on what their type requires.
+//! CLU016: a resource must have the dependencies that its type requires.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU016",
     name: "required-provider-missing",
     severity: Severity::Error,
-    summary: "resources depend on what their type requires",
+    summary: "a resource must have the dependencies that its type requires",
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-08", "wsfc:W-NN-01"],
     page: include_str!("required_provider_missing.md"),
@@ -40,10 +40,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &facts.name;
             let written = &survey.document.resource[resource].value;
             let kind = written.kind.text().unwrap_or_default();
-            let message = format!("`{}`, a {kind}, depends on no {}", name.value, bare(what));
-            findings.report(&name.value, written.depends_on.place().unwrap_or(name.place), message).help(
-                format!("add {what} of its group to its dependencies: without one it cannot come online"),
+            let message = format!(
+                "{kind} `{}` cannot come online, because it depends on no {}",
+                name.value,
+                bare(what)
             );
+            findings
+                .report(&name.value, written.depends_on.place().unwrap_or(name.place), message)
+                .help(format!("add {what} of the same role to its dependencies"));
         }
     }
 }

@@ -1,9 +1,10 @@
-//! CLU014: RetryPeriodOnFailure is no shorter than RestartPeriod.
+//! CLU014: RetryPeriodOnFailure should not be shorter than RestartPeriod.
 
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
+use crate::rules::with_unit;
 use crate::survey::Survey;
 use crate::syntax::field::Field;
 
@@ -11,11 +12,11 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU014",
     name: "retry-before-restart-period",
     severity: Severity::Warning,
-    summary: "RetryPeriodOnFailure is no shorter than RestartPeriod",
+    summary: "RetryPeriodOnFailure should not be shorter than RestartPeriod",
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-13", "wsfc:W-RST-09"],
     page: include_str!("retry_before_restart_period.md"),
-    harm: Harm::None("the retry is one that cannot help, and no other harm follows"),
+    harm: Harm::None("the only effect is a retry without restarts"),
     checks: &[Check::Estate(check)],
 };
 
@@ -34,13 +35,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let name = &survey.resources[resource].name.value;
         let message = format!(
-            "`{name}` is tried again {retry} ms after giving up, within its RestartPeriod of {restart} ms"
+            "RetryPeriodOnFailure of `{name}` ({}) is too short for its RestartPeriod ({})",
+            with_unit(retry),
+            with_unit(restart)
         );
         let table = EstateTable::Listed("resource", resource);
         let longer = i64::try_from(restart).ok();
         findings
             .report(name, place, message)
-            .help("set RetryPeriodOnFailure to RestartPeriod or longer, in whole minutes; 4294967295 means never")
+            .help("set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes")
             .suggest(longer.map(|longer| Edit::number(table, "retry-period-on-failure", longer)));
     }
 }

@@ -24,7 +24,7 @@ pub struct Rule {
     pub name: &'static str,
     /// Its usual severity.
     pub severity: Severity,
-    /// One line.
+    /// What must be true, in one line.
     pub summary: &'static str,
     /// How far to trust it.
     pub grade: Grade,
@@ -51,7 +51,7 @@ impl Rule {
 pub enum Harm {
     /// The smallest scenario of the library in which it hurts.
     Scenario(&'static str),
-    /// There is nothing to play; why.
+    /// There is nothing to simulate, for this reason.
     None(&'static str),
 }
 
@@ -62,7 +62,7 @@ pub struct Rehearsed<'a> {
     pub survey: &'a Survey,
     /// The script, for its places.
     pub script: &'a Script,
-    /// What is played.
+    /// What is simulated.
     pub scenario: &'a Scenario,
     /// How the cluster votes when it begins.
     pub start: &'a VotesAtStart,
@@ -91,7 +91,7 @@ impl VotesAtStart {
 }
 
 impl Rehearsed<'_> {
-    /// Where the file says what had happened last at some moment; requests of clients are no cause of anything.
+    /// The place of the last script step up to a moment. Client requests cause nothing, so they are skipped.
     pub fn cause(&self, at: SimTime) -> Option<Place> {
         let is_cause = |step: &Step| !matches!(step, Step::Client { .. } | Step::PackageRun { .. });
         let line = self.script.lines.iter().rfind(|line| line.at <= at && is_cause(&line.step));
@@ -125,12 +125,12 @@ pub enum Check {
     Estate(fn(&Survey, &mut Findings<'_>)),
     /// On the order of a scenario's steps, beginning with the estate before them.
     Steps(fn(&Survey, &Script, &mut Findings<'_>)),
-    /// On what the files mean, and on what a rehearsal by the textbook shows: of a scenario, or of an estate to which
-    /// nothing happens. Not asked while something keeps it from being played.
+    /// On what the files mean, and on what a run with typical times shows: of a scenario, or of an estate to which
+    /// nothing happens. Skipped if the files cannot be simulated.
     Rehearsal(fn(&Rehearsed<'_>, &mut Findings<'_>)),
-    /// On an estate, for the sake of a configuration file: without an estate it is listed as not checked.
+    /// On an estate, about a configuration file: without an estate it is listed as not checked.
     NeedsEstateForConfiguration,
-    /// On an estate, for the sake of a registry export: without an estate it is listed as not checked.
+    /// On an estate, about a registry export: without an estate it is listed as not checked.
     NeedsEstateForRegistry,
 }
 

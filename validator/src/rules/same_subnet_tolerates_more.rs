@@ -1,4 +1,4 @@
-//! CLU012: heartbeats within a subnet are no more tolerant than those between subnets.
+//! CLU012: heartbeat settings within a subnet should not be higher than those between subnets.
 
 use callboard_sim::model::version::WindowsVersion;
 
@@ -14,11 +14,11 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU012",
     name: "same-subnet-tolerates-more",
     severity: Severity::Warning,
-    summary: "heartbeats within a subnet are no more tolerant than those between subnets",
+    summary: "heartbeat settings within a subnet should not be higher than those between subnets",
     grade: Grade::Documented,
     sources: &["wsfc:W-HB-06"],
     page: include_str!("same_subnet_tolerates_more.md"),
-    harm: Harm::None("a silence is noticed sooner or later, and both are right"),
+    harm: Harm::None("the settings change only how soon the cluster notices a lost node"),
     checks: &[Check::Estate(check)],
 };
 
@@ -63,13 +63,13 @@ fn compare(
     findings: &mut Findings<'_>,
 ) {
     let Some(place) = stated.filter(|_| same_value > cross_value) else { return };
-    let message = format!("{same} is {same_value}, {cross} only {cross_value}");
+    let message = format!(
+        "{same} ({same_value}) is higher than {cross} ({cross_value}), so nodes in another subnet are removed sooner"
+    );
     let name = survey.document.cluster.name.text().unwrap_or("cluster");
     let raised = i64::try_from(same_value).ok();
     findings
         .report(name, place, message)
-        .help(format!(
-            "raise {cross} to {same_value} or more: a distance does not make a network more reliable"
-        ))
+        .help(format!("raise {cross} to at least {same_value}"))
         .suggest(raised.map(|raised| Edit::number(EstateTable::Single("cluster"), key, raised)));
 }

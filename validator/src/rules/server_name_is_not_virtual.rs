@@ -1,4 +1,4 @@
-//! SSIS015: `ServerName` is the virtual SQL Server name.
+//! SSIS015: `ServerName` must be the network name of the SQL Server instance.
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS015",
     name: "server-name-is-not-virtual",
     severity: Severity::Error,
-    summary: "`ServerName` is the virtual SQL Server name",
+    summary: "`ServerName` must be the network name of the SQL Server instance",
     grade: Grade::Documented,
     sources: &["seed:031", "seed:070", "seed:083", "tension:T2", "ssis:S-15", "ssis:D-15"],
     page: include_str!("server_name_is_not_virtual.md"),
@@ -27,15 +27,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let ssis = &survey.resources[resource].name.value;
         let Some(sql) = survey.sql_for(resource) else {
-            findings.not_checked(
-                ssis,
-                SkipReason::NotApplicable,
-                "no SQL Server in the estate is meant for it",
-            );
+            findings.not_checked(ssis, SkipReason::NotApplicable, "it serves no SQL Server of the estate");
             continue;
         };
         if survey.shared_configurations(resource).next().is_none() {
-            findings.not_checked(ssis, SkipReason::Unknown, "no configuration file of it is in the estate");
+            findings.not_checked(ssis, SkipReason::Unknown, "its configuration file is not in the estate");
         }
         for file in survey.shared_configurations(resource) {
             check_file(survey, resource, sql, file, findings);
@@ -47,15 +43,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// A file alone: a name for "here" is right for some, and worth a word to all.
+/// A file alone: a name for "here" can be right, so it is only information.
 fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     const HERE: [&str; 3] = [".", "(local)", "localhost"];
     for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
         let (host, _) = split_server_name(&name.value);
         if HERE.iter().any(|here| same_name(here, &host)) {
-            let message = format!("`ServerName` `{}` is whichever computer reads the file", name.value);
+            let message = format!("`ServerName` `{}` means the computer that reads the file", name.value);
             findings.report(&file.name, name.place, message).severity(Severity::Info).help(
-                "right for a service beside its own instance; in a cluster write the virtual SQL Server's name",
+                "for a failover cluster instance, write its network name; for a local instance, change nothing",
             );
         }
     }
@@ -66,14 +62,14 @@ fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
 fn say_what_is_taken(survey: &Survey, ssis: usize, sql: usize, findings: &mut Findings<'_>) {
     let (name, sql) = (&survey.resources[ssis].name, &survey.resources[sql].name);
     let message = format!(
-        "the documented step names the virtual SQL Server in the group of `{}`, where there is none: `{}` is taken",
+        "there is no SQL Server in the role of `{}`; callboard assumes that it serves `{}`",
         name.value, sql.value
     );
     findings
         .report(&name.value, name.place, message)
         .severity(Severity::Info)
-        .help("state it: `[ssis.intended] server-name = \"...\"`")
-        .also(sql.place, "the SQL Server that is taken");
+        .help("set `server-name` in `[ssis.intended]` to the instance that SSIS serves")
+        .also(sql.place, "the assumed SQL Server");
 }
 
 /// How bad a name is that does not reach the virtual SQL Server, and why.
@@ -82,20 +78,20 @@ fn fault(survey: &Survey, ssis: usize, sql: usize, name: &str, host: Host) -> (S
     match host {
         _ if name.trim().is_empty() => (Severity::Error, "`ServerName` is empty".to_owned()),
         Host::Here if sees_name_of(survey, ssis, sql) => {
-            (Severity::Warning, format!("{shown} is the virtual name only as long as UseNetworkName says so"))
+            (Severity::Warning, format!("{shown} reaches SQL Server only while UseNetworkName is 1"))
         }
-        Host::Here => (Severity::Error, format!("{shown} means the computer the service happens to run on")),
+        Host::Here => (Severity::Error, format!("{shown} means the node that runs SSIS")),
         Host::Node(node) => {
             let node = &survey.nodes[node].name.value;
             (Severity::Error, format!("{shown} is the node `{node}`, which does not move with SQL Server"))
         }
-        Host::Cluster => {
-            (Severity::Error, format!("{shown} is the cluster itself, wherever `Cluster Group` is"))
-        }
+        Host::Cluster => (Severity::Error, format!("{shown} is the name of the cluster, not of SQL Server")),
         Host::Address(address) if survey.requires(sql, address) => {
-            (Severity::Warning, format!("{shown} is the address of the virtual SQL Server, not its name"))
+            (Severity::Warning, format!("{shown} is the IP address of SQL Server, not its name"))
         }
-        Host::Address(_) | Host::Other => (Severity::Error, format!("{shown} is not the virtual SQL Server")),
+        Host::Address(_) | Host::Other => {
+            (Severity::Error, format!("{shown} is not the SQL Server that SSIS serves"))
+        }
     }
 }
 
@@ -125,11 +121,13 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
                 continue;
             }
             let there = &survey.nodes[on].name.value;
-            let message =
-                format!("`ServerName` `{}` leads to `{there}`, which has no service `{service}`", name.value);
+            let message = format!(
+                "`ServerName` `{}` points to `{there}`, which has no service `{service}`",
+                name.value
+            );
             findings
                 .report(&file.name, name.place, message)
-                .help(format!("write `{wanted}`, a folder for each instance, and restart the service"))
+                .help(format!("set `ServerName` to `{wanted}`, then restart the SSIS service"))
                 .suggest(Edit::element_text(name.place, &wanted));
         }
     }
@@ -170,13 +168,14 @@ fn check_file(
         }
         let (severity, fact) = fault(survey, ssis, sql, &name.value, host);
         findings
-            .report(&file.name, name.place, format!("{fact}, expected `{wanted}`"))
+            .report(&file.name, name.place, format!("{fact}; expected `{wanted}`"))
             .severity(severity)
-            .help(format!("write `{wanted}`, then take the resource offline and online"))
+            .help(format!("set `ServerName` to `{wanted}`, then restart the SSIS resource"))
             .suggest((!blank).then(|| Edit::element_text(name.place, &wanted)));
     }
     if folders.is_empty() && file.configuration.is_some() {
-        let message = "the file lists no `SqlServerFolder`: nobody can reach msdb through this service";
+        let message =
+            "the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS";
         findings
             .report(&file.name, file.place(), message)
             .help(format!("add a folder whose `ServerName` is `{wanted}`"));

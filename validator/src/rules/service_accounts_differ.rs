@@ -1,4 +1,4 @@
-//! SSIS036: the SSIS service runs under the same account on every possible owner.
+//! SSIS036: SSIS should run under the same account on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -10,11 +10,11 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS036",
     name: "service-accounts-differ",
     severity: Severity::Warning,
-    summary: "the SSIS service runs under the same account on every possible owner",
+    summary: "SSIS should run under the same account on every possible owner",
     grade: Grade::Observed,
     sources: &["ssis:F-03"],
     page: include_str!("service_accounts_differ.md"),
-    harm: Harm::None("what an account may do on each node is not played"),
+    harm: Harm::None("callboard does not simulate the permissions of a service account"),
     checks: &[Check::Estate(check)],
 };
 
@@ -33,12 +33,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         {
             let (here, there) = (&survey.nodes[*node].name.value, &survey.nodes[*first].name.value);
             let message = format!(
-                "on `{here}` the service runs as `{}`, on `{there}` as `{}`",
+                "SSIS runs as `{}` on `{here}`, but as `{}` on `{there}`",
                 account.value, expected.value
             );
             findings
                 .report(here, account.place, message)
-                .help("use one account, and give it its rights on every node")
+                .help("use the same account on every node, and grant its permissions on each")
                 .also(expected.place, "the other node's account");
         }
     }

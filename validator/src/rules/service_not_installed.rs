@@ -1,4 +1,4 @@
-//! CLU021: a generic service is installed on every possible owner.
+//! CLU021: a clustered service should be installed on every possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU021",
     name: "service-not-installed",
     severity: Severity::Warning,
-    summary: "a generic service is installed on every possible owner",
+    summary: "a clustered service should be installed on every possible owner",
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-02", "wsfc:W-GS-07"],
     page: include_str!("service_not_installed.md"),
@@ -21,11 +21,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     {
         let facts = &survey.resources[resource];
         let Some(service) = survey.service_name(resource) else {
-            let message = format!("`{}` states no `service-name`: it can start nothing", facts.name.value);
+            let message = format!("`{}` has no `service-name`, so it cannot come online", facts.name.value);
             findings
                 .report(&facts.name.value, facts.name.place, message)
                 .severity(Severity::Error)
-                .help("give the short name of the service, as `sc query` shows it");
+                .help("set `service-name` to the name that `Get-Service` shows, not the display name");
             continue;
         };
         let with = survey.service_on_owners(resource);
@@ -45,7 +45,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, service.place, message)
             .severity(if nowhere { Severity::Error } else { Severity::Warning })
-            .help("install it there, correct the name, or take these nodes off the possible owners")
+            .help("install it there, correct the name, or remove those nodes from the possible owners")
             .also(survey.nodes[without[0]].name.place, "has no such service");
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS035: a clustered SSIS service is started by the cluster alone: its start type is Manual on every node.
+//! SSIS035: a clustered SSIS service should have the startup type Manual on every node.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS035",
     name: "service-starts-by-itself",
     severity: Severity::Warning,
-    summary: "a clustered SSIS service is started by the cluster alone: its start type is Manual on every node",
+    summary: "a clustered SSIS service should have the startup type Manual on every node",
     grade: Grade::Derived,
     sources: &["ssis:F-01", "wsfc:W-GS-07"],
     page: include_str!("service_starts_by_itself.md"),
@@ -26,19 +26,25 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &survey.nodes[node].services[service].name;
             let node = &survey.nodes[node].name.value;
             let (severity, how) = match stated {
-                Some(stated) if same_name(stated, "Automatic") => (Severity::Warning, "is Automatic"),
-                Some(stated) if same_name(stated, "Disabled") => {
-                    (Severity::Error, "is Disabled: the cluster cannot start it there (1041)")
+                Some(stated) if same_name(stated, "Automatic") => {
+                    (Severity::Warning, "is Automatic, so SSIS starts at boot without its configuration file")
                 }
-                None => (Severity::Info, "is not stated, and setup leaves it Automatic"),
+                Some(stated) if same_name(stated, "Disabled") => {
+                    (Severity::Error, "is Disabled, so the cluster cannot start it there (event 1041)")
+                }
+                None => (Severity::Info, "is not in the file; setup sets it to Automatic"),
                 Some(_) => continue,
             };
-            let message = format!("the start type of `{}` on `{node}` {how}", name.value);
+            let message = format!("the startup type of `{}` on `{node}` {how}", name.value);
             findings
                 .report(node, start_type.place().unwrap_or(name.place), message)
                 .severity(severity)
-                .suggest(Edit::set(EstateTable::Nested("node", index, "service", service), "start-type", "Manual"))
-                .help("set it to Manual: started at boot it finds no shared disk (event 272) and keeps its defaults");
+                .suggest(Edit::set(
+                    EstateTable::Nested("node", index, "service", service),
+                    "start-type",
+                    "Manual",
+                ))
+                .help("set the startup type to Manual on every possible owner");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! SSIS006: in the same group, SSIS depends on SQL Server.
+//! SSIS006: SSIS must depend on the SQL Server in its role.
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS006",
     name: "sql-server-not-required",
     severity: Severity::Error,
-    summary: "in the same group, SSIS depends on SQL Server",
+    summary: "SSIS must depend on the SQL Server in its role",
     grade: Grade::Documented,
     sources: &["seed:059", "ssis:S-08", "ssis:D-05"],
     page: include_str!("sql_server_not_required.md"),
@@ -21,7 +21,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if !survey.dependencies_are_known(resource) {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "its dependencies cannot be understood (CLU001)");
+            findings.not_checked(name, SkipReason::Unknown, "its dependencies are invalid (CLU001)");
             continue;
         }
         let facts = &survey.resources[resource];
@@ -30,11 +30,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .filter(|sql| survey.shares_group(*sql, resource))
             .collect();
         if own.is_empty() {
-            findings.not_checked(
-                &facts.name.value,
-                SkipReason::NotApplicable,
-                "no SQL Server is in its group",
-            );
+            findings.not_checked(&facts.name.value, SkipReason::NotApplicable, "its role has no SQL Server");
         }
         for sql in own {
             if survey.requires(resource, sql) {
@@ -42,7 +38,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             }
             let provider = &survey.resources[sql].name;
             let message = format!(
-                "`{}` can come online before `{}`: nothing makes it wait",
+                "`{}` can come online before `{}`, because it does not depend on it",
                 facts.name.value, provider.value
             );
             let agent =
@@ -53,8 +49,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(&facts.name.value, place, message)
                 .help(match agent {
-                    Some(_) => format!("add `{advised}` to its dependencies (Agent is the provider the vendor advises; it depends on SQL Server)"),
-                    None => format!("add `{advised}` to its dependencies"),
+                    Some(_) => {
+                        format!("add `{advised}` to the dependencies of SSIS, as Microsoft recommends")
+                    }
+                    None => format!("add `{advised}` to the dependencies of SSIS"),
                 })
                 .suggest(Edit::depend(resource, advised))
                 .also(provider.place, "must be online first");

@@ -1,4 +1,4 @@
-//! SSIS028: the provider the vendor advises is SQL Server Agent, which does not affect the group.
+//! SSIS028: SSIS should depend on SQL Server Agent, and Agent should not fail over the role.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS028",
     name: "sql-server-rather-than-agent",
     severity: Severity::Info,
-    summary: "the provider the vendor advises is SQL Server Agent, which does not affect the group",
+    summary: "SSIS should depend on SQL Server Agent, and Agent should not fail over the role",
     grade: Grade::Documented,
     sources: &["ssis:D-05", "tension:T16"],
     page: include_str!("sql_server_rather_than_agent.md"),
@@ -36,29 +36,29 @@ fn report(survey: &Survey, resource: usize, agent: usize, findings: &mut Finding
     let facts = &survey.resources[resource];
     let agent = &survey.resources[agent].name;
     let message = format!(
-        "`{}` does not depend on `{}`, the provider that the page on dependencies advises instead of SQL Server",
+        "`{}` does not depend on `{}`, which Microsoft recommends instead of SQL Server",
         facts.name.value, agent.value
     );
     let place = survey.document.resource[resource].value.depends_on.place().unwrap_or(facts.name.place);
     findings
         .report(&facts.name.value, place, message)
-        .help(format!(
-            "depend on `{}` instead: the order stays the same, and a failed Agent then takes SSIS down with it",
-            agent.value
-        ))
-        .also(agent.place, "the advised provider");
+        .help(format!("let SSIS depend on `{}`; SSIS then also goes offline when Agent fails", agent.value))
+        .also(agent.place, "the recommended dependency");
 }
 
-/// Agent under SSIS must not take the group along.
+/// A failure of Agent should not fail over the role.
 fn check_agent(survey: &Survey, agent: usize, findings: &mut Findings<'_>) {
     let name = &survey.resources[agent].name;
     let action = &survey.document.resource[agent].value.restart_action;
     let affects = |action: &str| action == "2" || action.eq_ignore_ascii_case("RestartNotify");
     if action.value().is_some_and(|action| affects(&action.to_string())) {
-        let message = format!("`{}` takes the group along when it uses up its restarts", name.value);
+        let message =
+            format!("`{}` fails over the whole role when it reaches its restart threshold", name.value);
         findings
             .report(&name.value, action.place(), message)
-            .help("the vendor advises `restart-action = 1` for it: restart, do not affect the group")
+            .help(
+                "set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends",
+            )
             .suggest(Edit::number(EstateTable::Listed("resource", agent), "restart-action", 1));
     }
 }

@@ -1,4 +1,4 @@
-//! CLU004: SSIS is not able to take SQL Server down, unless that is wanted.
+//! CLU004: a failure of SSIS should not fail over SQL Server.
 
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU004",
     name: "ssis-fails-sql-server-over",
     severity: Severity::Warning,
-    summary: "restart policy and \"affect the group\" are stated; SSIS cannot take SQL Server down unless wanted",
+    summary: "a failure of SSIS should not fail over SQL Server",
     grade: Grade::Documented,
     sources: &["tension:T6", "wsfc:W-RST-06", "ssis:D-03"],
     page: include_str!("ssis_fails_sql_server_over.md"),
@@ -22,7 +22,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let facts = &survey.resources[ssis];
         let Some(sql) = survey.of_kind(ResourceType::SqlServer).find(|sql| survey.shares_group(*sql, ssis))
         else {
-            let why = "no SQL Server is in its group";
+            let why = "its role has no SQL Server";
             findings.not_checked(&facts.name.value, SkipReason::NotApplicable, why);
             continue;
         };
@@ -30,18 +30,20 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let action = written.value().map(ToString::to_string);
         let how = match action.as_deref() {
             None => "by default",
-            Some(action) if action == "2" || action.eq_ignore_ascii_case("RestartNotify") => "as stated",
+            Some(action) if action == "2" || action.eq_ignore_ascii_case("RestartNotify") => {
+                "with RestartAction 2"
+            }
             Some(_) => continue,
         };
         let sql = &survey.resources[sql].name;
         let message = format!(
-            "{how}, `{}` takes its group along when it uses up its restarts, `{}` included",
+            "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",
             facts.name.value, sql.value
         );
         findings
             .report(&facts.name.value, written.place().unwrap_or(facts.name.place), message)
-            .help("`restart-action = 1` keeps the failure with SSIS; acknowledge CLU004 where the failover is wanted")
+            .help("set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover")
             .suggest(Edit::number(EstateTable::Listed("resource", ssis), "restart-action", 1))
-            .also(sql.place, "it is interrupted");
+            .also(sql.place, "would be interrupted");
     }
 }

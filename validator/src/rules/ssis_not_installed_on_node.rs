@@ -1,4 +1,4 @@
-//! SSIS002: SSIS is installed on every node of the cluster.
+//! SSIS002: SSIS must be installed on every node of the cluster.
 
 use callboard_sim::model::version::ssis_versions_of_service;
 
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS002",
     name: "ssis-not-installed-on-node",
     severity: Severity::Error,
-    summary: "SSIS is installed on every node of the cluster",
+    summary: "SSIS must be installed on every node of the cluster",
     grade: Grade::Documented,
     sources: &["seed:008", "seed:009", "seed:047", "ssis:S-02", "wsfc:W-GS-07"],
     page: include_str!("ssis_not_installed_on_node.md"),
@@ -27,7 +27,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "no release of SQL Server is stated");
+            findings.not_checked(name, SkipReason::Unknown, "the SQL Server release is not known");
             continue;
         };
         let expected = version.literals().service_name;
@@ -37,23 +37,22 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             }
             let is_owner = survey.resources[resource].owners.contains(&index);
             let message = format!(
-                "SSIS of SQL Server {version} is not installed on `{}`: there is no service `{expected}`",
+                "SSIS of SQL Server {version} is not installed on `{}` (no service `{expected}`)",
                 node.name.value
             );
             let finding = findings.report(&node.name.value, node.name.place, message);
-            let setup = format!("run setup on `{}` with the feature Integration Services", node.name.value);
+            let setup = format!("install the feature Integration Services on `{}`", node.name.value);
             let names = || node.services.iter().map(|service| &service.name);
             let is_ssis = |name: &&Located<String>| ssis_versions_of_service(&name.value).next().is_some();
             if let Some(other) = names().find(is_ssis) {
-                finding
-                    .help(format!("{setup}, or correct `sql-server` if `{}` is the one to use", other.value));
+                finding.help(format!("{setup}, or correct `sql-server` if you use `{}`", other.value));
             } else if let Some(near) = nearest(expected, names().map(|name| name.value.as_str())) {
-                finding.help(format!("{setup}, or correct `{near}` if `{expected}` is meant"));
+                finding.help(format!("{setup}, or correct `{near}` to `{expected}`"));
             } else {
                 finding.help(setup);
             }
             for other in names().filter(is_ssis) {
-                finding.also(other.place, "the SSIS service it has");
+                finding.also(other.place, "the installed SSIS service");
             }
             if !is_owner {
                 finding.severity(Severity::Warning);
@@ -62,7 +61,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Where SSIS runs stand-alone, a node without the stated release is no place to manage packages, nor to run them.
+/// Where SSIS runs stand-alone, a node without the stated release can neither manage nor run packages.
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     let with = survey.ssis_nodes();
     let (Some(first), Some(version)) = (with.first(), survey.sql) else { return };
@@ -74,13 +73,13 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
         let name = &facts.name;
         let message = match with.contains(&node) {
             true => format!("`{}` has the SSIS service of another release, not `{expected}`", name.value),
-            false => format!("SSIS is installed on other nodes, and not on `{}`", name.value),
+            false => format!("SSIS is installed on other nodes, but not on `{}`", name.value),
         };
         findings
             .report(&name.value, name.place, message)
             .severity(Severity::Warning)
             .help(format!(
-                "run setup of SQL Server {version} on `{}` with the feature Integration Services",
+                "install the feature Integration Services of SQL Server {version} on `{}`",
                 name.value
             ))
             .also(survey.nodes[*first].name.place, "a node with SSIS");

@@ -1,4 +1,4 @@
-//! SSIS008: in a different group, a dependency on SQL Server cannot be expressed.
+//! SSIS008: SSIS must be in the role of SQL Server to depend on it.
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS008",
     name: "start-order-across-groups",
     severity: Severity::Error,
-    summary: "in a different group, a dependency on SQL Server cannot be expressed",
+    summary: "SSIS must be in the role of SQL Server to depend on it",
     grade: Grade::Documented,
     sources: &["seed:012", "seed:059", "tension:T1", "ssis:S-08"],
     page: include_str!("start_order_across_groups.md"),
@@ -23,7 +23,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(
                 &facts.name.value,
                 SkipReason::NotApplicable,
-                "no SQL Server in another group is meant for it",
+                "it serves no SQL Server in another role",
             );
             continue;
         };
@@ -38,22 +38,22 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         match attempted {
             Some(provider) => {
                 let message = format!(
-                    "`{}` depends on `{}` in another group: Windows clustering refuses that (87)",
+                    "`{}` depends on `{}` in another role, which Windows rejects (error 87)",
                     facts.name.value, provider.name.value
                 );
                 findings
                     .report(&facts.name.value, provider.name.place, message)
-                    .help("put SSIS into the SQL Server group, or accept that SSIS can be up while SQL Server is not");
+                    .help("put SSIS in the role of SQL Server, or remove the dependency");
             }
             None => {
                 let message = format!(
-                    "`{}` and `{name}` are in different groups: nothing guarantees that SQL Server starts first",
+                    "`{}` can come online before `{name}`, because they are in different roles",
                     facts.name.value
                 );
                 findings
                     .report(&facts.name.value, facts.name.place, message)
                     .severity(Severity::Warning)
-                    .help("dependencies end at the group's border; a rehearsal shows the window in which SSIS is up alone")
+                    .help("put SSIS in the role of SQL Server and let it depend on SQL Server, or acknowledge SSIS008")
                     .also(survey.resources[sql].name.place, "the SQL Server it serves");
             }
         }

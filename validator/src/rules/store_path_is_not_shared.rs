@@ -1,4 +1,4 @@
-//! SSIS016: `StorePath` is the full path of the shared package folder.
+//! SSIS016: `StorePath` must be the full path of the package folder on a shared disk.
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS016",
     name: "store-path-is-not-shared",
     severity: Severity::Error,
-    summary: "`StorePath` is the full path of the shared package folder",
+    summary: "`StorePath` must be the full path of the package folder on a shared disk",
     grade: Grade::Documented,
     sources: &["seed:031", "seed:071", "ssis:S-16", "ssis:F-06"],
     page: include_str!("store_path_is_not_shared.md"),
@@ -24,7 +24,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if survey.shared_configurations(resource).next().is_none() {
             let name = &survey.resources[resource].name.value;
-            findings.not_checked(name, SkipReason::Unknown, "no configuration file of it is in the estate");
+            findings.not_checked(name, SkipReason::Unknown, "its configuration file is not in the estate");
         }
         for file in survey.shared_configurations(resource) {
             check_file(survey, resource, file, findings);
@@ -32,14 +32,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// A file alone: a relative path is right for some, and worth a word to all.
+/// A file alone: a relative path can be right, so it is only information.
 fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     for path in file.folders(FolderKind::FileSystem).filter_map(|folder| folder.location.as_ref()) {
         if kind(&path.value, &Volumes::default()) == PathKind::Relative {
-            let message = format!("`StorePath` `{}` is relative: each node has its own folder", path.value);
-            findings.report(&file.name, path.place, message).severity(Severity::Info).help(
-                "right for a service on one node; in a cluster write the full path of the shared folder",
-            );
+            let message =
+                format!("`StorePath` `{}` is relative, so each node has its own package folder", path.value);
+            findings
+                .report(&file.name, path.place, message)
+                .severity(Severity::Info)
+                .help("if SSIS is a cluster resource, write the full path of the folder on the shared disk");
         }
     }
 }
@@ -62,7 +64,7 @@ fn check_file(survey: &Survey, ssis: usize, file: &ConfigurationFile, findings: 
         let severity = if some_right { fault.severity.min(Severity::Warning) } else { fault.severity };
         let right = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
         let help = match right {
-            Some(right) => format!("write `{right}`, then take the resource offline and online"),
+            Some(right) => format!("set `StorePath` to `{right}`, then restart the SSIS resource"),
             None => fault.help,
         };
         findings
@@ -77,23 +79,22 @@ fn fault(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
     let error = |fact: String, help: &str| {
         Some(PathProblem { severity: Severity::Error, fact, help: help.to_owned() })
     };
-    let advice = "write the full path of the package folder on a shared disk of the group, then take the resource offline and online";
+    let advice =
+        "set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource";
     match survey.path_kind(path) {
-        _ if path.contains('"') => {
-            error(format!("`StorePath` `{path}` contains quotation marks: the path stands bare"), advice)
-        }
+        _ if path.contains('"') => error(format!("`StorePath` `{path}` contains quotation marks"), advice),
         PathKind::Empty => error("`StorePath` is empty".to_owned(), advice),
         PathKind::Relative if has_drive(path.trim()) => error(
-            format!("`StorePath` `{path}` lacks the backslash behind its drive: it is relative"),
+            format!("`StorePath` `{path}` is relative, because it has no backslash after the drive letter"),
             advice,
         ),
         PathKind::Relative => error(
-            format!("`StorePath` `{path}` is relative: each node has its own folder of that name"),
+            format!("`StorePath` `{path}` is relative, so each node has its own package folder"),
             advice,
         ),
         PathKind::Local => error(
             format!(
-                "`StorePath` `{path}` is on a disk of the node itself ({}): each node has its own folder",
+                "`StorePath` `{path}` is on a local disk ({}), so the packages do not fail over",
                 survey.no_disk_has(path)
             ),
             advice,
@@ -102,7 +103,7 @@ fn fault(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
         PathKind::ClusterStorage => None,
         PathKind::Disk(disk) if !survey.shares_group(disk, ssis) => {
             let disk = &survey.resources[disk].name.value;
-            error(format!("`StorePath` `{path}` is on `{disk}`, which is in another group"), advice)
+            error(format!("`StorePath` `{path}` is on `{disk}`, which is in another role"), advice)
         }
         PathKind::Disk(disk) => missed_folder(survey, ssis, disk, path),
     }
@@ -113,15 +114,18 @@ fn unc_fault(survey: &Survey, path: &str) -> Option<PathProblem> {
         Some(node) => Some(PathProblem {
             severity: Severity::Error,
             fact: format!(
-                "`StorePath` `{path}` is on the node `{}`: it is gone when that node is",
+                "`StorePath` `{path}` is on the node `{}`, so the packages are unavailable when it fails",
                 survey.nodes[node].name.value
             ),
-            help: "use a folder on a shared disk of the group".to_owned(),
+            help: "use a folder on a shared disk of the role".to_owned(),
         }),
         None => Some(PathProblem {
             severity: Severity::Warning,
-            fact: format!("`StorePath` `{path}` is a network path, outside the documented steps"),
-            help: "use a folder on a shared disk of the group, or rehearse who can still reach it".to_owned(),
+            fact: format!(
+                "`StorePath` `{path}` is a network path, which Microsoft's procedure does not cover"
+            ),
+            help: "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`"
+                .to_owned(),
         }),
     }
 }
@@ -139,10 +143,8 @@ fn missed_folder(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Optio
     let disk = &survey.resources[disk].name.value;
     let fact = match canonical(path).len() {
         2 => format!("`StorePath` `{path}` is the root of `{disk}`, not the folder `{missed}`"),
-        _ => format!(
-            "`StorePath` `{path}` misses the folder `{missed}`: nothing is listed at that path on `{disk}`"
-        ),
+        _ => format!("`StorePath` `{path}` does not exist on `{disk}`; the package folder is `{missed}`"),
     };
-    let help = format!("write the path of the folder that is there: {missed}");
+    let help = format!("set `StorePath` to `{missed}`");
     Some(PathProblem { severity: Severity::Error, fact, help })
 }

@@ -1,4 +1,4 @@
-//! SYN001: the file is TOML. Reported by the readers.
+//! SYN001: the file must be valid TOML. Reported by the readers.
 
 use crate::finding::codes::SYN001;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN001.code,
     name: "toml-syntax",
     severity: SYN001.severity,
-    summary: "the file is TOML",
+    summary: "the file must be valid TOML",
     grade: SYN001.grade,
     sources: SYN001.sources,
     page: include_str!("toml_syntax.md"),
-    harm: Harm::None("a file that cannot be read as meant cannot be rehearsed either"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -1,4 +1,4 @@
-//! CLU018: groups that must not run together have as many nodes to run on, also after a loss.
+//! CLU018: roles with enforced anti-affinity should each have a node, also after one node fails.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU018",
     name: "too-many-to-keep-apart",
     severity: Severity::Warning,
-    summary: "groups that must not run together have as many nodes to run on, also after a loss",
+    summary: "roles with enforced anti-affinity should each have a node, also after one node fails",
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-10"],
     page: include_str!("too_many_to_keep_apart.md"),
@@ -34,20 +34,18 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         hosts.dedup();
         let names: Vec<&str> = groups.iter().map(|group| survey.groups[*group].name.value.as_str()).collect();
         let fact = match names.len() {
-            count if count > hosts.len() => "one of them stays offline, whatever happens",
-            count if count == hosts.len() && count > 1 => {
-                "after the loss of a node one of them stays offline (1639)"
-            }
+            count if count > hosts.len() => "at least one is always offline",
+            count if count == hosts.len() && count > 1 => "one stays offline if a node fails (event 1639)",
             _ => continue,
         };
         let message = format!(
-            "{} of `{class}` are kept apart by force, and may run on {} nodes: {fact}",
+            "anti-affinity `{class}` needs a separate node for each of {} and has only {}, so {fact}",
             names.join(", "),
             hosts.len()
         );
         findings
             .report(names[0], members[0].1, message)
-            .help("add a node for them, or let it be a wish: ClusterEnforcedAntiAffinity 0");
+            .help("add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one");
     }
 }
 

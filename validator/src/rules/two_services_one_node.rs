@@ -1,4 +1,4 @@
-//! SSIS023: the SSIS service is single-instance: two resources must never need the same node.
+//! SSIS023: two resources for the same SSIS service must not share a possible owner.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS023",
     name: "two-services-one-node",
     severity: Severity::Error,
-    summary: "the SSIS service is single-instance: two resources must never need the same node",
+    summary: "two resources for the same SSIS service must not share a possible owner",
     grade: Grade::Documented,
     sources: &["tension:T11", "ssis:D-03"],
     page: include_str!("two_services_one_node.md"),
@@ -41,7 +41,7 @@ fn report_collision(survey: &Survey, first: usize, second: usize, findings: &mut
         return;
     }
     let message = format!(
-        "`{}` and `{}` can both land on {}: the second start fails there",
+        "`{}` and `{}` use the same service and can both run on {}, where the second one would fail",
         a.name.value,
         b.name.value,
         shared.join(", ")
@@ -49,7 +49,7 @@ fn report_collision(survey: &Survey, first: usize, second: usize, findings: &mut
     let gentle = [first, second].iter().all(|resource| restarts_only(survey, *resource));
     let finding = findings.report(&b.name.value, b.name.place, message);
     finding
-        .help("one SSIS service serves a node: keep one resource, or give the two disjoint possible owners")
+        .help("keep one SSIS resource, or give each its own possible owners")
         .also(a.name.place, "the other one");
     if gentle {
         finding.severity(Severity::Warning);

@@ -1,4 +1,4 @@
-//! CLU017: the witness is in a place of its own, and large enough.
+//! CLU017: the witness should be independent of the nodes and roles, and large enough.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU017",
     name: "unfit-witness",
     severity: Severity::Warning,
-    summary: "the witness is in a place of its own, and large enough",
+    summary: "the witness should be independent of the nodes and roles, and large enough",
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-26"],
     page: include_str!("unfit_witness.md"),
@@ -53,8 +53,8 @@ fn report(
 fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let is_core = survey.resources[witness].group.is_none_or(|group| survey.groups[group].is_core());
     if !is_core {
-        let fact = format!("is in `{}`, a role's group", survey.group_name(witness));
-        let help = "a witness belongs to `Cluster Group` and to the cluster alone";
+        let fact = format!("is in role `{}`, not in the core group", survey.group_name(witness));
+        let help = "use a witness in `Cluster Group` that no role uses";
         return report(survey, witness, survey.place_of_group(witness), &fact, help, findings);
     }
     let group = survey.resources[witness].group;
@@ -62,16 +62,23 @@ fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
         facts.group == group && facts.depends_on.providers().any(|to| to.resource == Some(witness))
     };
     if let Some(user) = survey.resources.iter().find(|facts| depends(facts)) {
-        let fact = format!("carries `{}`, which depends on it", user.name.value);
-        report(survey, witness, user.name.place, &fact, "keep the witness for the cluster alone", findings);
+        let fact = format!("is also used by `{}`, which depends on it", user.name.value);
+        report(
+            survey,
+            witness,
+            user.name.place,
+            &fact,
+            "remove that dependency, and use the witness only for quorum",
+            findings,
+        );
     }
 }
 
 fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let document = &survey.document.resource[witness].value;
     if let Some(size) = document.total_size.located().filter(|size| *size.value < SMALLEST_DISK) {
-        let fact = format!("has {} MB", size.value);
-        report(survey, witness, size.place, &fact, "give it a LUN of 512 MB or more", findings);
+        let fact = format!("has only {} MB", size.value);
+        report(survey, witness, size.place, &fact, "use a disk of at least 512 MB", findings);
     }
     let unfit =
         |written: &Located<&String>| !FILE_SYSTEMS.iter().any(|known| same_name(known, written.value));
@@ -82,7 +89,7 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
             witness,
             written.place,
             &fact,
-            "format it with NTFS or ReFS, not as a Cluster Shared Volume",
+            "use a disk with NTFS, or with ReFS on Windows Server 2012 and later",
             findings,
         );
     }
@@ -93,7 +100,7 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
             witness,
             volume.place,
             "is a Cluster Shared Volume",
-            "use a disk that is none",
+            "use a disk that is not a Cluster Shared Volume",
             findings,
         );
     }
@@ -105,7 +112,7 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
             witness,
             place,
             "holds files of a role",
-            "keep the witness disk for the cluster alone",
+            "move the files to a disk of their role",
             findings,
         );
     }
@@ -114,22 +121,22 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
 fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let Some(path) = survey.document.resource[witness].value.share_path.located() else { return };
     let Some(host) = unc_host(path.value) else {
-        let fact = format!("has the SharePath `{}`, which is no network path", path.value);
+        let fact = format!("has the SharePath `{}`, which is not a network path", path.value);
         return report(survey, witness, path.place, &fact, r"write `\\server\share`", findings);
     };
     let host = host.split('.').next().unwrap_or_default();
     let of_node = match survey.host(host) {
         Host::Node(node) => Some(survey.nodes[node].name.value.as_str()),
-        Host::Here => Some("whichever node asks"),
+        Host::Here => Some("localhost"),
         Host::Cluster | Host::Address(_) | Host::Other => None,
     };
     if let Some(node) = of_node {
-        let fact = format!("is a share on the node `{node}` (1559)");
-        let help = "a node's loss must not take the witness along: use a file server outside the cluster";
+        let fact = format!("is a share on the node `{node}`, so it fails together with that node");
+        let help = "use a share on a file server outside the cluster";
         report(survey, witness, path.place, &fact, help, findings);
     } else if is_of_cluster(survey, host) {
-        let fact = format!("is a share behind `{host}`, a name of this cluster");
-        let help = "a cluster that is down cannot serve its own witness: use a file server outside it";
+        let fact = format!("is a share on `{host}`, which is online only while this cluster runs");
+        let help = "use a share on a file server outside the cluster";
         report(survey, witness, path.place, &fact, help, findings);
     }
     check_site(survey, witness, path.value, path.place, findings);
@@ -158,14 +165,7 @@ fn check_site(survey: &Survey, witness: usize, path: &str, place: Place, finding
         .find(|share| share.path.text().is_some_and(|of| canonical(path).starts_with(&canonical(of))));
     let Some(site) = share.and_then(|share| share.site.text()) else { return };
     if sites.len() == 2 && sites.contains(&site.trim().to_lowercase()) {
-        let fact = format!("is in `{site}`, one of the two sites of the nodes");
-        report(
-            survey,
-            witness,
-            place,
-            &fact,
-            "put it in a third place: the loss of that site takes nodes and witness at once",
-            findings,
-        );
+        let fact = format!("is in site `{site}`, so it fails together with the nodes there");
+        report(survey, witness, place, &fact, "move the witness to a third site", findings);
     }
 }

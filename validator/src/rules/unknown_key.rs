@@ -1,4 +1,4 @@
-//! SYN002: every key is one the format knows. Reported by the readers.
+//! SYN002: a file must use only known keys. Reported by the readers.
 
 use crate::finding::codes::SYN002;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN002.code,
     name: "unknown-key",
     severity: SYN002.severity,
-    summary: "every key is one the format knows",
+    summary: "a file must use only known keys",
     grade: SYN002.grade,
     sources: SYN002.sources,
     page: include_str!("unknown_key.md"),
-    harm: Harm::None("a file that cannot be read as meant cannot be rehearsed either"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

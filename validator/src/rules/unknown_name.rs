@@ -1,4 +1,4 @@
-//! SYN006: every name stands for something in the estate. Reported by the readers.
+//! SYN006: every name must refer to something that exists. Reported by the readers.
 
 use crate::finding::codes::SYN006;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN006.code,
     name: "unknown-name",
     severity: SYN006.severity,
-    summary: "every name stands for something in the estate",
+    summary: "every name must refer to something that exists",
     grade: SYN006.grade,
     sources: SYN006.sources,
     page: include_str!("unknown_name.md"),
-    harm: Harm::None("a file that cannot be read as meant cannot be rehearsed either"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

@@ -1,4 +1,4 @@
-//! SSIS021: the configuration file is well-formed and says what the service reads.
+//! SSIS021: the configuration file must be valid XML with the elements that SSIS reads.
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::{ESCAPED_BRACKETS, ProblemClass};
@@ -10,7 +10,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS021",
     name: "unreadable-configuration",
     severity: Severity::Error,
-    summary: "the configuration file is well-formed and says what the service reads",
+    summary: "the configuration file must be valid XML with the elements that SSIS reads",
     grade: Grade::Documented,
     sources: &["seed:070", "seed:083", "tension:T13", "ssis:F-07"],
     page: include_str!("unreadable_configuration.md"),
@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check(file: &ConfigurationFile, findings: &mut Findings<'_>) {
-    // What follows of a broken piece of markup is noise: the file is rejected as a whole.
+    // SSIS rejects a malformed file as a whole, so smaller problems do not matter.
     let is_broken = file.problems.iter().any(|problem| problem.class == ProblemClass::Malformed);
     for problem in file.problems.iter().filter(|problem| !is_broken || problem.class.is_refused()) {
         let (severity, grade) = match problem.class {

@@ -1,4 +1,4 @@
-//! SYN007: every file that is named can be read. Reported by the readers.
+//! SYN007: every file that is referred to must be readable. Reported by the readers.
 
 use crate::finding::codes::SYN007;
 use crate::rules::rule::{Check, Harm, Rule};
@@ -7,10 +7,10 @@ pub(super) static RULE: Rule = Rule {
     code: SYN007.code,
     name: "unreadable-file",
     severity: SYN007.severity,
-    summary: "every file that is named can be read",
+    summary: "every file that is referred to must be readable",
     grade: SYN007.grade,
     sources: SYN007.sources,
     page: include_str!("unreadable_file.md"),
-    harm: Harm::None("a file that cannot be read as meant cannot be rehearsed either"),
+    harm: Harm::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
 };

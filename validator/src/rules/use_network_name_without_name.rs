@@ -1,4 +1,4 @@
-//! CLU020: a service that uses the network name depends on one.
+//! CLU020: a service with UseNetworkName should depend on a network name.
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     code: "CLU020",
     name: "use-network-name-without-name",
     severity: Severity::Warning,
-    summary: "a service that uses the network name depends on one",
+    summary: "a service with UseNetworkName should depend on a network name",
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-06", "ssis:D-08"],
     page: include_str!("use_network_name_without_name.md"),
@@ -34,11 +34,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let name = &survey.resources[resource].name;
         let message = format!(
-            "`{}` has UseNetworkName 1 and depends on no Network Name: it sees the node's name",
+            "`{}` has UseNetworkName 1, which cannot work because it depends on no Network Name",
             name.value
         );
         findings
             .report(&name.value, written.place().unwrap_or(name.place), message)
-            .help("add the Network Name to its dependencies, or set UseNetworkName to 0");
+            .help("add a Network Name to its dependencies and restart it, or set UseNetworkName to 0");
     }
 }

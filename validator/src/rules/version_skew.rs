@@ -1,4 +1,4 @@
-//! SSIS022: keys, paths and service names belong to the installed release.
+//! SSIS022: registry keys, paths and service names must belong to the installed release.
 
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS022",
     name: "version-skew",
     severity: Severity::Error,
-    summary: "keys, paths and service names belong to the installed release",
+    summary: "registry keys, paths and service names must belong to the installed release",
     grade: Grade::Documented,
     sources: &["seed:002", "seed:067", "seed:077", "seed:078", "tension:T3"],
     page: include_str!("version_skew.md"),
@@ -23,11 +23,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name.value;
         if survey.sql.is_none() {
-            findings.not_checked(name, SkipReason::Unknown, "the estate states no `sql-server`");
+            findings.not_checked(name, SkipReason::Unknown, "the estate has no `sql-server`");
         }
         let (Some(sql), Some(profile)) = (survey.intended_version(resource), survey.profile_for(resource))
         else {
-            findings.not_checked(name, SkipReason::Unknown, "no release of SQL Server is stated");
+            findings.not_checked(name, SkipReason::Unknown, "the SQL Server release is not known");
             continue;
         };
         let is_replicated = survey
@@ -38,7 +38,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 keys::judge(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
-                    "the key `{}` is the one of SQL Server {other}, {}",
+                    "the checkpoint key `{}` belongs to SQL Server {other}, but {}",
                     checkpoint.key.value,
                     against(survey, profile, sql)
                 );
@@ -49,7 +49,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 if is_replicated {
                     finding
                         .severity(Severity::Warning)
-                        .help("nothing reads it: remove it, the right key is registered");
+                        .help("remove this checkpoint; the right key already has one");
                 }
             }
         }
@@ -58,7 +58,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             && let Some(other) = ssis_versions_of_service(service.value).next()
         {
             let message = format!(
-                "the service `{}` is the one of SQL Server {other}, {}",
+                "the service `{}` belongs to SQL Server {other}, but {}",
                 service.value,
                 against(survey, profile, sql)
             );
@@ -73,23 +73,25 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             if let Some(other) = other {
                 let node = &survey.nodes[found.node].name.value;
                 let message = format!(
-                    "the entry on `{node}` is the default path of SQL Server {}, the estate has {sql}",
+                    "the ServiceConfigFile entry on `{node}` is the default path of SQL Server {}, but the estate has {sql}",
                     other.name
                 );
-                findings.report(name, found.value.place, message).help("name the file on the shared disk");
+                findings
+                    .report(name, found.value.place, message)
+                    .help("set the entry to the configuration file on the shared disk");
             }
         }
     }
 }
 
-/// What the literals are held against.
+/// What the names are compared with.
 fn against(survey: &Survey, profile: Profile, sql: SqlVersion) -> String {
     match survey.document.profile.value() {
-        Some(_) => format!("profile {} is what counts", profile.name),
+        Some(_) => format!("the estate uses profile {}", profile.name),
         None => format!("the estate has {sql}"),
     }
 }
 
 fn passes(expected: &str, other: SqlVersion) -> String {
-    format!("write `{expected}`; profile {} would accept it as it is", profile_of(other).name)
+    format!("change it to `{expected}`; the current value fits profile {}", profile_of(other).name)
 }

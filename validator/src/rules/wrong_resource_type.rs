@@ -1,4 +1,4 @@
-//! SSIS004: the resource that runs SSIS is a `Generic Service`.
+//! SSIS004: the SSIS resource must have the type `Generic Service`.
 
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     code: "SSIS004",
     name: "wrong-resource-type",
     severity: Severity::Error,
-    summary: "the resource that runs SSIS is a `Generic Service`",
+    summary: "the SSIS resource must have the type `Generic Service`",
     grade: Grade::Documented,
     sources: &["seed:055", "seed:075", "ssis:S-04"],
     page: include_str!("wrong_resource_type.md"),
@@ -25,13 +25,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "`{}` is of type `{}`: the SSIS service is supervised by a `Generic Service`",
+            "`{}` has the type `{}`, but only a `Generic Service` can run the SSIS service",
             facts.name.value, kind.value
         );
         let is_named = survey.service_name(resource).is_some();
         findings
             .report(&facts.name.value, kind.place, message)
-            .help("a type cannot be changed: delete the resource and create it again as `Generic Service`")
+            .help("delete the resource, and create it again as a `Generic Service`")
             .suggest(is_named.then(|| Edit::of_resource(resource, "type", "Generic Service")));
     }
 }
