@@ -254,23 +254,23 @@ fn the_page_of_a_rule_is_shown_as_ever() {
     };
     let body: Vec<String> = rule.page.split_once('\n').unwrap().1.trim_end().lines().map(shown).collect();
     let body = body.join("\n");
-    let head = format!("# SSIS006 · {}\n\n{}.\n\nseverity  error\n", rule.name, rule.summary);
-    assert!(said.code == 0 && said.out.starts_with(&head) && said.out.contains(&format!("{body}\n")));
-    assert!(
-        said.out.ends_with("`callboard validate --show-harm SSIS006` plays it from inside the program.\n")
-    );
+    let (fix, rest) = body.split_at(body.find("**What people see.**").unwrap());
+    let head = format!("# SSIS006 · {}\n{fix}The commands use example names", rule.name);
+    let rest = format!("{rest}\n\nrule      {}\nseverity  error\n", rule.summary);
+    assert!(said.code == 0 && said.out.starts_with(&head) && said.out.contains(&rest));
+    assert!(said.out.ends_with("`callboard validate --show-harm SSIS006` simulates what goes wrong.\n"));
 }
 
 #[test]
-fn an_answer_reads_message_cause_fix_rules_sources() {
+fn an_answer_reads_cause_fix_message_rules_sources() {
     let said = callboard(&["explain", "Login", "failed", "for", "user", "'(null)'"]);
     assert_eq!(said.code, 0);
     let places = [
         "M-3 · double hop",
-        "\nmessage ",
-        "\ncodes ",
         "\ncause ",
         "\nfix ",
+        "\nmessage ",
+        "\ncodes ",
         "\nrules     DEL001 ",
         "\nsources ",
     ]

@@ -8,17 +8,17 @@ use callboard_validator::rules::RULES;
 use crate::reference::source_page;
 
 const GRADES: [(Grade, &str); 5] = [
-    (Grade::Documented, "stated by the vendor"),
-    (Grade::Observed, "seen in the field or in a lab, quoted by somebody"),
-    (Grade::Derived, "follows from what is documented; nobody states it"),
-    (Grade::Secondary, "books and community posts"),
-    (Grade::Assumed, "documentation is silent: a decision of ours, behind a name"),
+    (Grade::Documented, "Microsoft states it"),
+    (Grade::Observed, "somebody saw it on a real system or in a lab"),
+    (Grade::Derived, "it follows from documented facts"),
+    (Grade::Secondary, "it comes from books or community posts"),
+    (Grade::Assumed, "Microsoft does not document it, so callboard assumes it"),
 ];
 
 const SHEETS: [(&str, &str); 5] = [
-    ("seed", "the statements of that page, by number"),
-    ("tension", "where it pulls against itself, and what was decided (rules --coverage)"),
-    ("ssis", "what is documented elsewhere (D-), what the field knows (F-), what it asks for (S-)"),
+    ("seed", "the numbered statements of that Microsoft page"),
+    ("tension", "conflicts in that page, and what callboard does about them (rules --coverage)"),
+    ("ssis", "requirements of that page (S-), facts from other pages (D-) and from practice (F-)"),
     ("wsfc", "rules of Windows Server Failover Clustering (rules --fidelity)"),
     ("delegation", "rules of Kerberos delegation"),
 ];
@@ -30,12 +30,12 @@ pub fn render(out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "technology           {} ({})", source_page::TECHNOLOGY, source_page::TOPIC)?;
     writeln!(
         out,
-        "product tag          {}; its literals say 100, which is SQL Server 2008",
+        "product tag          {}, but its paths and keys are those of SQL Server 2008 (100)",
         source_page::PRODUCT
     )?;
     writeln!(
         out,
-        "profiles             seed-strict has its literals, sql2005 to sql2025 those of each release"
+        "profiles             seed-strict expects the names on that page, sql2005 to sql2025 those of each release"
     )?;
     writeln!(out, "\nsources")?;
     for (sheet, what) in SHEETS {

@@ -1,9 +1,10 @@
-//! What is known of a message: the text, the cause, the fix, the rules.
+//! What is known of a message: the cause and the fix, then its texts and rules.
 
 use std::io::{self, Write};
 
 use callboard_validator::rules::by_code;
 
+use crate::reference::ABOUT_COMMANDS;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::text::prose::wrapped;
 use crate::text::{plural, printable};
@@ -32,21 +33,36 @@ pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Resul
 
 fn entry_page(entry: &Entry, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{} · {}\n", entry.id, entry.title)?;
-    labelled("message", entry.texts.iter().map(|text| (*text).to_owned()), out)?;
-    let codes: Vec<String> = entry.codes.iter().map(|code| spelt(*code)).collect();
-    labelled("codes", (!codes.is_empty()).then(|| codes.join(", ")), out)?;
-    labelled("cause", [entry.cause.to_owned()], out)?;
-    labelled("fix", [entry.fix.to_owned()], out)?;
-    for command in entry.powershell {
-        writeln!(out, "{:MARGIN$}    {command}", "")?;
-    }
+    cause_and_fix(entry, out)?;
+    labeled("message", entry.texts.iter().map(|text| (*text).to_owned()), out)?;
+    let codes: Vec<String> = entry.codes.iter().map(|code| spelled(*code)).collect();
+    labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), out)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
-    labelled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), out)?;
-    labelled("sources", [format!("{} ({})", entry.sources.join(", "), entry.grade.name())], out)
+    labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), out)?;
+    labeled("sources", [format!("{} ({})", entry.sources.join(", "), entry.grade.name())], out)
+}
+
+/// The answer, then its commands. These are never wrapped, so that they can be pasted.
+pub(super) fn cause_and_fix(entry: &Entry, out: &mut dyn Write) -> io::Result<()> {
+    labeled("cause", [entry.cause.to_owned()], out)?;
+    labeled("fix", [entry.fix.to_owned()], out)?;
+    for block in entry.powershell {
+        let mut lines = block.lines();
+        writeln!(out)?;
+        labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), out)?;
+        for command in lines {
+            writeln!(out, "{:MARGIN$}    {command}", "")?;
+        }
+    }
+    if !entry.powershell.is_empty() {
+        writeln!(out)?;
+        labeled("note", [ABOUT_COMMANDS.to_owned()], out)?;
+    }
+    Ok(())
 }
 
 /// A code as a person would say it.
-fn spelt(code: Code) -> String {
+fn spelled(code: Code) -> String {
     let value = code.value();
     match code {
         Code::Event(source, _) => format!("event {value} of {source}"),
@@ -58,12 +74,8 @@ fn spelt(code: Code) -> String {
     }
 }
 
-/// Paragraphs, wrapped beside a label that stands once.
-fn labelled(
-    label: &str,
-    paragraphs: impl IntoIterator<Item = String>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+/// Paragraphs, wrapped beside a label on the first line.
+fn labeled(label: &str, paragraphs: impl IntoIterator<Item = String>, out: &mut dyn Write) -> io::Result<()> {
     let lines = paragraphs.into_iter().flat_map(|paragraph| wrapped(&paragraph, WIDTH - MARGIN));
     for (position, line) in lines.enumerate() {
         let label = if position == 0 { label } else { "" };
@@ -74,9 +86,9 @@ fn labelled(
 
 /// Every entry, a line each.
 pub fn list(out: &mut dyn Write) -> io::Result<()> {
-    for (room, entries) in SECTIONS {
+    for (section, entries) in SECTIONS {
         for entry in entries {
-            writeln!(out, "{room:9} {:29} {}", entry.id, entry.title)?;
+            writeln!(out, "{section:9} {:29} {}", entry.id, entry.title)?;
         }
     }
     Ok(())

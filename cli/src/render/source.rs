@@ -2,11 +2,17 @@
 
 use std::io::{self, Write};
 
+use super::message::cause_and_fix;
 use crate::reference::coverage::Source;
+use crate::reference::messages::entries;
 
-/// Shows the statement and the rules that name it.
+/// Shows the statement, any advice on it, and the rules that name it.
 pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
+    if let Some(entry) = entries().find(|entry| entry.id == source.id) {
+        writeln!(out)?;
+        cause_and_fix(entry, out)?;
+    }
     if let Some(decided) = source.decided {
         writeln!(out, "\ndecided   {decided}")?;
     }

@@ -65,12 +65,12 @@ pub struct Statement {
     pub says: &'static str,
 }
 
-/// A place where the source page pulls against itself or against the platform.
+/// A place where the source page conflicts with itself or with Windows.
 #[derive(Debug)]
 pub struct Tension {
     /// `tension:T4`.
     pub id: &'static str,
-    /// What pulls.
+    /// The conflict.
     pub says: &'static str,
     /// What was decided.
     pub decided: &'static str,
@@ -145,7 +145,7 @@ pub struct Source {
     pub id: &'static str,
     /// What it says.
     pub says: &'static str,
-    /// What was decided, where it pulls against something.
+    /// What was decided, where sources conflict.
     pub decided: Option<&'static str>,
     /// How far to trust it, where the sheet says so.
     pub grade: Option<Grade>,

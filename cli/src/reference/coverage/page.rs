@@ -7,30 +7,31 @@ use super::{Evidence, EvidenceIndex, Statement, StatementKind, advice, statement
 const HEAD: &str = "\
 # Coverage
 
-What carries each statement of the source page: a rule whose page is executed, a scenario with an expected verdict, a lesson
-whose answers are played, or a test of its own. This page is what `callboard rules --coverage` prints.
+How callboard covers each statement of Microsoft's procedure for clustering SSIS: with a rule, a scenario, a lesson or a
+test. `callboard rules --coverage` prints this page. A1 to D1 are the steps of the procedure, and rows are those of its table
+of advantages and disadvantages. The procedure says *group* for a role, and *virtual server* for a network name.
 
 ## Statements
 
-| Statement | What it says | Kind | Carried by |
+| Statement | What it says | Kind | Covered by |
 |---|---|---|---|
 ";
 
 const TENSIONS_HEAD: &str = "
 ## Tensions
 
-Where the page pulls against itself or against the platform, and what was decided.
+Where the procedure conflicts with itself or with Windows, and what callboard does.
 
-| Tension | What pulls | Decided | Carried by |
+| Tension | Conflict | What callboard does | Covered by |
 |---|---|---|---|
 ";
 
 const ADVICE_HEAD: &str = "
-## Documented elsewhere, and known in the field
+## Documented elsewhere, or known from practice
 
-A rule where the fact stands in a file; else an entry of `callboard explain MESSAGE`.
+A rule checks the facts that an estate describes. `callboard explain` has the others.
 
-| Rule | What it says | Carried by |
+| Rule | What it says | Covered by |
 |---|---|---|
 ";
 

@@ -2,13 +2,13 @@
 
 use super::{Statement, StatementKind};
 
-/// A statement to which no number was given cannot be carried; `tests/tests/coverage.rs` compares the numbers and kinds.
+/// `tests/tests/coverage.rs` compares the numbers and kinds.
 pub(super) const STATEMENTS: &[Statement] = &[
     Statement { id: "seed:001", kinds: &[StatementKind::Meta], says: "The page's title" },
     Statement {
         id: "seed:002",
         kinds: &[StatementKind::Rule],
-        says: "Product tag says SQL Server 2016 while every literal says `100` (SQL Server 2008)",
+        says: "The page is tagged SQL Server 2016, but its paths and keys have `100` (SQL Server 2008)",
     },
     Statement {
         id: "seed:003",
@@ -30,11 +30,7 @@ pub(super) const STATEMENTS: &[Statement] = &[
         kinds: &[StatementKind::Rule],
         says: "Microsoft does not recommend clustering the service",
     },
-    Statement {
-        id: "seed:007",
-        kinds: &[StatementKind::Plan],
-        says: "The work consists of a list of tasks to complete (four)",
-    },
+    Statement { id: "seed:007", kinds: &[StatementKind::Plan], says: "The procedure has four tasks" },
     Statement {
         id: "seed:008",
         kinds: &[StatementKind::Plan],
@@ -43,7 +39,7 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:009",
         kinds: &[StatementKind::Rule, StatementKind::Sim],
-        says: "It must be installed on each node",
+        says: "SSIS must be installed on each node",
     },
     Statement {
         id: "seed:010",
@@ -53,12 +49,12 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:011",
         kinds: &[StatementKind::Rule, StatementKind::Sim],
-        says: "It may join the same resource group as the Database Engine",
+        says: "SSIS can be in the same role (resource group) as the Database Engine",
     },
     Statement {
         id: "seed:012",
         kinds: &[StatementKind::Rule, StatementKind::Sim],
-        says: "…or a different group",
+        says: "SSIS can be in a separate role",
     },
     Statement {
         id: "seed:013",
@@ -143,18 +139,22 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:029",
         kinds: &[StatementKind::Rule, StatementKind::Plan],
-        says: "Having chosen, configure the resource in that group",
+        says: "Create the resource in the chosen role",
     },
     Statement {
         id: "seed:030",
         kinds: &[StatementKind::Rule],
         says: "After the resource exists, the configuration file's location must change",
     },
-    Statement { id: "seed:031", kinds: &[StatementKind::Rule], says: "…and its content must change" },
+    Statement {
+        id: "seed:031",
+        kinds: &[StatementKind::Rule],
+        says: "The content of the configuration file must change too",
+    },
     Statement {
         id: "seed:032",
         kinds: &[StatementKind::Rule, StatementKind::Sim],
-        says: "This applies on each node in the cluster",
+        says: "The configuration changes apply to each node",
     },
     Statement {
         id: "seed:033",
@@ -199,7 +199,7 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:041",
         kinds: &[StatementKind::Sim],
-        says: "Condition two: the Management Studio client is a third computer",
+        says: "Condition two: Management Studio runs on neither of the two servers",
     },
     Statement {
         id: "seed:042",
@@ -274,7 +274,7 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:060",
         kinds: &[StatementKind::Rule, StatementKind::Sim],
-        says: "B7 …and so should the shared disk that stores the packages",
+        says: "B7 On failover the disk with the packages should be online before SSIS",
     },
     Statement {
         id: "seed:061",
@@ -294,7 +294,7 @@ pub(super) const STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:064",
         kinds: &[StatementKind::Rule],
-        says: "B9 That file must lie on a shared disk in the same group as SSIS",
+        says: "B9 The configuration file must be on a shared disk in the role of SSIS",
     },
     Statement { id: "seed:065", kinds: &[StatementKind::Rule], says: "B10 Registry Key dialog: exact text" },
     Statement {

@@ -1,86 +1,86 @@
-//! Where the source page pulls against itself or against the platform, and what was decided.
+//! Where the source page conflicts with itself or with Windows, and what callboard does.
 
 use super::Tension;
 
 pub(super) const TENSIONS: &[Tension] = &[
     Tension {
         id: "tension:T1",
-        says: "Statement B7 wants SQL Server online before SSIS; a dependency across groups is refused (87)",
-        decided: "SSIS008: attempted is an error, else a warning, and a run shows the window",
+        says: "Step B7 needs SQL Server online before SSIS, but Windows rejects a dependency between roles (error 87)",
+        decided: "SSIS008 reports such a dependency as an error, and separate roles as a warning",
     },
     Tension {
         id: "tension:T2",
-        says: "Statement C3 names the virtual SQL Server of the same group; in another group there is none",
-        decided: "the SQL Server that the estate declares is taken, and SSIS015 says that the page leaves it open",
+        says: "Step C3 names the SQL Server in the same role, but a separate role has none",
+        decided: "callboard uses the SQL Server of the estate, and SSIS015 reports that assumption",
     },
     Tension {
         id: "tension:T3",
-        says: "The literals say 100 and MsDtsServer, the tag says 2016",
-        decided: "profiles seed-strict and sql2005 to sql2025; SSIS022 names the profile that would pass",
+        says: "The page is tagged SQL Server 2016, but uses the names of 2008 (100) and 2005 (MsDtsServer)",
+        decided: "each release has a profile, and seed-strict has the names of the page; SSIS022 says which one fits",
     },
     Tension {
         id: "tension:T4",
-        says: "The key is registered before the value is edited, with the resource offline",
-        decided: "SSIS018 is a hazard with both sources; the literal order stays runnable",
+        says: "The procedure adds the checkpoint first, then changes the value while the resource is offline",
+        decided: "SSIS018 reports that the change is lost; you can still simulate that order",
     },
     Tension {
         id: "tension:T5",
-        says: "Row 2 assumes that the groups stay on different nodes",
-        decided: "CLU008 is conditional, with the loss that ends it; `compare` says when",
+        says: "Row 2 of the table assumes that the roles stay on different nodes",
+        decided: "CLU008 and `compare` say which failure puts them on one node",
     },
     Tension {
         id: "tension:T6",
-        says: "Row 4 depends on dependencies and on affect-the-group",
-        decided: "CLU004 and SSIS006 are the conditions; `compare` says which are met",
+        says: "Row 4 of the table is true only with the right dependencies and restart policy",
+        decided: "CLU004 and SSIS006 check these conditions, and `compare` shows which are met",
     },
     Tension {
         id: "tension:T7",
-        says: "Task three says on each node; the steps change one file and one value",
-        decided: "SSIS018 compares every node's value with the copy",
+        says: "The overview asks for changes on each node, but the steps change one file and one value",
+        decided: "SSIS018 compares the value of every node with the checkpoint",
     },
     Tension {
         id: "tension:T8",
-        says: "Row 1 says that clients can; statement 036 says that DCOM may block them",
-        decided: "two lines: connect, then the verdict",
+        says: "Row 1 of the table says that clients can manage packages, but DCOM can block them",
+        decided: "callboard checks the connection and the access to packages separately",
     },
     Tension {
         id: "tension:T9",
-        says: "List Folders and Write do not plainly include reading",
-        decided: "advice under SSIS014, never an error",
+        says: "List Folders and Write do not include reading a package",
+        decided: "SSIS014 reports a missing Read as information",
     },
     Tension {
         id: "tension:T10",
-        says: "Both conditions must hold; one node does not make one virtual server",
-        decided: "denied, with a note that the same node is not what the rule tests",
+        says: "Two roles count as two servers, even while one node owns both",
+        decided: "callboard reports a double hop, and notes that the roles share a node",
     },
     Tension {
         id: "tension:T11",
-        says: "The service is single-instance: two groups with SSIS can collide",
-        decided: "SSIS023 and S18",
+        says: "A node runs only one SSIS service of a release, so two roles with SSIS can conflict",
+        decided: "SSIS023 reports two SSIS resources that share a possible owner",
     },
     Tension {
         id: "tension:T12",
         says: "Running packages do not restart after a failover",
-        decided: "every run lists lost work",
+        decided: "every run lists the packages that were interrupted",
     },
     Tension {
         id: "tension:T13",
-        says: "A file that cannot be read makes the service start with defaults",
-        decided: "SSIS021; Online (wrong configuration) is not Online",
+        says: "SSIS starts with default settings if it cannot read its configuration file",
+        decided: "SSIS021 checks the file, and a run shows the state Online (wrong configuration)",
     },
     Tension {
         id: "tension:T14",
-        says: "The service reads its file and its entry at its start only",
-        decided: "SSIS025 and S26",
+        says: "SSIS reads its configuration file and its registry entry only when it starts",
+        decided: "SSIS025 reports a change without a restart",
     },
     Tension {
         id: "tension:T15",
-        says: "The page speaks of a key that ends in ServiceConfigFile and of updating its value",
-        decided: "both shapes are read; SSIS011 says when the key is none",
+        says: "The page does not make clear whether ServiceConfigFile is a registry key or a value",
+        decided: "callboard reads both, and SSIS011 reports a checkpoint that names a value",
     },
     Tension {
         id: "tension:T16",
-        says: "The procedure adds SSIS as an equal; another page wants a name, an address and Agent",
-        decided: "SSIS027 and SSIS028, advice with both sources",
+        says: "Another Microsoft page asks for a network name, an IP address and a dependency on Agent, which the procedure omits",
+        decided: "SSIS027 and SSIS028 give this as advice",
     },
 ];

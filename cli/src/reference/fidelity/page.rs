@@ -9,27 +9,27 @@ use super::{Claim, RuleCoverage, claims};
 const HEAD: &str = "\
 # Fidelity
 
-What becomes of every rule of the WSFC fact sheet, and what shows it. This page is what `callboard rules --fidelity` prints.
+How callboard covers each rule of Windows Server Failover Clustering. `callboard rules --fidelity` prints this page.
 
-* **simulated**: the engine behaves so, and the scenarios and tests named show it.
-* **checked**: the validator finds where files break it.
-* **carried**: it is read or known, and decides nothing.
-* **out of scope**: nothing here stands for it.
+* **simulated**: the simulation follows the rule. The listed scenarios and tests show it.
+* **checked**: `callboard validate` reports files that break the rule.
+* **carried**: callboard knows the rule or accepts the setting, but it has no effect on a run.
+* **out of scope**: callboard does not cover the rule.
 
-A grade says how far the rule itself may be trusted: *documented* by the vendor, *secondary* (books, community), *derived*
-from documented rules, or *assumed* where documentation is silent.
+The grade says how reliable the rule is: *documented* by Microsoft, *secondary* (from books and the community), *derived*
+from documented rules, or *assumed*. Years are releases of Windows Server, and other numbers in parentheses are event IDs.
 
 ## Rules
 
-| Rule | Grade | What it says | Fate | Shown by, or why not |
+| Rule | Grade | What it says | Coverage | Shown by, or why not |
 |---|---|---|---|---|
 ";
 
-const KNOBS_HEAD: &str = "
+const ASSUMPTIONS_HEAD: &str = "
 ## Assumptions
 
-Where documentation is silent or contradicts itself a named choice decides; `[assumptions]` of an estate changes it, and a
-run lists those that decided something.
+Where Microsoft's documentation is missing or contradictory, callboard makes an assumption. You can change it in
+`[assumptions]` of an estate. A run lists the assumptions that it used.
 
 | Assumption | Default | Rule | What it decides |
 |---|---|---|---|
@@ -38,8 +38,12 @@ run lists those that decided something.
 /// The whole page.
 pub fn page() -> String {
     let rows = claims().map(row);
-    let knobs = KNOBS.iter().map(assumption_row);
-    std::iter::once(HEAD.to_owned()).chain(rows).chain([KNOBS_HEAD.to_owned()]).chain(knobs).collect()
+    let assumptions = KNOBS.iter().map(assumption_row);
+    std::iter::once(HEAD.to_owned())
+        .chain(rows)
+        .chain([ASSUMPTIONS_HEAD.to_owned()])
+        .chain(assumptions)
+        .collect()
 }
 
 fn row(claim: &Claim) -> String {
@@ -71,11 +75,11 @@ fn evidence_link(evidence: &str) -> String {
     }
 }
 
-fn assumption_row(knob: &AssumptionInfo) -> String {
-    let default = match knob.domain {
+fn assumption_row(assumption: &AssumptionInfo) -> String {
+    let default = match assumption.domain {
         AllowedValues::Words(words) => words[0].to_owned(),
         AllowedValues::Time(default) => default.to_string(),
     };
-    let rule = knob.rule.strip_prefix("wsfc:").unwrap_or(knob.rule);
-    format!("| `{}` | `{default}` | {rule} | {} |\n", knob.name, knob.meaning)
+    let rule = assumption.rule.strip_prefix("wsfc:").unwrap_or(assumption.rule);
+    format!("| `{}` | `{default}` | {rule} | {} |\n", assumption.name, assumption.meaning)
 }

@@ -1,52 +1,66 @@
-//! The way from the client to the SSIS service: DCOM and RPC.
+//! Connecting to the SSIS service: DCOM and RPC.
 
 use callboard_validator::finding::Grade::{Documented, Observed};
 
 use super::source::DCOM;
-use super::{Code, Entry};
+use super::{Code, Entry, blocks};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "M-4",
-        title: "DCOM does not let this user reach the service",
+        title: "the user has no DCOM access to the SSIS service",
         texts: &["Access is denied."],
         codes: &[Code::Hresult(0x8007_0005), Code::Name("DTS_E_CONNECTTOSERVERFAILED_ACCESSDENIED")],
-        cause: "Under \"Connecting to the Integration Services service\" it is the first hop: the user lacks launch, activation or access rights on the SSIS DCOM application of the node where the service runs now. It may work until the next failover (derived: these rights lie in each node's own registry, and nothing replicates them). It has nothing to do with delegation. While a package is listed or saved instead, it is the rights on the package folder.",
+        cause: "If it appears when you connect to SSIS, the user lacks DCOM permissions on the owner node. It is not a double hop. If it appears when you list or save packages, the user lacks permissions on the package folder (SSIS014).",
         rules: &["SSIS020", "SSIS013", "SSIS014", "SSIS031"],
-        fix: "On each node: dcomcnfg, Component Services, Computers, My Computer, DCOM Config, Microsoft SQL Server Integration Services with the release's number, Properties, Security: Launch and Activation Permissions and Access Permissions. Both are needed: these rights, and the users' group in Distributed COM Users on each node. Then restart the service. For a folder: List Folders and Write on Packages.",
-        powershell: &[
-            "Invoke-Command -ComputerName N1, N2 { net localgroup 'Distributed COM Users' 'CONTOSO\\OPS' /add }",
-        ],
+        fix: "Do both on every node: add the users to the group Distributed COM Users, and grant them launch, activation and access permissions for SSIS in dcomcnfg. Then restart SSIS. `callboard explain SSIS020` has the steps.",
+        powershell: blocks! {
+            "To add them to the group", on "any node": [
+                r"Invoke-Command -ComputerName 'N1', 'N2' { net localgroup 'Distributed COM Users' 'CONTOSO\OPS' /add }",
+            ]
+            "To restart SSIS after you grant the permissions in dcomcnfg", on "any node": [
+                "Stop-ClusterResource -Name 'SSIS'",
+                "Start-ClusterResource -Name 'SSIS'",
+            ]
+        },
         ..Entry::of(Documented, &["ssis:M-4", "ssis:S-20", "ssis:S-14", "delegation:D-54", "delegation:10"])
     },
     Entry {
         id: "M-5",
-        title: "nothing answers at the name that was typed",
+        title: "no server answers at this name",
         texts: &["The RPC server is unavailable."],
         codes: &[Code::Hresult(0x8007_06BA)],
-        cause: "The node is down, the virtual server's name is offline or mistyped, or a firewall stands between: DCOM begins on TCP port 135 and goes on over dynamic RPC ports, to every node and to the virtual server's address.",
+        cause: "The name is mistyped, the node or the network name is offline, or a firewall blocks the connection. DCOM needs TCP port 135 and a dynamic RPC port.",
         rules: &["CLU003", "SSIS019", "SSIS026"],
-        fix: "See that the group is Online and which name it carries. Open TCP 135 and allow MsDtsSrvr.exe (its path depends on the release) in the firewall of every node.",
-        powershell: &[
-            "Test-NetConnection SSISV -Port 135",
-            "Get-ClusterGroup | Format-Table Name, State, OwnerNode",
-        ],
+        fix: "Check the name, and that the role is Online. In the firewall of every node, open TCP 135 and allow MsDtsSrvr.exe.",
+        powershell: blocks! {
+            "To see the roles", on "any node": [
+                "Get-ClusterGroup | Format-Table Name, State, OwnerNode",
+            ]
+            "To test the port, in Windows 8.1 or Windows Server 2012 R2 and later", on "the client computer": [
+                "Test-NetConnection -ComputerName 'SSISV' -Port 135",
+            ]
+        },
         ..Entry::of(Documented, &["ssis:M-5", "ssis:D-11", "delegation:10"])
     },
     Entry {
         id: "M-6",
-        title: "Management Studio and the service are of different releases",
+        title: "Management Studio does not match the release of the SSIS service",
         texts: &["Class not registered"],
         codes: &[Code::Hresult(0x8004_0154)],
-        cause: "Each release of the SSIS service registers a DCOM application of its own, and a Management Studio of another generation asks for one that is not there.",
+        cause: "Each SSIS release has its own DCOM class, and Management Studio asks for one that is not installed. If a running package reports this instead, an OLE DB provider is usually missing on that node.",
         rules: &["SSIS022"],
-        fix: "Use the Management Studio that belongs to the service's SQL Server release, on the client or on the node itself.",
-        powershell: &["Get-Service MsDtsServer* -ComputerName N1, N2"],
+        fix: "Use the version of Management Studio that matches the SQL Server release of the SSIS service.",
+        powershell: blocks! {
+            "To see the SSIS services of each node", on "any node": [
+                "Invoke-Command -ComputerName 'N1', 'N2' { Get-Service -Name 'MsDtsServer*' }",
+            ]
+        },
         ..Entry::of(Documented, &["ssis:M-6", "ssis:D-10"])
     },
     Entry {
         id: "M-12",
-        title: "an account may not activate the SSIS DCOM application on its own computer",
+        title: "an account cannot activate a DCOM application, such as SSIS",
         texts: &[
             "CLSID {46063B1E-BE4A-4014-8755-5B377CD462FC}",
             "APPID {FAAFC69C-F4ED-4CCA-8849-7B882279EDBE}",
@@ -54,9 +68,9 @@ pub(super) const ENTRIES: &[Entry] = &[
             "APPID {83B33982-693D-4824-B42E-7196AE61BB05}",
         ],
         codes: &[Code::Event(DCOM, 10016)],
-        cause: "Usually the account of SQL Server Agent: it lacks Local Activation on the SSIS DCOM application. The event carries the account and the CLSID and APPID of the application; the first pair above is the SSIS service of SQL Server 2008 and 2008 R2, the second that of 2012. Look up those of other releases by the application's name.",
+        cause: "Event 10016 is often harmless. If it names SSIS, the SQL Server Agent account usually lacks Local Activation. The first CLSID and APPID below are SSIS 2008 and 2008 R2, and the second pair is SSIS 2012.",
         rules: &["SSIS020"],
-        fix: "On each node: dcomcnfg, DCOM Config, the application that the APPID names, Properties, Security, Launch and Activation Permissions: Local Launch and Local Activation for that account. Then restart the service.",
+        fix: "Ignore it unless something fails at the same time. For SSIS, open dcomcnfg > DCOM Config > the application > Security on each node. Allow Local Launch and Local Activation for the account, then restart SSIS.",
         ..Entry::of(Observed, &["ssis:M-12", "ssis:F-04", "ssis:2"])
     },
 ];

@@ -1,21 +1,23 @@
-//! Events of the Cluster service about groups: online, failover, failback, moves, drains.
+//! Events of the Cluster service about roles: online, failover, failback, moves, drains.
 
 use callboard_validator::finding::Grade::Documented;
 
-use super::{Entry, cluster};
+use super::{Entry, blocks, cluster};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "M-11",
-        title: "a group did not come completely online or offline",
+        title: "a role did not come completely online or offline",
         texts: &["The Cluster service failed to bring clustered role '%1' completely online or offline."],
         codes: &[cluster(1205)],
-        cause: "One of the group's resources failed on the way. With SSIS in it: a second SSIS service of the same release already runs on this node, SSIS is not installed here, or the service name is wrong.",
+        cause: "At least one resource of the role failed. If it is SSIS, the service name may be wrong, SSIS may be missing on this node, or a second SSIS resource may already run here.",
         rules: &["SSIS023", "SSIS002", "SSIS009", "SSIS004", "CLU021"],
-        fix: "Find the failed resource and the event that names it (1069, and 1040 to 1042 for a service); correct that, then bring the group online.",
-        powershell: &[
-            "Get-ClusterGroup 'SQL Server (MSSQLSERVER)' | Get-ClusterResource | Format-Table Name, State, OwnerNode",
-        ],
+        fix: "Find the failed resource in the event 1069 just before this one. Fix its cause, then bring the role online.",
+        powershell: blocks! {
+            "To list the resources of the role", on "any node": [
+                "Get-ClusterGroup -Name 'SQL Server (MSSQLSERVER)' | Get-ClusterResource | Format-Table Name, State, OwnerNode",
+            ]
+        },
         wraps: true,
         ..Entry::of(
             Documented,
@@ -24,151 +26,186 @@ pub(super) const ENTRIES: &[Entry] = &[
     },
     Entry {
         id: "event 1633",
-        title: "a group did not come completely online or offline (the informational twin of 1205)",
+        title: "a role did not come completely online or offline (the same as 1205, logged as information)",
         codes: &[cluster(1633)],
-        cause: "Information: the same fact as event 1205.",
-        fix: "Read 1205 and the 1069 before it.",
+        cause: "Information: at least one resource of the role is failed or offline.",
+        fix: "Look for event 1069 just before this one. It names a failed resource.",
         wraps: true,
         ..Entry::of(Documented, &["wsfc:14"])
     },
     Entry {
         id: "event 1200",
-        title: "a group is being brought online",
+        title: "the cluster is bringing a role online",
         codes: &[cluster(1200)],
-        cause: "Information: the attempt begins; 1201 says that it succeeded, 1205 that it did not.",
-        fix: "Nothing. The time from 1200 to 1201 is what an online of this group costs.",
+        cause: "Information: event 1201 follows if it succeeds, and 1205 if it fails.",
+        fix: "Nothing to do. The time until 1201 is how long the role takes to start.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-GRP-04"])
     },
     Entry {
         id: "event 1201",
-        title: "a group is online",
+        title: "a role is online",
         codes: &[cluster(1201)],
-        cause: "Information: every resource of the group is Online. It says that services run, not that they read the right configuration.",
+        cause: "Information: the cluster brought the role online. It does not check that services loaded the intended configuration.",
         rules: &["SSIS017", "SSIS018"],
-        fix: "After a failover of SSIS look for events 272, 273 and 274 of SQLISService on the new node.",
+        fix: "After a failover of SSIS, look for events 272, 273 and 274 in the Application log of the new owner node. Their source has the release number, such as SQLISService130.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-GRP-04"])
     },
     Entry {
         id: "event 1203",
-        title: "a group is being taken offline, or is offline",
+        title: "the cluster is taking a role offline, or has done so",
         codes: &[cluster(1203), cluster(1204)],
-        cause: "Information: 1203 when the attempt begins, 1204 when it has succeeded. Resources go offline dependents first.",
-        fix: "Nothing after a planned move. A long time in between is a resource that will not stop.",
+        cause: "Information: 1203 marks the start, and 1204 the successful end.",
+        fix: "Nothing to do after a planned move. If the two are far apart, find the resource that stops slowly (event 1637).",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-GRP-04", "wsfc:W-DEP-07"])
     },
     Entry {
         id: "event 1254",
-        title: "a group has used up its failovers and stays failed",
+        title: "a role exceeded its failover threshold and stays failed",
         codes: &[cluster(1254), cluster(1634)],
-        cause: "It failed over more often within FailoverPeriod (six hours) than FailoverThreshold allows; by default that is one less than there are nodes, so on two nodes the second is refused. The group is left where it is with the failed resource; 1634 is the informational twin.",
+        cause: "The role failed too often within FailoverPeriod (6 hours by default), so the cluster no longer fails it over. The default threshold is the number of nodes minus one. Event 1634 is the same, logged as information.",
         rules: &["CLU005", "CLU004", "SSIS023"],
-        fix: "Remove the cause: look which resource failed each time (1069). Then bring the group online by hand, which works at any time.",
-        powershell: &[
-            "Get-ClusterGroup 'SQL Server (MSSQLSERVER)' | Format-List FailoverThreshold, FailoverPeriod",
-            "Start-ClusterGroup 'SQL Server (MSSQLSERVER)'",
-        ],
+        fix: "Find the resource in the first event 1069 of the series, and fix its cause. Then bring the role online yourself, which works at any time.",
+        powershell: blocks! {
+            "To see the settings, where 4294967295 means the default", on "any node": [
+                "Get-ClusterGroup -Name 'SQL Server (MSSQLSERVER)' | Format-List FailoverThreshold, FailoverPeriod",
+            ]
+            "To bring the whole role online after the fix", on "any node": [
+                "Start-ClusterGroup -Name 'SQL Server (MSSQLSERVER)'",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-FO-05", "wsfc:W-FO-06"])
     },
     Entry {
         id: "event 1153",
-        title: "a group is failing over",
+        title: "a role is failing over",
         codes: &[cluster(1153)],
-        cause: "Information: the group goes from one node to another because a resource gave up or its owner was lost. Packages that were running are lost.",
+        cause: "Information: the cluster moves the role to another node after a failure. Running packages are not restarted.",
         rules: &["CLU003", "CLU004"],
-        fix: "Find the reason just before it: 1069 on the old owner, or 1135 for a lost node. Then check where the group came online, and on what configuration.",
+        fix: "Find the cause just before it: event 1069 for a failed resource, or 1135 for a lost node. Then check that the role came online with the intended configuration.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-FO-02", "ssis:D-02"])
     },
     Entry {
         id: "event 1154",
-        title: "a group is failing back to a preferred owner",
+        title: "a role is failing back to a preferred owner",
         codes: &[cluster(1154)],
-        cause: "Information: AutoFailbackType is 1, a preferred owner that ranks above the present one has come up, and the window, if there is one, is open. It is a planned move, with the outage of one.",
+        cause: "Information: the role allows failback, and a node higher in its preferred owners is up again. The move causes a short outage.",
         rules: &["CLU006"],
-        fix: "If it comes at a bad time: set a failback window, or prevent failback.",
-        powershell: &["(Get-ClusterGroup 'SQL Server (MSSQLSERVER)').AutoFailbackType = 0"],
+        fix: "If the time was bad, set a failback window or prevent failback.",
+        powershell: blocks! {
+            "To prevent failback", on "any node": [
+                "(Get-ClusterGroup -Name 'SQL Server (MSSQLSERVER)').AutoFailbackType = 0",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-FB-01", "wsfc:W-FB-02"])
     },
     Entry {
         id: "event 1155",
-        title: "a pending move was not completed",
+        title: "a pending move did not complete",
         codes: &[cluster(1155)],
-        cause: "Warning: a move had begun and did not come to its end.",
+        cause: "Warning: a role was waiting to move, and did not move.",
         rules: &["SSIS019"],
-        fix: "See where the group is and in which state, then move it again or bring it online there.",
-        powershell: &["Get-ClusterGroup | Format-Table Name, State, OwnerNode"],
+        fix: "Check the state and owner node of the role. Move it again, or bring it online where it is.",
+        powershell: blocks! {
+            "To see the roles", on "any node": [
+                "Get-ClusterGroup | Format-Table Name, State, OwnerNode",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14"])
     },
     Entry {
         id: "event 1641",
-        title: "a group is moving to another node",
+        title: "a role is moving to another node",
         codes: &[cluster(1641)],
-        cause: "Information: from which node to which. It accompanies planned moves, failovers (1153) and failbacks (1154).",
-        fix: "Nothing. 1201 on the target says that it arrived.",
+        cause: "Information: the event names the target node. It appears for planned moves, failovers (1153) and failbacks (1154).",
+        fix: "Nothing to do. Event 1201 on the target node confirms that the role is online.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-FO-02"])
     },
     Entry {
         id: "event 1674",
-        title: "a group changed its state",
+        title: "a role changed its state",
         codes: &[cluster(1674)],
-        cause: "Information: the trace of every transition of a group. Its state follows from its resources': one failed makes it Failed, one pending Pending.",
-        fix: "Nothing by itself.",
+        cause: "Information: the state of a role follows its resources. One failed resource makes the role Failed.",
+        fix: "Nothing to do.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-GRP-01"])
     },
     Entry {
         id: "event 1251",
-        title: "a group was pushed out by one of higher priority",
+        title: "a role was taken offline for one with a higher priority",
         codes: &[cluster(1251)],
-        cause: "Warning: memory was short and a group with a higher priority took the place. It concerns the placement of virtual machines.",
-        fix: "Give the nodes more memory, or the group a priority that is never preempted.",
+        cause: "Warning: the node was short of capacity, usually memory for virtual machines. The cluster tries to start the role again when capacity is free.",
+        fix: "Add memory to the nodes, or give the role the priority High.",
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-START-11"])
     },
     Entry {
         id: "event 1252",
         title: "a resource refused a move",
         codes: &[cluster(1252), cluster(1253)],
-        cause: "Warning: 1252 when the move named a node (it may be tried again), 1253 when it did not. The group comes online again where it was.",
-        fix: "Find the resource that the event names and why it cannot go now, then move again.",
-        powershell: &["Move-ClusterGroup 'SQL Server (MSSQLSERVER)' -Node N2"],
+        cause: "Warning: the resource is busy, or cannot move in its current state. 1252 is for a move to a named node, which the cluster may retry. 1253 is for a move without a target.",
+        fix: "Check the resource and the error code in the event. Then move the role again.",
+        powershell: blocks! {
+            "To move it to N2, with a short outage", on "any node": [
+                "Move-ClusterGroup -Name 'SQL Server (MSSQLSERVER)' -Node 'N2'",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-MOVE-03"])
     },
     Entry {
         id: "event 1639",
-        title: "a group stays offline because of anti-affinity",
+        title: "a role stays offline because of anti-affinity",
         codes: &[cluster(1639)],
-        cause: "Warning: ClusterEnforcedAntiAffinity is on, and every node that could run the group has one that must not be with it. After the loss of a node there may be no place left.",
+        cause: "Warning: anti-affinity is enforced, and the node already runs a role of the same class. This often follows the loss of a node.",
         rules: &["CLU003"],
-        fix: "Bring another node back, or take the rule off; the rule is looked at only when a group comes online.",
-        powershell: &["(Get-Cluster).ClusterEnforcedAntiAffinity = 0"],
+        fix: "Bring another node back, or stop enforcing anti-affinity. Then bring the role online.",
+        powershell: blocks! {
+            "To stop enforcing it for all roles, and start this one", on "any node": [
+                "(Get-Cluster).ClusterEnforcedAntiAffinity = 0",
+                "Start-ClusterGroup -Name 'SQL Server (MSSQLSERVER)'",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-PLC-10"])
     },
     Entry {
         id: "event 1640",
-        title: "groups of lower priority are waiting",
+        title: "roles with a lower priority are waiting",
         codes: &[cluster(1640)],
-        cause: "Information: groups start by priority, and those of a higher class are still on their way.",
-        fix: "Wait. If it lasts, look which group of high priority is stuck pending.",
-        powershell: &[
-            "Get-ClusterGroup | Sort-Object Priority -Descending | Format-Table Name, Priority, State",
-        ],
+        cause: "Information: roles start in order of priority (Windows Server 2012 and later), and those with a higher one are still starting.",
+        fix: "Wait. If it takes long, look for a role with a higher priority that stays Pending.",
+        powershell: blocks! {
+            "To list the roles by priority", on "any node": [
+                "Get-ClusterGroup | Sort-Object Priority -Descending | Format-Table Name, Priority, State",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-START-01"])
     },
     Entry {
         id: "event 1648",
-        title: "a group waits for the witness",
+        title: "a role waits for the witness",
         codes: &[cluster(1648)],
-        cause: "Information: at a cold start the core group with the witness comes first, and the others wait for it.",
-        fix: "If it lasts, see why the witness does not come online (1562 to 1564).",
-        powershell: &["Get-ClusterGroup 'Cluster Group' | Get-ClusterResource"],
+        cause: "Information: when the cluster starts, the witness comes online before the roles.",
+        fix: "If it takes long, find out why the witness is not online. See events 1562 to 1564 for a file share, 1034 to 1038 for a disk, and 1658 or 1659 for a cloud witness.",
+        powershell: blocks! {
+            "To see the state of the witness", on "a node that is still in the cluster": [
+                "(Get-ClusterQuorum).QuorumResource | Format-Table Name, State, OwnerNode",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-START-05"])
     },
     Entry {
         id: "event 1137",
-        title: "a drain could not move a group",
+        title: "a drain could not move a role",
         codes: &[cluster(1137), cluster(1677)],
-        cause: "1137 names the group that could not go, 1677 says that the drain as a whole has failed: no other node is a possible owner, or a resource refused. The node is paused and keeps that group.",
+        cause: "The role is still on the node. No other node is a possible owner or has capacity, or a resource refused the move. Event 1137 names the role, and 1677 reports that the drain failed.",
         rules: &["CLU003", "CLU002"],
-        fix: "Do not restart the node yet. Give the group a second possible owner, or take it offline on purpose; then drain again.",
-        powershell: &["Get-ClusterOwnerNode -Resource 'SSIS'", "Suspend-ClusterNode N1 -Drain"],
+        fix: "Do not restart the node yet. Give the role a second possible owner, or take it offline on purpose. Then drain the node again.",
+        powershell: blocks! {
+            "To list the possible owners of the resources on N1", on "any node": [
+                "Get-ClusterNode -Name 'N1' | Get-ClusterGroup | Get-ClusterResource | Get-ClusterOwnerNode",
+            ]
+            "To drain again after the fix", on "any node": [
+                "if ((Get-ClusterNode -Name 'N1').State -eq 'Paused') { Resume-ClusterNode -Name 'N1' -Failback NoFailback }",
+                "Suspend-ClusterNode -Name 'N1' -Drain -Wait",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-DRAIN-02"])
     },
 ];

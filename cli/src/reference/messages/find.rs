@@ -53,7 +53,7 @@ pub fn find(query: &str) -> Vec<&'static Entry> {
     answers.into_iter().map(|answer| answer.entry).collect()
 }
 
-/// CodeQuery for by id or source, with its sheet or without: `M-3`, `event 1069`, `ssis:D-10`, `D-41`.
+/// Entries asked for by id or source, with its sheet or without: `M-3`, `event 1069`, `ssis:D-10`, `D-41`.
 fn named(query: &str) -> Vec<&'static Entry> {
     let query = query.trim();
     let is_it = |name: &str| {

@@ -1,62 +1,74 @@
-//! What a domain controller or a ticket's receiver answers, and what the log keeps of it.
+//! Kerberos errors and events.
 
 use callboard_validator::finding::Grade::{Documented, Observed};
 
 use super::source::{KDC, KERBEROS};
-use super::{Code, Entry};
+use super::{Code, Entry, blocks};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "STATUS_NOT_SUPPORTED",
-        title: "no delegation is configured on the account in the middle",
+        title: "the service account has no delegation rights",
         codes: &[Code::NtStatus(0xC000_00BB), Code::Name("STATUS_NOT_SUPPORTED")],
-        cause: "The extended error of KDC_ERR_BADOPTION. The account of the service in the middle asked for a ticket in the user's name, its msDS-AllowedToDelegateTo is empty, and the request did not carry the bit of resource-based delegation.",
+        cause: "With KDC_ERR_BADOPTION, it means that the service asked for a ticket for the user, but its msDS-AllowedToDelegateTo is empty. It did not ask for resource-based delegation.",
         rules: &["DEL001", "DEL002"],
-        fix: "For the SSIS service: avoid the second hop instead, delegation by it is not supported. For another service: the Delegation tab of its account, listing the exact SPN.",
-        powershell: &[
-            "Get-ADComputer SSISV -Properties msDS-AllowedToDelegateTo, TrustedToAuthForDelegation",
-        ],
+        fix: "For SSIS, avoid the double hop (DEL001), because Microsoft does not support delegation for it. For another service, add the exact target SPN on the Delegation tab of its account.",
+        powershell: blocks! {
+            "To see the allowed SPNs of a computer account", on "a computer with the ActiveDirectory module": [
+                "(Get-ADComputer -Identity 'SSISV' -Properties 'msDS-AllowedToDelegateTo').'msDS-AllowedToDelegateTo'",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-20", "delegation:D-22", "delegation:10"])
     },
     Entry {
         id: "STATUS_NO_MATCH",
-        title: "the SPN that was asked for is not on the list",
+        title: "the service account cannot delegate to this SPN",
         codes: &[Code::NtStatus(0xC000_0272), Code::Name("STATUS_NO_MATCH")],
-        cause: "The extended error of KDC_ERR_BADOPTION. The list of the account in the middle is not empty, but it does not hold this SPN: whole strings are compared, so with and without port, short and full host name, instance and port, node and network name all differ. The specification names the same status for evidence that is not forwardable.",
+        cause: "With KDC_ERR_BADOPTION, it means that the requested SPN is not in msDS-AllowedToDelegateTo. Host name, port and instance must match exactly. It can also mean that the user's ticket is not forwardable.",
         rules: &["DEL001", "DEL002"],
-        fix: "Add the SPN exactly as the client asks for it, for SQL Server MSSQLSvc/<network name>:<port> or :<instance>, in the Delegation tab of the account in the middle.",
-        powershell: &[
-            "(Get-ADComputer SSISV -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'",
-        ],
+        fix: "Add the exact SPN on the Delegation tab of the service account, such as MSSQLSvc/sqlv1.contoso.com:1433. For SSIS, avoid the double hop instead (DEL001).",
+        powershell: blocks! {
+            "To see the allowed SPNs of a computer account", on "a computer with the ActiveDirectory module": [
+                "(Get-ADComputer -Identity 'SSISV' -Properties 'msDS-AllowedToDelegateTo').'msDS-AllowedToDelegateTo'",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-20", "delegation:D-21", "delegation:D-27", "delegation:10"])
     },
     Entry {
         id: "STATUS_NOT_FOUND",
-        title: "the target's account does not list the service in the middle",
+        title: "the target account does not allow delegation from this service",
         codes: &[Code::NtStatus(0xC000_0225), Code::Name("STATUS_NOT_FOUND")],
-        cause: "The extended error of KDC_ERR_BADOPTION with resource-based delegation: msDS-AllowedToActOnBehalfOfOtherIdentity of the target's account is empty or does not grant access to the account in the middle. A service with nothing configured at all sees it too, since clients from Windows Server 2012 on set the bit.",
+        cause: "With KDC_ERR_BADOPTION, it means that msDS-AllowedToActOnBehalfOfOtherIdentity of the target does not list the service account. On Windows Server 2012 and later, you also get it when no delegation is configured at all.",
         rules: &["DEL001", "DEL002"],
-        fix: "For the SSIS service: avoid the second hop. For another service: grant it on the account that owns the target's SPN.",
-        powershell: &["Get-ADUser sqlsvc -Properties PrincipalsAllowedToDelegateToAccount"],
+        fix: "For SSIS, avoid the double hop (DEL001). For another service, allow its account on the account that owns the target SPN.",
+        powershell: blocks! {
+            "To see who can delegate to the target account", on "a computer with the ActiveDirectory module": [
+                "Get-ADUser -Identity 'sqlsvc' -Properties PrincipalsAllowedToDelegateToAccount",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-22", "delegation:D-24", "delegation:10"])
     },
     Entry {
         id: "STATUS_ACCOUNT_RESTRICTION",
-        title: "delegation is configured, but this user's ticket may not be passed on",
+        title: "the user's ticket cannot be delegated, or the account is restricted",
         codes: &[Code::NtStatus(0xC000_006E), Code::Name("STATUS_ACCOUNT_RESTRICTION")],
-        cause: "The extended error of KDC_ERR_BADOPTION. The policy was satisfied and the evidence ticket is not forwardable: the user is marked \"sensitive and cannot be delegated\" or is in Protected Users, the client's own ticket was not forwardable, or the client came by NTLM and the account in the middle lacks \"any protocol\".",
+        cause: "With KDC_ERR_BADOPTION, the ticket is not forwardable. The user is marked as sensitive or is in Protected Users, or the client used NTLM and the service lacks \"Use any authentication protocol\". At a logon, it means another account restriction.",
         rules: &["DEL001", "DEL002"],
-        fix: "Look at the user first, then at how the client authenticated. A sensitive or protected user is not meant to be delegated: let such people work on the server itself.",
-        powershell: &["Get-ADUser dba -Properties AccountNotDelegated, MemberOf"],
+        fix: "Check the user's account first, then whether the client used Kerberos. Sensitive and protected users should work on the server itself.",
+        powershell: blocks! {
+            "To see the account", on "a computer with the ActiveDirectory module": [
+                "Get-ADUser -Identity 'dba' -Properties AccountNotDelegated, MemberOf",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-23", "delegation:D-21", "delegation:D-25", "delegation:10"])
     },
     Entry {
         id: "KDC_ERR_BADOPTION",
-        title: "the domain controller refused to delegate",
+        title: "the domain controller refused delegation",
         codes: &[Code::Name("KDC_ERR_BADOPTION"), Code::Kerberos(13)],
-        cause: "A service asked for a ticket in a user's name and is not allowed to: nothing configured, another SPN than the one listed, evidence that is not forwardable or made out to another account. A client that insists on forwarding a ticket that is not forwardable gets the same answer.",
+        cause: "A service asked for a ticket for a user, and is not allowed to. Delegation is not configured for this SPN, or the user's ticket is not forwardable or was issued for another account.",
         rules: &["DEL001", "DEL002"],
-        fix: "The extended error beside it tells which check refused: 0xC00000BB, 0xC0000272, 0xC0000225 or 0xC000006E. After a change tickets live on for hours: restart the service.",
+        fix: "Look up the extended error in the same event: 0xC00000BB, 0xC0000272, 0xC0000225 or 0xC000006E. After a change, restart the service and log the user on again, because tickets are cached for hours.",
         ..Entry::of(
             Documented,
             &["delegation:D-20", "delegation:D-06", "delegation:D-23", "delegation:D-26", "delegation:10"],
@@ -66,94 +78,133 @@ pub(super) const ENTRIES: &[Entry] = &[
         id: "event 3",
         title: "a Kerberos request was refused",
         codes: &[Code::Event(KERBEROS, 3)],
-        cause: "Logged in the System log of the computer that asked, once Kerberos event logging has been switched on. With KDC_ERR_BADOPTION on the SSIS computer it is a refused delegation, the reason behind an anonymous login at SQL Server.",
+        cause: "Windows logs this only while Kerberos logging is on, and many such errors are normal. KDC_ERR_BADOPTION means that delegation was refused, which causes an anonymous logon at SQL Server.",
         rules: &["DEL001", "DEL002"],
-        fix: "Ask for the error name and the extended error that the event carries. Switch the logging off afterwards: it logs harmless errors too.",
-        powershell: &[
-            "reg add HKLM\\SYSTEM\\CurrentControlSet\\Control\\Lsa\\Kerberos\\Parameters /v LogLevel /t REG_DWORD /d 1 /f",
-            "reg delete HKLM\\SYSTEM\\CurrentControlSet\\Control\\Lsa\\Kerberos\\Parameters /v LogLevel /f",
-        ],
+        fix: "Look up the error name and the extended error from the event with `callboard explain`. Turn the logging off afterward, because it logs harmless errors too.",
+        powershell: blocks! {
+            "To turn the logging on", on "the computer that asks for the ticket": [
+                r"reg add 'HKLM\SYSTEM\CurrentControlSet\Control\Lsa\Kerberos\Parameters' /v LogLevel /t REG_DWORD /d 1 /f",
+            ]
+            "To turn it off after you have reproduced the error", on "the same computer": [
+                r"Remove-ItemProperty -Path 'HKLM:\SYSTEM\CurrentControlSet\Control\Lsa\Kerberos\Parameters' -Name LogLevel",
+            ]
+        },
         wraps: true,
         ..Entry::of(Documented, &["delegation:10"])
     },
     Entry {
         id: "KDC_ERR_S_PRINCIPAL_UNKNOWN",
-        title: "no single account owns the SPN that was asked for",
+        title: "the SPN is missing, or is on two accounts",
         codes: &[Code::Name("KDC_ERR_S_PRINCIPAL_UNKNOWN"), Code::Kerberos(7)],
-        cause: "No account owns it: the usual fate of a DNS alias, an IP address or the node of a clustered instance, none of which get an SPN by themselves. Or two accounts own it and the domain controller will not choose (KDC event 11). On the first hop the client silently falls back to NTLM, and the harm shows one hop later as an anonymous login.",
+        cause: "DNS aliases, IP addresses and the nodes of a clustered instance get no SQL Server SPN automatically. A duplicate also causes KDC event 11. The client then uses NTLM, and a double hop ends in an anonymous logon.",
         rules: &["DEL001", "SSIS015"],
-        fix: "Connect by the network name. Register the SPN on the account that the service runs as, and on no other: being listed for delegation does not register it.",
-        powershell: &["setspn -Q MSSQLSvc/sqlv1.contoso.com:1433", "setspn -X"],
+        fix: "Connect by the network name. Register the SPN on the account that runs the service, and on no other. Listing an SPN for delegation does not register it.",
+        powershell: blocks! {
+            "To see which account has the SPN", on "any server in the domain": [
+                "setspn -Q 'MSSQLSvc/sqlv1.contoso.com:1433'",
+            ]
+            "To register it if no account has it", on "any server, with the right to change SPNs": [
+                r"setspn -S 'MSSQLSvc/sqlv1.contoso.com:1433' 'CONTOSO\sqlsvc'",
+            ]
+        },
         ..Entry::of(Observed, &["delegation:D-30", "delegation:D-31", "delegation:D-33", "delegation:D-40"])
     },
     Entry {
         id: "KDC_ERR_PRINCIPAL_NOT_UNIQUE",
-        title: "the name for a duplicate SPN that is not seen in practice",
+        title: "two accounts have the same SPN (rarely reported by this name)",
         codes: &[Code::Name("KDC_ERR_PRINCIPAL_NOT_UNIQUE"), Code::Kerberos(8)],
-        cause: "Older texts expect it when two accounts own one SPN. What was seen on the wire is KDC_ERR_S_PRINCIPAL_UNKNOWN, with event 11 on the domain controller.",
+        cause: "Older articles give this error for a duplicate SPN. Network traces show KDC_ERR_S_PRINCIPAL_UNKNOWN instead, with event 11 on the domain controller.",
         rules: &["DEL001"],
-        fix: "Look for duplicates all the same, and remove the SPN from the account that the service does not run as.",
-        powershell: &["setspn -X"],
+        fix: "Look for duplicates. Remove the SPN from the account that does not run the service.",
+        powershell: blocks! {
+            "To list duplicates in the forest", on "any server in the domain": [
+                "setspn -X -F",
+            ]
+        },
         ..Entry::of(Observed, &["delegation:D-33"])
     },
     Entry {
         id: "event 11",
-        title: "two accounts own the same SPN",
+        title: "two accounts have the same SPN",
         codes: &[Code::Event(KDC, 11)],
-        cause: "Logged by the domain controller that would have to choose. Clients get KDC_ERR_S_PRINCIPAL_UNKNOWN and fall back to NTLM. The directory refuses such a write today, so duplicates come from older directories, imports or forced writes.",
+        cause: "The domain controller found a duplicate SPN or user principal name. For an SPN, clients get KDC_ERR_S_PRINCIPAL_UNKNOWN and use NTLM instead.",
         rules: &["DEL001"],
-        fix: "Find both owners and delete the SPN from the one that the service does not run as.",
-        powershell: &["setspn -X", "setspn -D MSSQLSvc/sqlv1.contoso.com:1433 CONTOSO\\oldsvc"],
+        fix: "Find both accounts. Remove the SPN from the one that does not run the service.",
+        powershell: blocks! {
+            "To list duplicates in the forest", on "any server in the domain": [
+                "setspn -X -F",
+            ]
+            "To remove the SPN from the wrong account", on "any server, with the right to change SPNs": [
+                r"setspn -D 'MSSQLSvc/sqlv1.contoso.com:1433' 'CONTOSO\oldsvc'",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-33", "delegation:10"])
     },
     Entry {
         id: "KRB_AP_ERR_MODIFIED",
-        title: "the service cannot open the ticket: its SPN is on another account",
+        title: "the service cannot decrypt the ticket, usually because its SPN belongs to another account",
         texts: &["Cannot generate SSPI context", "The target principal name is incorrect"],
         codes: &[Code::Name("KRB_AP_ERR_MODIFIED"), Code::Kerberos(41), Code::Event(KERBEROS, 4)],
-        cause: "The domain controller found an owner of the SPN and made the ticket out to it, but the service runs as another account and has another key. It is the one naming fault that shows at the service, and there is no fall-back to NTLM after it. A ticket whose signatures do not verify is refused with the same name.",
+        cause: "The ticket was issued for another account than the one that runs the service. A DNS record that points to the wrong computer, or a password that just changed, has the same effect. Windows does not fall back to NTLM.",
         rules: &["DEL001"],
-        fix: "Compare the account that the service runs as with the one that owns the SPN, after a change of account or a failover above all: on a cluster the host part is the network name. Move the SPN to the right account.",
-        powershell: &[
-            "setspn -Q MSSQLSvc/sqlv1.contoso.com:1433",
-            "setspn -S MSSQLSvc/sqlv1.contoso.com:1433 CONTOSO\\sqlsvc",
-        ],
+        fix: "Compare the service account with the account that has the SPN. If they differ, move the SPN. For a failover cluster instance, the SPN contains the network name.",
+        powershell: blocks! {
+            "To see which account has the SPN", on "any server in the domain": [
+                "setspn -Q 'MSSQLSvc/sqlv1.contoso.com:1433'",
+            ]
+            "To move it from that account to the service account", on "any server, with the right to change SPNs": [
+                r"setspn -D 'MSSQLSvc/sqlv1.contoso.com:1433' 'CONTOSO\oldsvc'",
+                r"setspn -S 'MSSQLSvc/sqlv1.contoso.com:1433' 'CONTOSO\sqlsvc'",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-32", "delegation:D-29", "delegation:D-35", "delegation:10"])
     },
     Entry {
         id: "KDC_ERR_C_PRINCIPAL_UNKNOWN",
-        title: "the user whom the service names does not exist",
+        title: "the domain controller does not know the user",
         codes: &[Code::Name("KDC_ERR_C_PRINCIPAL_UNKNOWN")],
-        cause: "A service asked for a ticket to itself in a user's name (protocol transition), and the directory knows no such user.",
-        fix: "Look at the name that the service was given: a typing error, another domain, an account deleted meanwhile.",
-        powershell: &["Get-ADUser dba"],
+        cause: "A logon, or a service that acts for a user, named an account that does not exist in this domain.",
+        fix: "Check the user name and the domain. The account may be deleted, or not yet replicated.",
+        powershell: blocks! {
+            "To look for the account", on "a computer with the ActiveDirectory module": [
+                "Get-ADUser -Identity 'dba'",
+            ]
+        },
         ..Entry::of(Observed, &["delegation:D-14"])
     },
     Entry {
         id: "KDC_ERR_POLICY",
-        title: "the user whom the service names is disabled",
+        title: "a policy of the domain rejects the request",
         codes: &[Code::Name("KDC_ERR_POLICY")],
-        cause: "A service asked for a ticket to itself in the name of a disabled user. Seen on Samba's domain controllers; what Windows answers is not established.",
-        fix: "Enable the account, or stop using it.",
-        powershell: &["Get-ADUser dba -Properties Enabled"],
+        cause: "On Windows, an authentication policy or silo, or a logon restriction, blocks the account. Samba also returns it for a disabled user, for whom Windows has KDC_ERR_CLIENT_REVOKED.",
+        fix: "Check the logon restrictions and authentication policies of the account, and that it is enabled.",
+        powershell: blocks! {
+            "To see the account", on "a computer with the ActiveDirectory module": [
+                "Get-ADUser -Identity 'dba' -Properties LogonWorkstations, logonHours",
+            ]
+        },
         ..Entry::of(Observed, &["delegation:D-14"])
     },
     Entry {
         id: "KRB_AP_ERR_BADMATCH",
-        title: "an account asked for a user's ticket to somebody else's SPN",
+        title: "a service asked for a user's ticket to the SPN of another account",
         codes: &[Code::Name("KRB_AP_ERR_BADMATCH")],
-        cause: "A service may ask for a ticket in a user's name only to itself, and the SPN that it named belongs to another account.",
-        fix: "Let the service run as the account that owns its SPN; on a cluster this is the network name's computer object, not the node's.",
-        powershell: &["setspn -L SSISV"],
+        cause: "With protocol transition, a service can get a user's ticket only for itself. The SPN that it named belongs to another account.",
+        fix: "Register the SPN on the account that runs the service, or run the service under the account that has the SPN.",
+        powershell: blocks! {
+            "To list the SPNs of an account", on "any server in the domain": [
+                "setspn -L 'SSISV'",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-13"])
     },
     Entry {
         id: "KRB_AP_ERR_BAD_INTEGRITY",
-        title: "the evidence ticket is made out to another account",
+        title: "a ticket could not be decrypted",
         codes: &[Code::Name("KRB_AP_ERR_BAD_INTEGRITY")],
-        cause: "A process with the node's account tried to pass on a ticket for the network name, or the other way round. Seen on Samba 4.17; Samba 4.22 answers KDC_ERR_BADOPTION instead.",
+        cause: "The key is wrong, because a password differs or the ticket was issued for another account. Samba 4.17 returns it when a node's account delegates a ticket for a network name. Samba 4.22 returns KDC_ERR_BADOPTION for that.",
         rules: &["DEL001"],
-        fix: "The process must act with the account that owns the SPN clients use. Avoiding the second hop needs none of this.",
+        fix: "Check that the service runs under the account that has the SPN, with its current password. For SSIS, avoid the double hop instead (DEL001).",
         ..Entry::of(Observed, &["delegation:D-26"])
     },
 ];

@@ -20,7 +20,7 @@ mod words;
 
 use callboard_validator::finding::Grade;
 
-/// A message or code, its cause and its cure.
+/// A message or code, its cause and its fix.
 #[derive(Debug, Clone, Copy)]
 pub struct Entry {
     /// What it is called: `M-3`, `event 1069`, `KDC_ERR_BADOPTION`, `ssis:D-10`.
@@ -37,7 +37,8 @@ pub struct Entry {
     pub rules: &'static [&'static str],
     /// What to do.
     pub fix: &'static str,
-    /// The same, or a look at the state, as commands.
+    /// Blocks of commands, each to be pasted on its own. The first line of a block is a comment that says what it is for
+    /// and where it runs.
     pub powershell: &'static [&'static str],
     /// Where it comes from, with the sheet: `ssis:M-3`, `wsfc:14`.
     pub sources: &'static [&'static str],
@@ -48,7 +49,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// The rest of an entry: nobody forgets where it comes from and how far to trust it.
+    /// Defaults for the other fields. The grade and the sources have none.
     const fn of(grade: Grade, sources: &'static [&'static str]) -> Entry {
         Entry {
             id: "",
@@ -65,6 +66,18 @@ impl Entry {
         }
     }
 }
+
+/// The blocks of [`Entry::powershell`]. Each names Windows PowerShell, because PowerShell 7 works on copies of cluster
+/// objects, and changing a copy does nothing.
+macro_rules! blocks {
+    ($($purpose:literal, on $computer:literal: [$($line:literal,)+])+) => {
+        &[$(concat!(
+            "# ", $purpose, ", run this in Windows PowerShell as administrator on ", $computer, ":",
+            $("\n", $line),+
+        )),+]
+    };
+}
+use blocks;
 
 /// A number or a name that a message goes by.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,52 +1,66 @@
-//! Numbers that Windows and its clustering interface answer with.
+//! Error codes of Windows and the cluster API.
 
 use callboard_validator::finding::Grade::Documented;
 
-use super::{Code, Entry};
+use super::{Code, Entry, blocks};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "error 87",
-        title: "the dependency would leave its group",
+        title: "a parameter is invalid, such as a dependency on another role",
         texts: &["The parameter is incorrect."],
         codes: &[Code::Win32(87), Code::Name("ERROR_INVALID_PARAMETER")],
-        cause: "Where a dependency is being added: the two resources are not in one group. Dependencies never cross groups, so SSIS in a group of its own cannot wait for SQL Server.",
+        cause: "If you were adding a dependency, the two resources are in different roles. A resource can depend only on resources in its own role.",
         rules: &["CLU001", "SSIS008", "SSIS003"],
-        fix: "Move the resource into SQL Server's group. It takes along everything that dependencies connect it with, so first remove the dependencies that must not come along. Both groups must be on the same node. Or leave the dependency out and accept that the order of start is not guaranteed.",
-        powershell: &[
-            "Move-ClusterGroup 'SSIS' -Node (Get-ClusterGroup 'SQL Server (MSSQLSERVER)').OwnerNode.Name",
-            "Move-ClusterResource -Name 'SSIS' -Group 'SQL Server (MSSQLSERVER)'",
-        ],
+        fix: "Do without the dependency, or move the resource into the other role. One node must own both roles. Everything that is connected by dependencies moves too, so first remove those that you do not want to move.",
+        powershell: blocks! {
+            "To move SSIS out of the role ISG, which can interrupt that role", on "any node": [
+                "Move-ClusterGroup -Name 'ISG' -Node (Get-ClusterGroup -Name 'SQL Server (MSSQLSERVER)').OwnerNode.Name",
+                "Move-ClusterResource -Name 'SSIS' -Group 'SQL Server (MSSQLSERVER)'",
+            ]
+        },
         ..Entry::of(Documented, &["tension:T1", "wsfc:W-DEP-02", "wsfc:W-GRP-02", "wsfc:W-GRP-06"])
     },
     Entry {
         id: "error 183",
-        title: "the registry key is already a checkpoint of this resource",
+        title: "something already exists, such as a registry checkpoint",
         codes: &[Code::Win32(183), Code::Name("ERROR_ALREADY_EXISTS")],
-        cause: "Where a checkpoint is being added: a key can be registered once for a resource. Its saved copy is written to the node before every online.",
+        cause: "If you were adding a checkpoint, the resource already has one for this key. If you were moving a resource, it is already in that role.",
         rules: &["SSIS018", "SSIS011", "CLU019"],
-        fix: "List what is registered. To save a new value edit it while the resource is online; or (derived) remove the checkpoint, set the value on every node, and add the checkpoint last.",
-        powershell: &["Get-ClusterCheckpoint -ResourceName 'SSIS' -RegistryCheckpoint"],
+        fix: "To change a value in a checkpoint, edit it on the owner node while the resource is online. Or remove the checkpoint, set the value on every node, and add the checkpoint again (SSIS018).",
+        powershell: blocks! {
+            "To list the checkpoints", on "any node": [
+                "Get-ClusterCheckpoint -ResourceName 'SSIS' -RegistryCheckpoint",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:W-CHK-01", "wsfc:W-CHK-02", "wsfc:W-CHK-04", "ssis:D-06"])
     },
     Entry {
         id: "error 5925",
-        title: "this side lost the race for quorum",
+        title: "this node has no quorum",
         codes: &[Code::Win32(5925)],
-        cause: "The status with which the Cluster service stops itself (event 1177): its partition has no majority, or the witness holds a newer tag than its own, so that the other side has won. The node may be healthy.",
+        cause: "Too few voting nodes are reachable, or the other side won the arbitration for the witness. The Cluster service stops (event 1177) or cannot form a cluster. The node itself may be healthy.",
         rules: &["CLU007"],
-        fix: "Mend the network or the nodes that are missing; the service starts again and joins by itself when it can talk to the side that won. Do not force quorum while the other side runs.",
-        powershell: &["Get-ClusterNode | Format-Table Name, State, NodeWeight, DynamicWeight"],
+        fix: "Repair the network, or start the missing nodes. This node then rejoins by itself. Do not force quorum while the cluster runs on other nodes.",
+        powershell: blocks! {
+            "To see the votes, if the cluster still runs on N2", on "any node": [
+                "Get-ClusterNode -Cluster 'N2' | Format-Table Name, State, NodeWeight, DynamicWeight",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:W-Q-14", "wsfc:W-Q-16", "wsfc:W-NODE-05"])
     },
     Entry {
         id: "stop 0x9E",
-        title: "Windows was stopped because the Cluster service hung",
+        title: "Windows stopped because a cluster process hung",
         codes: &[Code::Bugcheck(0x9E)],
-        cause: "The kernel saw no heartbeat from the Cluster service for ClusSvcHangTimeout (60 seconds), and HangRecoveryAction is 3 or 4: stop the computer. To the other nodes it looks like a crash.",
+        cause: "The Cluster service or a resource host process did not respond in time, and HangRecoveryAction (3 or 4) stopped the node. 3 is the default up to Windows Server 2016. The other nodes see a crash.",
         rules: &["CLU003"],
-        fix: "Look for what starved the node before that moment (events 4869 and 4870, memory, storage). The dump belongs to whoever supports the drivers.",
-        powershell: &["Get-Cluster | Format-List ClusSvcHangTimeout, HangRecoveryAction"],
+        fix: "Look for events 4869, 4870 and 1230, low memory or slow storage before the stop. Have the memory dump analyzed: it shows what the process waited for.",
+        powershell: blocks! {
+            "To see the settings", on "a node that is still in the cluster": [
+                "Get-Cluster | Format-List ClusSvcHangTimeout, HangRecoveryAction",
+            ]
+        },
         ..Entry::of(Documented, &["wsfc:W-NODE-12"])
     },
 ];

@@ -1,24 +1,28 @@
-//! What SQL Server, or the client that looked for it, answers.
+//! Errors of SQL Server and its clients.
 
 use callboard_validator::finding::Grade::{Derived, Documented};
 
 use super::source::AUDITING;
-use super::{Code, Entry};
+use super::{Code, Entry, blocks};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "M-3",
-        title: "double hop: SQL Server sees nobody instead of the user",
+        title: "double hop: SQL Server sees an anonymous logon instead of the user",
         texts: &[
             "Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'",
             "Login failed for user '(null)'",
             "Login failed for user '(null)'. Not associated with a trusted SQL Server connection",
         ],
         codes: &[Code::Sql(18456)],
-        cause: "The double hop. The user reached SSIS on one server, SQL Server runs on another server or virtual server, and the client is a third computer: SSIS cannot hand the user's credentials on, so SQL Server sees nobody. Connecting to the service itself still works.",
+        cause: "A service between the user and SQL Server could not pass on the user's credentials. With SSIS, this happens from a client computer when SSIS and SQL Server are in different roles or on different servers.",
         rules: &["DEL001", "SSIS003", "DEL002"],
-        fix: "Put SSIS and SQL Server into the same group; or run Management Studio on the computer where SSIS runs; or let a local SSIS service's configuration file name the instance, which makes it one hop. Microsoft does not support delegation by this service, whatever the directory says.",
-        powershell: &["Get-ClusterResource | Format-Table Name, ResourceType, OwnerGroup, OwnerNode"],
+        fix: "For now, run Management Studio on the node that owns SSIS. To fix it permanently, put SSIS in the role of SQL Server, or use an SSIS service on the client computer. Microsoft does not support delegation for SSIS.",
+        powershell: blocks! {
+            "To see the roles and owner nodes", on "any node": [
+                "Get-ClusterResource | Format-Table Name, ResourceType, OwnerGroup, OwnerNode",
+            ]
+        },
         ..Entry::of(
             Documented,
             &["ssis:M-3", "ssis:S-21", "delegation:D-41", "delegation:D-71", "delegation:10"],
@@ -26,7 +30,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     },
     Entry {
         id: "M-2",
-        title: "the service looks for SQL Server where there is none",
+        title: "SSIS cannot reach the SQL Server in its configuration file",
         texts: &[
             "Failed to retrieve data for this request. (Microsoft.SqlServer.SmoEnum)",
             "The SQL Server specified in Integration Services service configuration is not present or is not available. This might occur when there is no default instance of SQL Server on the computer",
@@ -37,38 +41,52 @@ pub(super) const ENTRIES: &[Entry] = &[
             "Named Pipes Provider: Could not open a connection to SQL Server [2]. (MsDtsSvr).",
         ],
         codes: &[Code::Win32(2)],
-        cause: "ServerName in the configuration file does not name a running instance: it is still . on a cluster with a named instance, it names a node, or the service runs on defaults since events 272 or 273. Or the name is right and SQL Server is offline.",
+        cause: "SQL Server is offline, or ServerName is wrong. A dot or a node name does not reach a failover cluster instance. After event 272 or 273, SSIS uses the default, which is a dot.",
         rules: &["SSIS015", "SSIS017", "SSIS021", "SSIS006", "SSIS013"],
-        fix: "In the file that the registry entry ServiceConfigFile names: ServerName is the virtual SQL Server, for a named instance NAME\\INSTANCE. Then take the resource offline and online, not net stop. If the file was right, bring SQL Server online.",
-        powershell: &[
-            "Get-ItemProperty 'HKLM:\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile'",
-            "Stop-ClusterResource 'SSIS'; Start-ClusterResource 'SSIS'",
-        ],
+        fix: "Check that SQL Server is online. In the configuration file, set ServerName to its network name, or to NAME\\INSTANCE for a named instance. Then restart the SSIS resource.",
+        powershell: blocks! {
+            "To see the path of the file", on "the node that owns SSIS": [
+                r"Get-ItemProperty -Path 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'",
+            ]
+            "To edit that file, and restart SSIS when you close the editor", on "the node that owns SSIS": [
+                r"notepad 'S:\SSIS\MsDtsSrvr.ini.xml' | Out-Null",
+                "Stop-ClusterResource -Name 'SSIS'",
+                "Start-ClusterResource -Name 'SSIS'",
+            ]
+        },
         ..Entry::of(Documented, &["ssis:M-2", "ssis:S-15", "ssis:D-15", "delegation:10"])
     },
     Entry {
         id: "delegation:D-43",
-        title: "SQL Server knows who asks, and refuses",
+        title: "SQL Server received the account name, and refused the login",
         texts: &["Login failed for user '%1'"],
         codes: &[Code::Sql(18456)],
-        cause: "With a user's or a computer's name in the message the credentials did arrive: state 11 or similar is a matter of permissions. A name such as DOMAIN\\NODE$ is the service's own account: it connected as itself, not as the user.",
-        fix: "Security, Logins in Management Studio on the instance: a login for that account or one of its groups, and in msdb one of the SSIS roles. The state in SQL Server's error log says which check refused.",
-        powershell: &["Invoke-Sqlcmd -ServerInstance SQLV1 -Query \"EXEC xp_readerrorlog 0, 1, N'18456'\""],
+        cause: "This is not a double hop. The login is missing, lacks a permission or a database, or has a wrong password. A name such as DOMAIN\\NODE$ means that a service connected under its own account, not as the user.",
+        fix: "Read the reason in the SQL Server error log, because clients always see state 1. For SSIS, the user needs a login and one of the SSIS roles in msdb.",
+        powershell: blocks! {
+            "To see the reasons", on "a computer with sqlcmd, with a sysadmin login": [
+                r#"sqlcmd -S 'SQLV1' -E -C -Q "EXEC xp_readerrorlog 0, 1, N'Login failed'""#,
+            ]
+        },
         ..Entry::of(Derived, &["delegation:D-43", "delegation:D-42", "ssis:D-13"])
     },
     Entry {
         id: "delegation:D-61",
-        title: "a machine refuses NTLM to itself under a name that is not its own",
+        title: "a Windows logon failed, possibly because of the loopback check",
         texts: &[
             "The login is from an untrusted domain and cannot be used with Integrated authentication.",
             "The login is from an untrusted domain and cannot be used with Windows authentication.",
         ],
         codes: &[Code::Sql(18452), Code::Event(AUDITING, 4625), Code::Name("401.1")],
-        cause: "The loopback check: a clustered service that addresses its own network name or an alias, and authenticates by NTLM, is refused by its own computer. It works as soon as client and server sit on different nodes.",
-        fix: "On each node list the network names in BackConnectionHostNames (a multi-string value under Lsa\\MSV1_0), or let Kerberos work for the name by registering its SPN.",
-        powershell: &[
-            "New-ItemProperty 'HKLM:\\SYSTEM\\CurrentControlSet\\Control\\Lsa\\MSV1_0' BackConnectionHostNames -PropertyType MultiString -Value 'SQLV1', 'SQLV1.contoso.com'",
-        ],
+        cause: "If it fails only from the server itself, Windows refuses NTLM under an alias or network name (loopback check). A wrong password or a missing domain trust gives the same error. Event 4625 is logged for every failed logon.",
+        fix: "Check the account and its password first. For the loopback check, register the SPN so that Kerberos works, or add the names to BackConnectionHostNames. The node may need a restart.",
+        powershell: blocks! {
+            "To add the names and keep the existing ones", on "each node": [
+                r"$lsa = 'HKLM:\SYSTEM\CurrentControlSet\Control\Lsa\MSV1_0'",
+                "$names = @((Get-ItemProperty $lsa).BackConnectionHostNames) + 'SQLV1', 'SQLV1.contoso.com' | Where-Object { $_ }",
+                "Set-ItemProperty $lsa BackConnectionHostNames $names -Type MultiString",
+            ]
+        },
         ..Entry::of(Documented, &["delegation:D-61", "delegation:D-03", "delegation:10"])
     },
 ];
