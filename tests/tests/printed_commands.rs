@@ -1,0 +1,233 @@
+//! Every command that callboard prints for administrators says where it runs, and passes `check-commands.ps1`: the real
+//! PowerShell parser, the cmdlets and parameters of each release, and known mistakes. No command is run.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::{Write, stderr};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use callboard::messages::entries;
+use callboard_tests::{callboard, workspace};
+use callboard_validator::rules::RULES;
+use serde_json::{Value, json};
+
+/// The folder with the checker and a packed PowerShell, relative to the project.
+const TOOLS: &str = "../shared/pwsh";
+
+/// Windows programs that the checker does not know.
+const ACCEPTED: [&str; 3] = ["winrm", "findstr", "dsacls"];
+
+/// Programs whose name starts a command in a sentence.
+const PROGRAMS: [&str; 9] = ["reg", "sc", "sc.exe", "net", "setspn", "icacls", "klist", "nltest", "sqlcmd"];
+
+/// The example names of roles, resources, networks, accounts and folders, which readers replace.
+const NAMES: &[&str] = &[
+    "SSIS",
+    "SSIS for the warehouse",
+    "SQLG",
+    "ISG",
+    "AG1",
+    "App",
+    "Application",
+    "Importer",
+    "SQL Server",
+    "SQL Server Agent",
+    "SQL Server (MSSQLSERVER)",
+    "SQL Network Name (SQLV1)",
+    "SQLV1",
+    "ISV1",
+    "SQL IP",
+    "IS IP",
+    "Disk P",
+    "Disk S",
+    "Disk T",
+    "Disk X",
+    "Cluster Disk 3",
+    "Cluster Disk 4",
+    "Cluster Network 1",
+    "anna",
+    "dba",
+    "sqlsvc",
+    r"CONTOSO\OPS",
+    r"CONTOSO\sqlsvc",
+    r"CONTOSO\oldsvc",
+    r"S:\Packages",
+    r"S:\SSIS\MsDtsSrvr.ini.xml",
+    r"\\FS1\witness",
+];
+
+/// What a reader pastes at once.
+struct Snippet {
+    id: String,
+    /// The sentence that introduces a block.
+    caption: String,
+    text: String,
+}
+
+/// The blocks of every rule page and every message.
+fn blocks() -> Vec<Snippet> {
+    let mut all = Vec::new();
+    for rule in RULES {
+        let parts: Vec<&str> = rule.page.split("\n\n```powershell\n").collect();
+        assert_eq!(parts.len() - 1, rule.page.matches("```powershell").count(), "{}", rule.code);
+        all.extend(parts.windows(2).map(|pair| Snippet {
+            id: rule.code.to_owned(),
+            caption: pair[0].rsplit("\n\n").next().unwrap().replace('\n', " "),
+            text: pair[1].split_once("\n```").unwrap().0.to_owned(),
+        }));
+    }
+    for entry in entries() {
+        all.extend(entry.powershell.iter().map(|block| {
+            let (caption, text) = block.split_once('\n').unwrap();
+            Snippet { id: entry.id.to_owned(), caption: caption.to_owned(), text: text.to_owned() }
+        }));
+    }
+    all
+}
+
+fn is_command(span: &str) -> bool {
+    let first = span.trim_start_matches('(').split(' ').next().unwrap();
+    let is_capitalized =
+        |word: &str| matches!(word.as_bytes(), [b'A'..=b'Z', b'a'..=b'z', ..] | [b'A', b'D', _, ..]);
+    let is_cmdlet =
+        first.split_once('-').is_some_and(|(verb, noun)| is_capitalized(verb) && is_capitalized(noun));
+    is_cmdlet || span.contains(' ') && (PROGRAMS.contains(&first) || ACCEPTED.contains(&first))
+}
+
+/// Commands between backticks in the sources, which hold every finding, help text, schema and lesson.
+fn in_sentences(path: &Path) -> Vec<Snippet> {
+    if path.is_dir() {
+        return fs::read_dir(path).unwrap().flat_map(|entry| in_sentences(&entry.unwrap().path())).collect();
+    }
+    if !path.extension().is_some_and(|ending| ending == "rs" || ending == "md" || ending == "toml") {
+        return Vec::new();
+    }
+    let source = fs::read_to_string(path).unwrap().replace("\\\"", "\"");
+    // Only here do comments become help texts and schemas.
+    let prints_comments =
+        ["cli/src", "validator/src/document"].iter().any(|folder| path.starts_with(workspace().join(folder)));
+    let lines = source.lines().filter(|line| prints_comments || !line.trim_start().starts_with("//"));
+    let spans = lines.flat_map(|line| line.split('`').skip(1).step_by(2));
+    let commands: BTreeSet<&str> = spans.filter(|span| is_command(span)).collect();
+    let snippet = |text: &str| Snippet {
+        id: path.display().to_string(),
+        caption: String::new(),
+        text: text.to_owned(),
+    };
+    commands.into_iter().map(snippet).collect()
+}
+
+/// The text with an ending added to every example name. No quotes are added, so a name that lacks them breaks.
+fn renamed(text: &str, ending: &str) -> String {
+    let mut renamed = String::new();
+    for (position, part) in text.split('\'').enumerate() {
+        let rename =
+            |name: &str| if NAMES.contains(&name) { format!("{name}{ending}") } else { name.to_owned() };
+        if position % 2 == 1 {
+            renamed.extend(["'", &rename(part).replace(']', &format!("{ending}]")), "'"]);
+        } else {
+            let line = |line: &str| line.split(' ').map(rename).collect::<Vec<_>>().join(" ");
+            renamed += &part.split('\n').map(line).collect::<Vec<_>>().join("\n");
+        }
+    }
+    renamed
+}
+
+/// The checker's input: the snippet as printed, with blanks and parentheses, and with a doubled apostrophe.
+fn variants(snippet: &Snippet) -> Vec<Value> {
+    let says = |words: &str| snippet.caption.contains(words);
+    let shell = if says("Windows PowerShell") { "windows-powershell" } else { "powershell" };
+    let from = if says("Windows Server 2016 and later") { "2016" } else { "2012" };
+    let texts = [
+        snippet.text.clone(),
+        renamed(&snippet.text, " (night shift)"),
+        renamed(&snippet.text, " of O''Neil"),
+    ];
+    let variant = |text| json!({ "id": snippet.id, "text": text, "shell": shell, "from": from });
+    BTreeSet::from(texts).into_iter().map(variant).collect()
+}
+
+fn powershell(program: &Path) -> Command {
+    let mut command = Command::new(program);
+    command.args(["-NoProfile", "-NonInteractive"]);
+    command.env("POWERSHELL_TELEMETRY_OPTOUT", "1").env("POWERSHELL_UPDATECHECK", "Off");
+    command
+}
+
+/// PowerShell from `PATH`, or else unpacked into `scratch`.
+fn find_powershell(scratch: &Path) -> Result<PathBuf, &'static str> {
+    let succeeds = |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
+    let starts = |program: &Path| succeeds(powershell(program).args(["-Command", "exit 0"]));
+    if starts(Path::new("pwsh")) {
+        return Ok("pwsh".into());
+    }
+    let archive = workspace().join(TOOLS).join("pwsh-linux-x64.tar.xz");
+    if !succeeds(Command::new("tar").arg("-xJf").arg(archive).current_dir(scratch)) {
+        return Err("pwsh is not on PATH, and no packed one can be unpacked");
+    }
+    let unpacked = scratch.join("pwsh/pwsh");
+    starts(&unpacked)
+        .then_some(unpacked)
+        .ok_or("the packed pwsh does not start; .ci/run names the libraries that it needs")
+}
+
+/// What the checker finds, or why it cannot run here.
+fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
+    let checker = workspace().join(TOOLS).join("check-commands.ps1");
+    if !checker.exists() {
+        return Err("check-commands.ps1 is missing");
+    }
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let program = find_powershell(scratch.path())?;
+    let input = scratch.path().join("snippets.json");
+    fs::write(&input, snippets.iter().flat_map(variants).collect::<Value>().to_string()).unwrap();
+    let output = powershell(&program).arg("-File").arg(checker).arg(input).arg("-Json").output().unwrap();
+    assert!(matches!(output.status.code(), Some(0 | 1)), "{}", String::from_utf8_lossy(&output.stderr));
+    let mut findings: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap();
+    findings.retain(|finding| {
+        let program = finding["command"].as_str().unwrap().split(' ').next().unwrap();
+        finding["rule"] != "command" || !ACCEPTED.contains(&program.trim_end_matches(".exe"))
+    });
+    Ok(findings)
+}
+
+#[test]
+fn the_checker_finds_nothing() {
+    let mut snippets = blocks();
+    let sources = ["cli/src", "sim/src", "validator/src", "scenarios"];
+    let inline: Vec<Snippet> =
+        sources.iter().flat_map(|folder| in_sentences(&workspace().join(folder))).collect();
+    assert!(
+        snippets.len() > 200 && inline.len() > 10,
+        "{} blocks, {} in sentences",
+        snippets.len(),
+        inline.len()
+    );
+    snippets.extend(inline);
+    // The control shows that the check can fail: its name lacks quotes. Its second line is accepted.
+    let text = "Start-ClusterGroup SQLG\nwinrm quickconfig".to_owned();
+    snippets.push(Snippet { id: "control".to_owned(), caption: String::new(), text });
+    match check(&snippets) {
+        Ok(findings) => {
+            let (control, real): (Vec<_>, Vec<_>) =
+                findings.iter().partition(|found| found["id"] == "control");
+            assert!(real.is_empty(), "{real:#?}");
+            assert!(!control.is_empty() && control.iter().all(|found| found["line"] == 1), "{control:#?}");
+        }
+        // Unlike `eprintln!`, this is shown when the test passes.
+        Err(why) => writeln!(stderr(), "skipped: the check of printed commands: {why}").unwrap(),
+    }
+}
+
+#[test]
+fn every_block_says_where_it_runs_and_is_printed_whole() {
+    for Snippet { id, caption, text } in blocks() {
+        assert!(caption.contains("in Windows PowerShell as administrator on "), "{id}: {caption}");
+        let printed = callboard(&["explain", &id]).out;
+        assert!(text.lines().all(|line| printed.contains(&format!("{line}\n"))), "{printed}");
+        assert!(printed.contains("'Tonight''s"), "{id} does not say how to write an apostrophe");
+    }
+}
