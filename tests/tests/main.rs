@@ -14,6 +14,7 @@ mod diff;
 mod events;
 mod expectations;
 mod explain;
+mod explain_answers;
 mod explain_estate;
 mod fidelity;
 mod files_kept;
@@ -39,7 +40,7 @@ mod oracle;
 mod outputs;
 mod peers;
 mod placement;
-
+mod printed_commands;
 mod promises;
 mod replay;
 mod rule_pages;
