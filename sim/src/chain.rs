@@ -48,7 +48,7 @@ pub enum Ends {
     AtHorizon,
 }
 
-/// What came of it.
+/// The result.
 #[derive(Debug, Clone)]
 pub struct ChainOutcome {
     /// The state just before the first line.
@@ -70,7 +70,7 @@ pub struct Overtaken {
     pub at: SimTime,
 }
 
-/// Plays a chain.
+/// Simulates a chain.
 pub fn play(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
     let mut world = World::new(&chain.scenario);
     let waits =

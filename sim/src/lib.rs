@@ -2,8 +2,8 @@
 //!
 //! Begin with
 //!
-//! * [`run::run`]: plays a scenario; [`run::Run::verdict`] says whether everything that it expects held.
-//! * [`chain::play`]: plays a what-if.
+//! * [`run::run`]: simulates a scenario; [`run::Run::verdict`] says whether everything that it expects held.
+//! * [`chain::play`]: simulates a what-if.
 //! * [`sweep::explore`]: looks for faults that break what an estate promises.
 //! * [`sample::simulated_run::RunSimulator`]: draws failures and repairs over years.
 //!

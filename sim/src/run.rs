@@ -82,13 +82,13 @@ impl Run {
     }
 }
 
-/// Plays a scenario to its horizon, and judges everything it expects. With [`Nominal`](crate::choices::Nominal) the
+/// Simulates a scenario to its horizon, and judges everything it expects. With [`Nominal`](crate::choices::Nominal) the
 /// scenario's own `[[choice]]` entries are followed; other choices decide alone.
 pub fn run(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe(scenario, choices, |_| {})
 }
 
-/// Plays a scenario and shows every state to `look`, the first one included.
+/// Simulates a scenario and shows every state to `look`, the first one included.
 pub fn observe(scenario: &Scenario, choices: &mut impl Choices, look: impl FnMut(&World)) -> Run {
     let world = World::new(scenario);
     match choices.is_textbook() {
@@ -97,12 +97,12 @@ pub fn observe(scenario: &Scenario, choices: &mut impl Choices, look: impl FnMut
     }
 }
 
-/// Plays a scenario to its horizon, from its start and by these choices alone.
+/// Simulates a scenario to its horizon, from its start and by these choices alone.
 pub fn run_from(start: World, scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(start, scenario, choices, |_| {})
 }
 
-/// Plays every health check, those that find nothing too: the same history at the price of simulated time. For
+/// Simulates every health check, those that find nothing too: the same history at the price of simulated time. For
 /// tests; [`run`] must give the same.
 pub fn run_every_poll(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(World::with_every_poll(scenario), scenario, choices, |_| {})
@@ -122,7 +122,7 @@ fn observe_from(
     playing.conclude()
 }
 
-/// A run while it is played, for drivers that have something to say between two steps.
+/// A run while it is simulated, for drivers that have something to say between two steps.
 pub(crate) struct Playing<'a> {
     scenario: &'a Scenario,
     pub(crate) world: World,
@@ -148,7 +148,7 @@ impl<'a> Playing<'a> {
         }
     }
 
-    /// Plays what is due next; false when nothing is, up to the horizon, or when the run is given up.
+    /// Simulates what is due next; false when nothing is, up to the horizon, or when the run is given up.
     pub(crate) fn play(&mut self, choices: &mut impl Choices) -> bool {
         let told = &mut self.told;
         if self.steps_left == 0 || !step_into(self.scenario, &mut self.world, choices, told) {

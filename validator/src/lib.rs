@@ -3,7 +3,7 @@
 //! Begin with
 //!
 //! * [`check::check`]: an estate, a scenario, a configuration file or a registry export in, a [`finding::Report`] out.
-//! * [`check::scenario`]: a scenario to play. [`check::Rehearsal::play`] gives a run with the verdict of `callboard run`.
+//! * [`check::scenario`]: a scenario to simulate. [`check::Rehearsal::play`] gives a run with the verdict of `callboard run`.
 //! * [`outcome::Outcome::of`]: the same for any scenario of a suite, also where Windows would refuse the estate.
 //! * [`what_if::read`]: an estate and orders or faults in, something for `callboard_sim::chain::play` out.
 //!

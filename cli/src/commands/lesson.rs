@@ -15,18 +15,18 @@ use crate::output::lesson::LessonV1;
 use crate::output::write_json;
 use crate::render;
 
-/// Teach: explain, ask for a prediction, play it, and explain what came
+/// Learn how a cluster behaves: predict a result, then see it simulated
 ///
-/// On a terminal it waits for each prediction. Elsewhere it prints the whole lesson with its questions. What comes of a
-/// question is played from the library at that moment.
+/// On a terminal, the lesson waits for each prediction. Otherwise it prints all its steps and questions. Every answer
+/// comes from a simulation.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// The lesson; without a name the lessons are listed
+    /// Name of the lesson (default: list the lessons)
     name: Option<String>,
-    /// Print the whole lesson and, at its end, every answer
+    /// Print the whole lesson, followed by the answers
     #[arg(long, requires = "name")]
     answers: bool,
-    /// How results are written
+    /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }
@@ -67,18 +67,18 @@ fn lesson(name: &str) -> Result<Lesson, Error> {
     }
 }
 
-/// What comes of each step's question, in the order of the steps.
+/// The answer to each step's question, in the order of the steps.
 fn answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
     let answer = |question| lessons::answer(&Library, question).map_err(|why| defect(name, &why.to_string()));
     lesson.steps.iter().map(|step| step.question.as_ref().map(answer).transpose()).collect()
 }
 
-/// A lesson that is broken teaches nothing wrong: it teaches nothing.
+/// A lesson that disagrees with the simulation is refused.
 fn defect(name: &str, why: &str) -> Error {
     Error::Unreadable { name: lessons::file(name), why: format!("the lesson has a defect: {why}") }
 }
 
-/// Explains, asks, waits, tells.
+/// Runs the lesson interactively.
 fn teach(
     lesson: &Lesson,
     answers: &[Option<Answer>],
@@ -92,16 +92,16 @@ fn teach(
         let (Some(question), Some(came)) = (&step.question, came) else { continue };
         render::lesson::question(question, &came.stage, out)?;
         let Some(predicted) = ask_for_prediction(question.choices.len(), asked, out)? else {
-            writeln!(out, "\nThe lesson ends here: {right} of {questions} predicted.")?;
+            writeln!(out, "\nLesson stopped. {right} of {questions} correct.")?;
             return Ok(());
         };
         questions += 1;
         right += usize::from(predicted == came.choice);
-        let told = if predicted == came.choice { "Right." } else { "Not so. What comes is this:" };
+        let told = if predicted == came.choice { "Correct." } else { "Not quite. This is what happens:" };
         writeln!(out, "\n   {told}")?;
         render::lesson::answer(question, came, out)?;
     }
-    writeln!(out, "\n{right} of {questions} predicted.")?;
+    writeln!(out, "\n{right} of {questions} correct.")?;
     Ok(())
 }
 
@@ -113,7 +113,7 @@ fn ask_for_prediction(
 ) -> Result<Option<usize>, Error> {
     let last = letter(choices - 1);
     loop {
-        write!(out, "\n   Your prediction, a to {last} (q leaves): ")?;
+        write!(out, "\n   Your prediction, a to {last} (q to quit): ")?;
         out.flush()?;
         let Some(line) = read_line(asked)? else { return Ok(None) };
         let word = line.trim().trim_end_matches([')', '.']).to_ascii_lowercase();
@@ -122,12 +122,12 @@ fn ask_for_prediction(
         }
         match (0..choices).find(|choice| word == letter(*choice).to_string()) {
             Some(choice) => return Ok(Some(choice)),
-            None => writeln!(out, "   That is none of the letters a to {last}.")?,
+            None => writeln!(out, "   Type a letter from a to {last}.")?,
         }
     }
 }
 
-/// What was typed; none at the end of the input. Longer lines are nobody's answer and are read in pieces.
+/// The next line; `None` at the end of the input. Very long lines are read in pieces.
 fn read_line(asked: &mut dyn BufRead) -> Result<Option<String>, Error> {
     const LONGEST: u64 = 1024;
     let mut bytes = Vec::new();

@@ -228,7 +228,7 @@ fn hop(estate: &Estate, row: &Row) -> HopV1 {
             }
         }),
         token_path: way.as_ref().and_then(words::token_path),
-        seen: seen(&row.followed),
+        seen: seen(estate, &row.followed),
         remedies: row.remedies.iter().map(remedy).collect(),
         kdc_only: row.kdc_only.iter().map(remedy).collect(),
     }
@@ -288,11 +288,14 @@ fn step(step: &HopStep) -> StepV1 {
     }
 }
 
-fn seen(followed: &StoreAccess) -> Vec<SeenV1> {
+fn seen(estate: &Estate, followed: &StoreAccess) -> Vec<SeenV1> {
     let messages = match (followed.answer.connect, &followed.way) {
         (Connect::DeniedDcom, _) => vec![message::access_denied()],
         (Connect::Unavailable, _) => vec![message::server_unavailable()],
-        (Connect::Ok, Some(way)) => message::messages(&way.played),
+        (Connect::Ok, Some(way)) => message::messages_of_release(
+            &way.played,
+            estate.sql_server.map(callboard_sim::model::version::SqlVersion::year),
+        ),
         (Connect::Ok, None) => Vec::new(),
     };
     messages.into_iter().map(|message| SeenV1 { at: message.at, text: message.text }).collect()

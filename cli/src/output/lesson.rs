@@ -25,7 +25,7 @@ pub struct SummaryV1 {
     pub name: String,
     /// Its title.
     pub title: String,
-    /// What one can tell after it.
+    /// The question that it answers.
     pub about: String,
     /// How many questions it has.
     pub questions: usize,
@@ -38,20 +38,20 @@ pub struct WholeV1 {
     pub name: String,
     /// Its title.
     pub title: String,
-    /// What one can tell after it.
+    /// The question that it answers.
     pub about: String,
-    /// The statements of the source page it carries.
+    /// The statements of Microsoft's procedure that it demonstrates.
     pub sources: Vec<String>,
-    /// Its words.
+    /// The terms that it defines.
     pub terms: Vec<TermV1>,
     /// What it explains and asks.
     pub steps: Vec<StepV1>,
 }
 
-/// A word.
+/// A term.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct TermV1 {
-    /// The word.
+    /// The term.
     pub name: String,
     /// What it means.
     pub says: String,
@@ -79,7 +79,7 @@ pub struct QuestionV1 {
     pub done: Vec<FactV1>,
     /// What can be predicted.
     pub choices: Vec<ChoiceV1>,
-    /// What came; only with `--answers`.
+    /// The answer; only with `--answers`.
     pub answer: Option<AnswerV1>,
 }
 
@@ -92,14 +92,14 @@ pub struct ChoiceV1 {
     pub text: String,
 }
 
-/// What came.
+/// The simulated answer.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AnswerV1 {
     /// The letter of the prediction that came true.
     pub letter: char,
     /// The result, as runs name it.
     pub result: String,
-    /// The file that was played.
+    /// The file that was simulated.
     pub played: String,
     /// Its title.
     pub title: String,
@@ -116,11 +116,11 @@ pub struct AnswerV1 {
 pub struct FactV1 {
     /// When, since the start.
     pub t_ms: u64,
-    /// The same for people; of a delegation case the exchange.
+    /// The time as text; for a delegation case, the name of the exchange.
     pub at: String,
     /// The node it happened on, where it has one.
     pub node: Option<String>,
-    /// What.
+    /// What happened.
     pub text: String,
     /// The rules behind it.
     pub rules: Vec<String>,

@@ -1,4 +1,4 @@
-//! A lesson for people: what is explained, what is asked, and what came of it.
+//! A lesson as text: explanations, questions and answers.
 
 use std::io::{self, Write};
 
@@ -20,7 +20,7 @@ pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut 
     for (name, lesson) in lessons {
         writeln!(out, "{name:17} {}", lesson.title)?;
     }
-    writeln!(out, "\n`callboard lesson NAME` teaches one.")
+    writeln!(out, "\nTo start one: callboard lesson NAME")
 }
 
 /// The title and the words.
@@ -29,7 +29,7 @@ pub fn opening(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
     for line in wrapped(&lesson.about, WIDTH) {
         writeln!(out, "{line}")?;
     }
-    writeln!(out, "\nWords")?;
+    writeln!(out, "\nTerms")?;
     let column = lesson.terms.iter().map(|(name, _)| name.chars().count()).max().unwrap_or_default() + 2;
     for (name, says) in &lesson.terms {
         hanging(&format!("{name:column$}"), says, out)?;
@@ -48,16 +48,16 @@ pub fn step(number: usize, step: &LessonStep, out: &mut dyn Write) -> io::Result
 
 /// What a step asks, with who is where and what will be done.
 pub fn question(question: &Question, stage: &Situation, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\n{:MARGIN$}Who is there:", "")?;
+    writeln!(out, "\n{:MARGIN$}Setup:", "")?;
     for part in &stage.parts {
         hanging("  ", &printable(part), out)?;
     }
     if !stage.done.is_empty() {
-        writeln!(out, "\n{:MARGIN$}What is done:", "")?;
+        writeln!(out, "\n{:MARGIN$}Actions:", "")?;
     }
     for fact in &stage.done {
         let on = if fact.node.is_empty() { String::new() } else { format!("{}: ", fact.node) };
-        hanging(&format!("  {:>8}  ", fact.at), &printable(&format!("{on}{}", fact.text)), out)?;
+        hanging(&format!("  {:>12}  ", fact.at), &printable(&format!("{on}{}", fact.text)), out)?;
     }
     writeln!(out)?;
     indented(&wrapped(&format!("Question: {}", question.text), WIDTH - MARGIN), out)?;
@@ -72,7 +72,7 @@ pub fn answer(question: &Question, answer: &Answer, out: &mut dyn Write) -> io::
     let right = format!("{}) {}", letter(answer.choice), question.choices[answer.choice].text);
     indented(&wrapped(&right, WIDTH - MARGIN), out)?;
     writeln!(out)?;
-    hanging("played  ", &printable(&format!("{} ({})", asked_for(&answer.played), answer.title)), out)?;
+    hanging("file    ", &printable(&format!("{} ({})", asked_for(&answer.played), answer.title)), out)?;
     hanging("result  ", &printable(&answer.result), out)?;
     writeln!(out)?;
     timeline(&answer.timeline, out)?;
@@ -143,7 +143,7 @@ pub fn page(lesson: &Lesson, answers: &[Option<Answer>], shown: bool, out: &mut 
     if !shown {
         return writeln!(
             out,
-            "\nWrite your predictions down. `--answers` plays every question and shows what comes."
+            "\nWrite down your predictions. Then add `--answers` to simulate each question and see the result."
         );
     }
     writeln!(out, "\nAnswers")?;

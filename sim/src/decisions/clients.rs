@@ -1,5 +1,5 @@
-//! Clients reach packages through the SSIS service: the name, the door (DCOM), the store, and the documented
-//! double-hop rule. What a KDC would do is another question (`second_hop`).
+//! Clients reach packages through the SSIS service: the name, DCOM access, the store, and the documented double-hop
+//! rule. What a KDC would do is another question (`second_hop`).
 
 use crate::decisions::ssis;
 use crate::model::client::{Access, NameTarget, Rights};
@@ -70,6 +70,19 @@ impl Verdict {
             Verdict::MissingPackage => "missing-package",
         }
     }
+
+    /// Its name in sentences for people.
+    pub fn spoken(self) -> &'static str {
+        match self {
+            Verdict::Allowed => "allowed",
+            Verdict::DeniedDoubleHop => "denied (double hop)",
+            Verdict::DeniedDcom => "denied (DCOM access)",
+            Verdict::DeniedPermission => "denied (folder permissions)",
+            Verdict::Unavailable => "unavailable",
+            Verdict::WrongStore => "wrong package store",
+            Verdict::MissingPackage => "package not found",
+        }
+    }
 }
 
 /// What the client was told, and why.
@@ -91,7 +104,7 @@ pub struct Answer {
     pub location: Option<String>,
     /// Whether SQL Server sees an anonymous logon instead of the user.
     pub anonymous: bool,
-    /// Whether the node's DCOM permissions are not stated, so that the door was taken to be open.
+    /// Whether the node's DCOM permissions are not stated, so that access is assumed.
     pub dcom_not_stated: bool,
     /// Why, for people.
     pub detail: &'static str,
@@ -99,6 +112,17 @@ pub struct Answer {
     pub rules: &'static [&'static str],
     /// A package that the request has stored.
     pub saved: Option<(StoreId, PackageId)>,
+}
+
+impl Answer {
+    /// The verdict and its cause, for people. The cause already names the kind of a denial.
+    pub fn spoken(&self) -> String {
+        let verdict = match self.verdict {
+            Verdict::DeniedDoubleHop | Verdict::DeniedDcom | Verdict::DeniedPermission => "denied",
+            other => other.spoken(),
+        };
+        format!("{verdict}, because {}", self.detail)
+    }
 }
 
 /// Why, for people, and the rules that decided.
@@ -154,7 +178,7 @@ pub fn ask_for(
         location: None,
         anonymous: false,
         dcom_not_stated: false,
-        detail: "nothing answers under the name in the connect box",
+        detail: "no server answers at the name typed in Management Studio",
         rules: &["ssis:M-5"],
         saved: None,
     };
@@ -169,11 +193,11 @@ impl Attempt<'_> {
         self.answer
     }
 
-    /// Name, service, door.
+    /// Checks the name, the service and DCOM access.
     fn connect(mut self) -> Answer {
         let client = &self.estate.clients[self.answer.client];
         if client.node.is_some_and(|seat| self.world.nodes[seat].machine != Machine::On) {
-            return self.end(Verdict::Unavailable, "the computer the client sits at does not run", &[]);
+            return self.end(Verdict::Unavailable, "the client computer is not running", &[]);
         }
         let node = match client.connects_to.as_ref().map(|name| name.target) {
             Some(NameTarget::Node(node)) if self.world.nodes[node].machine == Machine::On => node,
@@ -186,7 +210,7 @@ impl Attempt<'_> {
         let Some((service, running)) = ssis_on(self.estate, self.world, node) else {
             return self.end(
                 Verdict::Unavailable,
-                "the name answers, but no SSIS service runs on that node",
+                "the server answers, but no SSIS service runs on that node",
                 &["ssis:M-5"],
             );
         };
@@ -198,7 +222,7 @@ impl Attempt<'_> {
                     self.answer.connect = Connect::DeniedDcom;
                     return self.end(
                         Verdict::DeniedDcom,
-                        "the node's DCOM permissions do not let this user in (Access is denied)",
+                        "the user has no DCOM access to SSIS on this node (Access is denied)",
                         &["ssis:S-20", "seed:036"],
                     );
                 }
@@ -239,7 +263,7 @@ impl Attempt<'_> {
             (None, None) => {
                 return self.end(
                     Verdict::Unavailable,
-                    "the configuration in force lists no SQL Server folder",
+                    "the loaded configuration lists no SQL Server folder",
                     &["ssis:S-15"],
                 );
             }
@@ -256,17 +280,17 @@ impl Attempt<'_> {
             self.answer.anonymous = true;
             return self.end(
                 Verdict::DeniedDoubleHop,
-                "SSIS and SQL Server are separate (virtual) servers and the client is a third computer: the service cannot pass the credentials on",
+                "SSIS cannot pass the user's credentials to SQL Server on another server (double hop)",
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
             );
         }
         let allowed_because: Grounds = match (same_server, seat == Some(node)) {
             (true, _) => {
-                ("SSIS and SQL Server are one virtual server: no second hop", &["seed:014", "ssis:S-22"])
+                ("SSIS and SQL Server count as one server (no double hop)", &["seed:014", "ssis:S-22"])
             }
-            (false, true) => ("the client sits on the SSIS host: one hop", &["seed:041", "ssis:S-21"]),
+            (false, true) => ("the client runs on the SSIS node (no double hop)", &["seed:041", "ssis:S-21"]),
             (false, false) => (
-                "the client sits on the SQL Server host: not blocked by the documented rule",
+                "the client runs on the SQL Server node, which Microsoft's double-hop rule does not block",
                 &["seed:041", "ssis:S-21"],
             ),
         };
@@ -285,10 +309,9 @@ impl Attempt<'_> {
                 "the SQL Server specified in the service configuration is not present or is not available",
                 &["ssis:S-15", "ssis:M-2"],
             )),
-            SqlTarget::Clustered { resource, .. } if !self.world.serving(self.estate, resource) => Err((
-                "SQL Server is not online, so the packages in msdb are unavailable",
-                &["seed:026", "ssis:M-2"],
-            )),
+            SqlTarget::Clustered { resource, .. } if !self.world.serving(self.estate, resource) => {
+                Err(("SQL Server, which holds msdb, is not online", &["seed:026", "ssis:M-2"]))
+            }
             SqlTarget::Clustered { resource, store } => {
                 let group_of = |resource: ResourceId| self.estate.resources[resource].group;
                 let same_server = running.by.is_some_and(|by| group_of(by) == group_of(resource));
@@ -298,7 +321,7 @@ impl Attempt<'_> {
                 if self.world.services[engine].is_none_or(|running| running.hung) =>
             {
                 Err((
-                    "the stand-alone instance the configuration names does not run",
+                    "the stand-alone instance in the configuration is not running",
                     &["ssis:S-15", "ssis:M-2"],
                 ))
             }
@@ -341,13 +364,17 @@ impl Attempt<'_> {
         let Some((store_path, place)) = meant.or_else(|| right.or(places.first()).cloned()) else {
             return self.end(
                 Verdict::Unavailable,
-                "the configuration in force lists no file system folder",
+                "the loaded configuration lists no file system folder",
                 &["ssis:S-16"],
             );
         };
         self.answer.location = Some(store_path);
         let Some(store) = place else {
-            return self.end(Verdict::Unavailable, "the store path in force names no folder", &["ssis:S-16"]);
+            return self.end(
+                Verdict::Unavailable,
+                "StorePath in the loaded configuration is not a folder",
+                &["ssis:S-16"],
+            );
         };
         self.answer.store = Some(store);
         let StoreKind::Folder { volume, exists, ref rights, .. } = self.estate.stores[store].kind else {
@@ -356,7 +383,7 @@ impl Attempt<'_> {
         if !exists || !self.world.reaches(self.estate, node, volume) {
             return self.end(
                 Verdict::Unavailable,
-                "the folder the configuration names cannot be reached on that node",
+                "that node cannot reach the folder in StorePath",
                 &["ssis:S-13", "ssis:S-16"],
             );
         }
@@ -364,7 +391,7 @@ impl Attempt<'_> {
             self.answer.anonymous = true;
             return self.end(
                 Verdict::DeniedDoubleHop,
-                "the package folder is on another computer: a second hop, which the service cannot make as the user",
+                "SSIS cannot pass the user's credentials to the package folder on another computer (double hop)",
                 &["seed:038", "ssis:S-21"],
             );
         }
@@ -373,12 +400,16 @@ impl Attempt<'_> {
         {
             return self.end(
                 Verdict::DeniedPermission,
-                "the folder's permissions do not give this user the right",
+                "the user lacks the required permission on the folder",
                 &["ssis:S-14", "seed:069"],
             );
         }
         let wrong = intended.is_some_and(|right| right != store);
-        self.packages(store, wrong, ("the folder is reachable and permitted", &["ssis:S-14", "ssis:S-16"]))
+        self.packages(
+            store,
+            wrong,
+            ("SSIS can reach the folder, and the user has permission", &["ssis:S-14", "ssis:S-16"]),
+        )
     }
 
     /// The store answers; whether it is the right one is another matter.
@@ -388,8 +419,8 @@ impl Attempt<'_> {
             self.answer.saved = package.map(|package| (store, package));
         } else if package.is_some_and(|package| !self.world.packages.contains(&(store, package))) {
             let detail = match wrong {
-                true => "the store in force is not the intended one and does not hold the package",
-                false => "the store does not hold the package",
+                true => "SSIS uses the wrong package store, and the package is not in it",
+                false => "the package is not in the package store",
             };
             return self.end(Verdict::MissingPackage, detail, &["ssis:S-16"]);
         }
@@ -399,7 +430,11 @@ impl Attempt<'_> {
                     StoreName::Msdb => &["ssis:S-15"],
                     StoreName::FileSystem => &["ssis:S-16"],
                 };
-                self.end(Verdict::WrongStore, "it works, on a store that is not the intended one", rules)
+                self.end(
+                    Verdict::WrongStore,
+                    "the loaded configuration points to another store than the intended one",
+                    rules,
+                )
             }
             false => self.end(Verdict::Allowed, allowed.0, allowed.1),
         }

@@ -21,7 +21,7 @@ pub struct Eligibility<'a> {
 /// What keeps a group from a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Exclusion {
-    /// The node is no member of the cluster.
+    /// The node is not a member of the cluster.
     NotAMember,
     /// It may not join for a while (`wsfc:W-NODE-10`).
     InQuarantine,

@@ -60,7 +60,7 @@ pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) 
 /// Nodes in the order in which a group goes through them, eligible or not.
 struct CandidateOrder {
     order: Vec<NodeId>,
-    /// Whether chance decides between equals.
+    /// Whether ties are broken at random.
     random: bool,
     rules: &'static [&'static str],
     cold: bool,

@@ -1,8 +1,8 @@
 //! When health checks are, what each of them sees, and the next one that can find something (`wsfc.md` section 6).
 //!
-//! LooksAlive, IsAlive, results of `sp_server_diagnostics` and renewals of a reservation all count from the moment
-//! the resource came online. None of them is an event while it finds nothing: [`next_finding`] looks ahead as long
-//! as nothing changes. [`Polls::Every`] plays each of them instead and must come to the same history.
+//! LooksAlive, IsAlive, results of `sp_server_diagnostics` and renewals of a reservation all count from the moment the
+//! resource came online. None of them is an event while it finds nothing: [`next_finding`] looks ahead as long as
+//! nothing changes. [`Polls::Every`] simulates each of them instead and must come to the same history.
 
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -13,7 +13,7 @@ pub use crate::world::diagnostics::{Polls, Seen};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
-/// A resource that is Online on a node whose Cluster service works is polled, except in maintenance modes 2 and 3.
+/// A resource that is Online on a node whose Cluster service works is checked, except in maintenance modes 2 and 3.
 fn is_polled(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     state.state == ResourceState::Online
@@ -61,7 +61,7 @@ fn renewal(estate: &Estate, resource: ResourceId) -> Option<Millis> {
     estate.resources[resource].is_disk().then_some(estate.cluster.disk_arb_interval)
 }
 
-/// Since when a poll has not returned, as of `at` (`wsfc:W-HP-06`).
+/// Since when a health check has not returned, as of `at` (`wsfc:W-HP-06`).
 pub fn stuck_since(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> Option<SimTime> {
     if let Polls::Every(seen) = &world.polls {
         return seen[resource].stuck_since;
@@ -175,7 +175,7 @@ fn candidates(estate: &Estate, world: &World, resource: ResourceId) -> Vec<SimTi
     let mut changes = vec![now];
     if let Some(health) = info.sql_health() {
         let silence = last_result(estate, world, resource, now).at + health.health_check_timeout;
-        // A poll at the very moment of a result already knows it.
+        // A health check at the very moment of a result already knows it.
         let result = next(phase, health.repeat_interval(), now) - Millis(1);
         changes.extend([silence.max(now), result.max(now)]);
     }
@@ -191,7 +191,7 @@ fn candidates(estate: &Estate, world: &World, resource: ResourceId) -> Vec<SimTi
     moments
 }
 
-/// The next health check of any kind: what [`Polls::Every`] plays.
+/// The next health check of any kind: what [`Polls::Every`] simulates.
 pub(crate) fn next_of_any(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
     if !is_polled(estate, world, resource) {
         return None;

@@ -17,19 +17,19 @@ pub struct Property {
 /// Every property that can be judged from one state.
 pub const ALWAYS: &[Property] = &[
     Property { name: "nothing runs on a node outside possible owners", violations: outside_possible_owners },
-    Property { name: "nothing stays online after the view lost quorum", violations: online_without_view },
+    Property { name: "nothing stays online after the cluster lost quorum", violations: online_without_view },
+    Property { name: "every cluster member has quorum, or is losing it", violations: view_without_votes },
     Property {
-        name: "every member of the view holds, or is losing, a majority",
-        violations: view_without_votes,
-    },
-    Property {
-        name: "a member that misses another one is about to agree on a view without it",
+        name: "a member that cannot reach another is about to remove it from cluster membership",
         violations: missed_for_ever,
     },
-    Property { name: "a pending resource has something due", violations: pending_without_timer },
-    Property { name: "whose Cluster service works is known of every node", violations: misjudged_nodes },
+    Property { name: "a pending resource has a scheduled event", violations: pending_without_timer },
     Property {
-        name: "a service runs for at most one resource, on the owner of its group",
+        name: "the state of the Cluster service is known for every node",
+        violations: misjudged_nodes,
+    },
+    Property {
+        name: "a service runs for at most one resource, on the owner node of its role",
         violations: stray_services,
     },
 ];
@@ -116,9 +116,9 @@ pub(crate) fn assert_may_run(estate: &Estate, world: &World, resource: ResourceI
     let name = || &estate.resources[resource].name;
     let owner = world.owner_of(estate, resource);
     let is_possible = estate.resources[resource].possible_owners.contains(owner);
-    assert!(is_possible, "`{}` runs outside its owners", name());
-    assert!(world.view.contains(owner), "`{}` runs on a node outside the view", name());
+    assert!(is_possible, "`{}` runs on a node that is not a possible owner", name());
+    assert!(world.view.contains(owner), "`{}` runs on a node that is not a cluster member", name());
     let stands =
         world.resources[resource].state != ResourceState::Online || world.providers_online(estate, resource);
-    assert!(stands, "`{}` became online while its providers are not", name());
+    assert!(stands, "`{}` came online before its dependencies", name());
 }

@@ -13,7 +13,7 @@ pub fn witness_usable(estate: &Estate, world: &World) -> bool {
     })
 }
 
-/// Whether a challenger may win the witness, whatever state its resource was left in.
+/// Whether another node may win arbitration for the witness, whatever state its resource was left in.
 fn may_be_won(estate: &Estate, world: &World) -> bool {
     estate
         .cluster
@@ -148,7 +148,7 @@ pub enum VoteResult {
 pub struct WitnessStanding {
     /// The node that owns it, while it may vote.
     pub holder: Option<NodeId>,
-    /// Whether a challenger may win it.
+    /// Whether another node may win arbitration for it.
     pub may_be_won: bool,
 }
 

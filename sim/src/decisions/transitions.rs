@@ -6,7 +6,7 @@ use crate::world::reason::Reason;
 /// What it takes to go from one state to another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Passage {
-    /// Part of the life of a resource.
+    /// A normal transition of a resource.
     Open,
     /// No Offline call and no failure: what it depends on was lost, or its node was.
     Lost,

@@ -129,7 +129,8 @@ impl Account {
         }
     }
 
-    /// Whether tickets can be made out to it: it needs an SPN (`delegation:D-13`), which Samba forgives computers.
+    /// Whether tickets can be issued for it: it needs an SPN (`delegation:D-13`), except for computer accounts on
+    /// Samba.
     pub fn is_service(&self, mode: Mode) -> bool {
         !self.spns.is_empty() || (mode.is_samba() && self.kind.is_computer())
     }

@@ -3,7 +3,7 @@
 use super::refusal::{KrbError, Refusal};
 use super::ticket::Ticket;
 
-/// What became of a ticket at a service.
+/// What happened to a ticket at a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ApReply {
     /// One of the service's keys opens it.
@@ -19,7 +19,7 @@ pub fn ap_exchange(ticket: &Ticket, keys: &[String]) -> ApReply {
         Some(key) => ApReply::OpenedWith(key.clone()),
         None => ApReply::Refused(Refusal::kerberos(
             KrbError::KRB_AP_ERR_MODIFIED,
-            "the service cannot decrypt the ticket with its key: the SPN is on another account",
+            "the service cannot decrypt the ticket because its SPN belongs to another account",
             &["delegation:D-32"],
         )),
     }

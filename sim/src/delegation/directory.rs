@@ -11,7 +11,7 @@ pub struct Directory {
     pub accounts: Vec<Account>,
 }
 
-/// Who owns a name that tickets can be made out to.
+/// Who owns a name that tickets can be issued for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Owner<'a> {
     /// Nobody (`delegation:D-30`).

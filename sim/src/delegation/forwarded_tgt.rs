@@ -33,7 +33,7 @@ impl Kdc<'_> {
     /// The client asks for a forwarded TGT.
     pub fn forwarded_tgt(self, tgt: &Ticket) -> Reply {
         if !tgt.flags.forwardable {
-            let why = "a TGT that is not forwardable cannot be forwarded";
+            let why = "the user's TGT is not forwardable";
             let rules = &["delegation:D-05", "delegation:D-06"];
             return Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, rules).into();
         }

@@ -64,7 +64,7 @@ pub struct MiddleService {
     pub spn: String,
     /// The accounts whose keys its process can use.
     pub keys: Vec<String>,
-    /// The account whose TGT it uses to go on.
+    /// The account whose TGT it uses for the next connection.
     pub acts_as: String,
     /// What it asks for in S4U2Self; without a word, itself.
     pub s4u2self_spn: Option<String>,
@@ -72,7 +72,7 @@ pub struct MiddleService {
     pub resource_based: bool,
     /// Whether DCOM lets the client in (`delegation:D-54`).
     pub lets_in: bool,
-    /// Whether it uses the client's identity when it goes on (`delegation:D-53`).
+    /// Whether it uses the client's identity for the next connection (`delegation:D-53`).
     pub impersonates: bool,
 }
 
@@ -138,14 +138,14 @@ impl TargetService {
     }
 }
 
-/// The way the front service goes on.
+/// How the middle service delegates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Mechanism {
     /// With the TGT the client sent.
     ForwardedTgt,
-    /// With the client's ticket as evidence.
+    /// With the client's service ticket.
     S4u2Proxy,
-    /// With a ticket to itself as evidence.
+    /// With a ticket from S4U2Self.
     S4u2SelfS4u2Proxy,
     /// It stops at the ticket to itself.
     S4u2Self,
@@ -181,10 +181,10 @@ pub struct Hop {
     pub front: MiddleService,
     /// To what.
     pub back: TargetService,
-    /// The way the front service is to go on; without a word, the one Windows takes.
+    /// How the middle service delegates; by default, as Windows would.
     pub method: Option<Mechanism>,
     /// Whether NTLM is used where Windows would use it, however the client comes (`delegation:D-41`, `D-64`). Recorded
-    /// cases play the exchanges alone.
+    /// cases simulate the exchanges alone.
     pub negotiates: bool,
 }
 

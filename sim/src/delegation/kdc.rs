@@ -1,4 +1,4 @@
-//! A key distribution center: a directory, and whose rules are applied to it. Its exchanges are in rooms of their own.
+//! A key distribution center: a directory, and whose rules are applied to it. Each exchange has its own module.
 
 use super::account::Account;
 use super::directory::{Directory, Owner};
@@ -42,14 +42,16 @@ impl From<Refusal> for Reply {
 }
 
 impl<'a> Kdc<'a> {
-    /// The account that a ticket for `name` is made out to.
+    /// The account that a ticket for `name` is issued for.
     pub fn service(self, name: &str) -> Result<&'a Account, Refusal> {
         let unknown = |why, rules| Err(Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules));
         match self.directory.owner(name, self.mode) {
             Owner::One(account) | Owner::ByHost(account) => Ok(account),
-            Owner::Nobody => unknown("no account owns the SPN", &["delegation:D-30", "delegation:D-31"]),
+            Owner::Nobody => {
+                unknown("the SPN is not registered for any account", &["delegation:D-30", "delegation:D-31"])
+            }
             Owner::Several => {
-                unknown("more than one account owns the SPN: the KDC does not choose", &["delegation:D-33"])
+                unknown("the SPN is registered for more than one account", &["delegation:D-33"])
             }
         }
     }

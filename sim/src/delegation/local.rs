@@ -1,4 +1,4 @@
-//! Front and back service on one machine: no second hop, unless a name undoes it (`delegation:D-01` to `D-03`, `D-61`).
+//! Front and back service on one machine: no double hop, unless a name undoes it (`delegation:D-01` to `D-03`, `D-61`).
 
 use super::directory::{Directory, Owner};
 use super::hop::{SameMachine, TargetService};
@@ -26,7 +26,7 @@ pub fn local(directory: &Directory, mode: Mode, back: &TargetService, how: SameM
         Owner::Nobody | Owner::Several if how.loopback_check => Local::Refused(Refusal {
             error: ErrorCode::Sql(18452),
             ntstatus: None,
-            why: "the machine refuses NTLM to itself under a name that is not its own",
+            why: "the loopback check blocks NTLM to the same computer under another name",
             rules: &["delegation:D-03", "delegation:D-61"],
         }),
         Owner::Nobody | Owner::Several => Local::NoSecondHop(&["delegation:D-01", "delegation:D-03"]),

@@ -16,28 +16,36 @@ pub struct Message {
 }
 
 const SSMS: &str = "Management Studio";
-const SYSTEM_LOG: &str = "System log of the SSIS machine";
+const SYSTEM_LOG: &str = "System log of the SSIS node";
 const DC_LOG: &str = "System log of the domain controller";
 
 /// What is seen of a hop that failed: what the user sees first, then the logs.
 pub fn messages(played: &Played) -> Vec<Message> {
+    messages_of_release(played, None)
+}
+
+/// The same as [`messages`], in the words of a release of SQL Server, given by its year.
+pub fn messages_of_release(played: &Played, release: Option<u16>) -> Vec<Message> {
     let Some(step) = played.failed() else { return Vec::new() };
     let Some(refusal) = step.refusal() else { return Vec::new() };
     let mut seen = Vec::new();
-    seen.extend(at_the_user(played, step.kind, refusal.error));
+    seen.extend(at_the_user(played, step.kind, refusal.error, release));
     if step.kind == StepKind::S4u2Proxy && refusal.krb_error() == Some(KrbError::KDC_ERR_BADOPTION) {
         let status = refusal.ntstatus;
         let extended =
             status.map(|status| format!(", extended error 0x{:08x} ({})", status.code(), status.name()));
-        let text = format!("Kerberos event 3: KDC_ERR_BADOPTION (0xd){}", extended.unwrap_or_default());
+        let text = format!(
+            "Security-Kerberos event 3 (only with Kerberos logging on): KDC_ERR_BADOPTION (0xd){}",
+            extended.unwrap_or_default()
+        );
         seen.push(Message { at: SYSTEM_LOG, text, rules: refusal.rules });
     }
     if refusal.krb_error() == Some(KrbError::KRB_AP_ERR_MODIFIED) {
-        let text = "Kerberos event 4: KRB_AP_ERR_MODIFIED".to_owned();
+        let text = "Security-Kerberos event 4: KRB_AP_ERR_MODIFIED".to_owned();
         seen.push(Message { at: SYSTEM_LOG, text, rules: &["delegation:D-32"] });
     }
     if refusal.rules.contains(&"delegation:D-33") {
-        let text = "KDC event 11".to_owned();
+        let text = "Kerberos-Key-Distribution-Center event 11".to_owned();
         seen.push(Message { at: DC_LOG, text, rules: &["delegation:D-33"] });
     }
     seen
@@ -55,7 +63,19 @@ pub fn server_unavailable() -> Message {
     Message { at: SSMS, text: text.to_owned(), rules: &["ssis:M-5"] }
 }
 
-fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode) -> Option<Message> {
+/// Error 18452, whose text differs from SQL Server 2017 on.
+fn untrusted_domain(release: Option<u16>) -> String {
+    let (kind, note) = match release {
+        Some(release) if release < 2017 => ("Windows", ""),
+        Some(_) => ("Integrated", ""),
+        None => ("Integrated", " Before SQL Server 2017: \"Windows authentication\"."),
+    };
+    format!(
+        "The login is from an untrusted domain and cannot be used with {kind} authentication. (18452){note}"
+    )
+}
+
+fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode, release: Option<u16>) -> Option<Message> {
     let message = |text: &str, rules| Some(Message { at: SSMS, text: text.to_owned(), rules });
     match (kind, error) {
         (StepKind::ClientDcom, _) => Some(access_denied()),
@@ -63,10 +83,7 @@ fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode) -> Option<Mess
             "Cannot generate SSPI context. / The target principal name is incorrect.",
             &["delegation:D-32"],
         ),
-        (StepKind::BackLocal, ErrorCode::Sql(_)) => message(
-            "The login is from an untrusted domain and cannot be used with Windows authentication. (18452)",
-            &["delegation:D-61"],
-        ),
+        (StepKind::BackLocal, ErrorCode::Sql(_)) => message(&untrusted_domain(release), &["delegation:D-61"]),
         _ if played.arrival == Arrival::Anonymous => {
             let refusal = played.step(StepKind::BackNtlm).and_then(HopStep::refusal);
             let text = match refusal.map(|refusal| refusal.error) {
@@ -89,4 +106,16 @@ pub fn of_a_locked_door() -> Message {
 #[deprecated(note = "renamed: `server_unavailable`")]
 pub fn of_silence() -> Message {
     server_unavailable()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn error_18452_has_the_text_of_its_release() {
+        assert!(untrusted_domain(Some(2016)).ends_with("Windows authentication. (18452)"));
+        assert!(untrusted_domain(Some(2017)).ends_with("Integrated authentication. (18452)"));
+        assert!(untrusted_domain(None).contains("Before SQL Server 2017"));
+    }
 }

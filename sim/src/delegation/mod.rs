@@ -1,10 +1,10 @@
-//! How credentials travel: whether a service can go on to another server in the name of the user who came to it, and if
-//! not, who refuses, in which exchange, in which words.
+//! Delegation: whether a service can connect to another server as the user and, if not, which exchange fails with which
+//! error.
 //!
-//! [`play::play`] plays a [`hop::Hop`] against a [`directory::Directory`] as one of three KDCs would ([`mode::Mode`]).
-//! Each exchange of the protocols has a room of its own with a pure decision; every step of the result names the rules
-//! that decided it. This is what a KDC does: that Microsoft does not support delegation by the SSIS service at all is
-//! another statement (`delegation:D-71`, `D-77`), which stands beside it.
+//! [`play::play`] simulates a [`hop::Hop`] against a [`directory::Directory`] as one of three KDCs would
+//! ([`mode::Mode`]). Each exchange of the protocols has its own module with a pure decision; every step of the result
+//! names the rules that decided it. This is what a KDC does: that Microsoft does not support delegation by the SSIS
+//! service at all is another statement (`delegation:D-71`, `D-77`), which stands beside it.
 
 pub mod account;
 pub mod ap_exchange;

@@ -5,7 +5,7 @@ use super::directory::Directory;
 use super::hop::{Client, ImpersonationLevel, MiddleService};
 use super::refusal::{ErrorCode, Refusal};
 
-/// Who arrives when a server goes on without credentials.
+/// The account that a server sees when a service connects without credentials.
 pub const ANONYMOUS_LOGON: &str = "NT AUTHORITY\\ANONYMOUS LOGON";
 
 /// Whether a user can come by NTLM.
@@ -39,7 +39,7 @@ pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
     Refusal {
         error,
         ntstatus: None,
-        why: "the service has no credentials of the user to offer, so nobody in particular arrives",
+        why: "the service has no user credentials, so the server sees an anonymous logon",
         rules: &["delegation:D-41"],
     }
 }
@@ -47,7 +47,7 @@ pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
 /// Whether a service may do anything in its client's name on its own machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Impersonation {
-    /// It goes on in the client's name.
+    /// It connects as the client.
     AsClient,
     /// It does not try (`delegation:D-42`, `D-53`).
     AsItself,

@@ -1,4 +1,5 @@
-//! Plays a hop: the decision procedure, one exchange after the other. The decisions are in the rooms of the exchanges.
+//! Simulates a hop: the decision procedure, one exchange after the other. The decisions are in the modules of the
+//! exchanges.
 
 use super::ap_exchange::{ApReply, ap_exchange};
 use super::directory::Directory;
@@ -14,7 +15,7 @@ use super::s4u2proxy::S4u2Proxy;
 use super::step::{HopStep, StepKind, StepResult};
 use super::ticket::Ticket;
 
-/// Plays `hop` with what `directory` holds, by the rules of `mode`.
+/// Simulates `hop` with what `directory` holds, by the rules of `mode`.
 pub fn play(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
     match playing.go() {
@@ -24,7 +25,7 @@ pub fn play(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     playing.played
 }
 
-/// Plays a connection that stays on the user's own machine.
+/// Simulates a connection that stays on the user's own machine.
 pub fn play_local(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
     let user = playing.user();
@@ -34,7 +35,8 @@ pub fn play_local(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     playing.played
 }
 
-/// Plays a single hop: the user's own credentials go from the user's computer to the service that `hop` has in front.
+/// Simulates a single hop: the user's own credentials go from the user's computer to the service that `hop` has in
+/// front.
 pub fn play_single(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
     if playing.first_hop().is_ok() {
@@ -93,7 +95,7 @@ impl HopInProgress<'_> {
         let refusal = Refusal {
             error: ErrorCode::Hresult(0x8007_0005, "E_ACCESSDENIED"),
             ntstatus: None,
-            why: "the DCOM permissions of the service do not let the user in",
+            why: "the user has no DCOM access to the service",
             rules: &["delegation:D-54"],
         };
         let (user, spn) = (self.user(), self.hop.front.spn.clone());
@@ -148,7 +150,7 @@ impl HopInProgress<'_> {
         let refusal = Refusal {
             error: ErrorCode::Hresult(0x8007_0542, "ERROR_BAD_IMPERSONATION_LEVEL"),
             ntstatus: None,
-            why: "the client lets the service identify it, not act for it",
+            why: "the client allows the service to identify the user, but not to impersonate the user",
             rules: &["delegation:D-50", "delegation:D-52"],
         };
         let (front, user) = (self.hop.front.account.clone(), self.user());
@@ -201,7 +203,7 @@ impl HopInProgress<'_> {
         let reply = match came {
             ClientLogon::WithTicket { tgt, .. } => self.kdc.forwarded_tgt(tgt),
             ClientLogon::ByNtlm => Refusal::of_unknown_code(
-                "a client that came by NTLM has no TGT to forward",
+                "a client that logged on with NTLM has no TGT to forward",
                 &["delegation:D-04", "delegation:D-41"],
             )
             .into(),
@@ -228,7 +230,7 @@ impl HopInProgress<'_> {
         let resource_based = self.hop.front.resource_based;
         let reply = match &evidence {
             Some(evidence) => self.kdc.s4u2proxy(S4u2Proxy { own: &own, evidence, spn, resource_based }),
-            // Without evidence the request is an ordinary one, in the service's own name (`delegation:D-42`).
+            // Without the user's ticket the request is an ordinary one, in the service's own name (`delegation:D-42`).
             None => self.kdc.tgs_exchange(&own, spn, own.flags.forwardable),
         };
         let acting_as = evidence.map_or_else(|| own.client.clone(), |evidence| evidence.client);
@@ -254,7 +256,7 @@ impl HopInProgress<'_> {
         Ok(Arrival::As(ticket.client.clone()))
     }
 
-    /// A service that cannot go on in the name of a user who came by negotiation goes on without credentials
+    /// A service that cannot delegate for a user who logged on by negotiation connects without credentials
     /// (`delegation:D-41`). A ticket under the wrong key is not followed by NTLM (`delegation:D-32`).
     fn after_the_end(&mut self) {
         let second_hop = |kind| kind > StepKind::BackLocal && kind < StepKind::BackAccept;

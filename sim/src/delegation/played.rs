@@ -1,4 +1,4 @@
-//! What became of a hop.
+//! The result of a hop.
 
 use super::forwarded_tgt::Withheld;
 use super::hop::Mechanism;
@@ -17,7 +17,7 @@ pub enum Arrival {
     Never,
 }
 
-/// A hop that was played.
+/// A hop that was simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Played {
     /// The way the front service went on, when it came to that.

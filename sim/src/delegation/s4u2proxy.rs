@@ -7,7 +7,7 @@ use super::refusal::{KrbError, NtStatus, Refusal};
 use super::spn;
 use super::ticket::{Target, Ticket, TicketFlags};
 
-/// Whether the directory allows this service to go on to that one, whoever the user is.
+/// Whether the directory allows this service to delegate to that one, whoever the user is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Policy {
     /// The SPN is in the service's own list (`delegation:D-20`).
@@ -53,7 +53,7 @@ pub struct S4u2Proxy<'a> {
 }
 
 impl<'a> Kdc<'a> {
-    /// A service asks to go on in a user's name.
+    /// A service requests a ticket for a user.
     pub fn s4u2proxy(self, request: S4u2Proxy<'_>) -> Reply {
         match self.allows(request) {
             Ok((target, policy)) => self.ticket_for_user(request, target, policy),
@@ -61,7 +61,7 @@ impl<'a> Kdc<'a> {
         }
     }
 
-    /// In the order that decides which message is seen: the name, the evidence, the policy, the flag.
+    /// In the order that decides which message is seen: the name, the user's ticket, the policy, the flag.
     fn allows(self, request: S4u2Proxy<'_>) -> Result<(&'a Account, Policy), Refusal> {
         let target = self.service(request.spn)?;
         if !request.evidence.is_made_out_to(&request.own.client) {
@@ -102,7 +102,7 @@ impl<'a> Kdc<'a> {
 
     /// `delegation:D-26`.
     fn foreign_evidence(self) -> Refusal {
-        let why = "the user's ticket is made out to another account than the one that asks";
+        let why = "the user's ticket was issued for a different service account";
         let rules = &["delegation:D-26"];
         match self.mode {
             Mode::Windows => Refusal::of_unknown_code(why, rules),
@@ -115,17 +115,17 @@ impl<'a> Kdc<'a> {
         let (why, status, rules): (_, _, &'static [&'static str]) = match policy {
             Policy::Listed | Policy::ResourceBased => return None,
             Policy::EmptyList => (
-                "the service's list is empty, and it does not ask for resource-based delegation",
+                "msDS-AllowedToDelegateTo is empty, and the service does not request resource-based delegation",
                 NtStatus::STATUS_NOT_SUPPORTED,
                 &["delegation:D-20"],
             ),
             Policy::NotOnList => (
-                "the SPN is not in the service's list, and it does not ask for resource-based delegation",
+                "the SPN is not in msDS-AllowedToDelegateTo, and the service does not request resource-based delegation",
                 NtStatus::STATUS_NO_MATCH,
                 &["delegation:D-20", "delegation:D-27"],
             ),
             Policy::MayNotAct => (
-                "the SPN is not in the service's list, and the target's account does not let the service act",
+                "the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service",
                 NtStatus::STATUS_NOT_FOUND,
                 &["delegation:D-20", "delegation:D-22", "delegation:D-27"],
             ),

@@ -85,7 +85,7 @@ impl<'a> Kdc<'a> {
         }
         let service = self.service(spn)?;
         let Some(user) = self.directory.account(user) else {
-            let why = "no account has the user's name";
+            let why = "the user's account does not exist";
             return Err(Refusal::kerberos(KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN, why, &["delegation:D-14"]));
         };
         if user.is_disabled() {
@@ -96,14 +96,14 @@ impl<'a> Kdc<'a> {
             });
         }
         if !service.name.eq_ignore_ascii_case(&own.client) {
-            let why = "a service may ask for a ticket to itself only";
+            let why = "a service can request an S4U2Self ticket only for itself";
             return Err(Refusal::kerberos(KrbError::KRB_AP_ERR_BADMATCH, why, &["delegation:D-13"]));
         }
         Ok((service, user))
     }
 
     fn without_spn(self) -> Refusal {
-        let (why, rules) = ("an account without any SPN is no service", &["delegation:D-13"]);
+        let (why, rules) = ("the service account has no SPN", &["delegation:D-13"]);
         match self.mode {
             Mode::Windows => Refusal::of_unknown_code(why, rules),
             _ => Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules),

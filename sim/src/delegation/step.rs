@@ -34,7 +34,7 @@ pub enum StepKind {
     S4u2Proxy,
     /// The back service opens the ticket.
     BackAccept,
-    /// The front service goes on by NTLM.
+    /// The middle service falls back to NTLM.
     BackNtlm,
 }
 

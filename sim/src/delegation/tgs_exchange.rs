@@ -14,7 +14,7 @@ impl Kdc<'_> {
         };
         if asks_forwardable && !tgt.flags.forwardable {
             // RFC 4120 3.3.3 lets a KDC refuse this. What Windows does is not established; it is shown refusing too.
-            let why = "a forwardable ticket was asked for with a TGT that is not";
+            let why = "a forwardable ticket needs a forwardable TGT";
             return Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, &["delegation:D-06"]).into();
         }
         let flags = TicketFlags {

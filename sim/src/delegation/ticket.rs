@@ -1,6 +1,6 @@
 //! Tickets, as far as a refusal can depend on them.
 
-/// The flags of a ticket (RFC 4120 2.1, 5.3) that play a part.
+/// The flags of a ticket (RFC 4120 2.1, 5.3) that matter here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[allow(missing_docs, reason = "the names are the RFC's")]
 pub struct TicketFlags {

@@ -1,7 +1,7 @@
 //! One world for all those from which the same will happen.
 //!
-//! Times are told from a zero of their own, what can no longer matter is forgotten, and what is due is numbered anew.
-//! Two worlds with the same canonical form have the same future, and stand for each other.
+//! Times are made relative, what can no longer matter is forgotten, and what is due is renumbered. Two worlds with the
+//! same canonical form have the same future, and stand for each other.
 
 use crate::containers::sparse::Sparse;
 use crate::decisions::polls;
@@ -44,7 +44,7 @@ pub(crate) fn on_scale(now: SimTime, at: SimTime) -> SimTime {
     NOW + at.since(now) - now.since(at)
 }
 
-/// Failovers and restarts that will never count again are forgotten; the others are told on the scale of [`NOW`].
+/// Failovers and restarts that will never count again are forgotten; the others are made relative to [`NOW`].
 pub(crate) fn forget_histories(
     estate: &Estate,
     now: SimTime,

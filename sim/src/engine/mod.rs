@@ -1,4 +1,4 @@
-//! How a cluster behaves: [`step::step`] plays the next event, and is the only thing that changes a world.
+//! How a cluster behaves: [`step::step`] simulates the next event, and is the only thing that changes a world.
 //!
 //! Four layers, each of which calls only those below it: [`operator`], [`membership`], [`groups`], [`resources`]. What a
 //! layer above must know travels up as news, which [`step`] delivers when the layer below is done.

@@ -30,14 +30,14 @@ impl World {
         world
     }
 
-    /// The same without its script: a line is played when somebody schedules it.
+    /// The same without its script: a line is simulated when somebody schedules it.
     pub fn unscripted(scenario: &Scenario) -> World {
         let mut world = World::before_polls(scenario);
         arm_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    /// The same, with every health check played: only to be compared with a run that skips what finds nothing.
+    /// The same, with every health check simulated: only to be compared with a run that skips what finds nothing.
     pub fn with_every_poll(scenario: &Scenario) -> World {
         let mut world = World::before_polls(scenario);
         world.await_script(scenario);

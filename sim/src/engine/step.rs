@@ -18,13 +18,13 @@ use crate::world::choices::Choices;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Plays the next due event. `None` when nothing is due up to the horizon.
+/// Simulates the next due event. `None` when nothing is due up to the horizon.
 pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> Option<Step> {
     let mut told = Step::default();
     step_into(scenario, world, choices, &mut told).then_some(told)
 }
 
-/// The same for drivers that play many: what is told replaces what the step before it told. Whether anything was due.
+/// The same for drivers that simulate many: the records replace those of the previous step. Whether anything was due.
 pub fn step_into(
     scenario: &Scenario,
     world: &mut World,
@@ -40,8 +40,8 @@ pub fn step_into(
     true
 }
 
-/// Plays a line of the script at a moment, as if it were due then: after the health checks of that moment, which must
-/// have been played, and before everything else of it.
+/// Simulates a line of the script at a moment, as if it were due then: after the health checks of that moment, which
+/// must have been simulated, and before everything else of it.
 pub fn play_line_at(
     scenario: &Scenario,
     world: &mut World,
@@ -81,7 +81,7 @@ fn play(scenario: &Scenario, world: &mut World, choices: &mut impl Choices, told
     cx.note_settled();
 }
 
-/// What lower layers have told is decided on the higher ones.
+/// Higher layers act on the news from lower ones.
 fn hear(cx: &mut StepContext<'_>) {
     while let Some(news) = cx.next_news() {
         match news {

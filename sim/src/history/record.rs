@@ -61,11 +61,11 @@ pub struct Step {
     pub(crate) looked_back: bool,
     /// Whether there was anything to see.
     pub(crate) found_past: bool,
-    /// How much is told.
+    /// How much is recorded.
     pub(crate) detail: Detail,
     /// Groups whose resources changed, with the state they had before.
     pub(crate) touched: Vec<(GroupId, GroupState)>,
-    /// Services that ended, whatever is told.
+    /// Services that ended, whether or not that is recorded.
     pub(crate) services_ended: Vec<(ServiceId, Reason)>,
 }
 
@@ -75,7 +75,7 @@ impl Step {
         Step { detail, ..Step::default() }
     }
 
-    /// Nothing has been told yet.
+    /// Nothing has been recorded yet.
     pub(crate) fn clear(&mut self) {
         self.records.clear();
         self.services_ended.clear();
@@ -98,7 +98,7 @@ pub struct WindowsEvent {
 /// What happened.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RecordKind {
-    /// A line of the script was played.
+    /// A line of the script was simulated.
     Injected {
         /// Its verb.
         verb: Verb,
@@ -119,7 +119,7 @@ pub enum RecordKind {
         /// Its target.
         object: Object,
     },
-    /// Votes were counted or weighed anew.
+    /// Votes were counted or reassigned.
     VotesCounted {
         /// The weights.
         votes: Votes,
@@ -135,7 +135,7 @@ pub enum RecordKind {
         /// After.
         to: NodeState,
     },
-    /// Every survivor missed the node's heartbeats.
+    /// Every remaining node missed the node's heartbeats.
     NodeUnreachable {
         /// Which.
         node: NodeId,
@@ -202,7 +202,7 @@ pub enum RecordKind {
         /// Which.
         node: NodeId,
     },
-    /// A node waits in vain for enough votes to form the cluster.
+    /// A node has too few votes to form the cluster.
     FormingRefused {
         /// Which.
         node: NodeId,
@@ -228,17 +228,17 @@ pub enum RecordKind {
         /// Which.
         node: NodeId,
     },
-    /// The saved copy could not be written to a node.
+    /// The checkpoint could not be written to a node.
     CheckpointNotRestored {
         /// Which.
         checkpoint: CheckpointId,
     },
     /// A view without a majority tries to win the witness.
     ArbitrationStarted {
-        /// How long the challenger waits.
+        /// How long arbitration takes.
         wait: Millis,
     },
-    /// The challenger has the witness.
+    /// Arbitration for the witness was won.
     WitnessTaken,
     /// The members hold no majority; their Cluster services stop.
     QuorumLost {
@@ -304,7 +304,7 @@ pub enum RecordKind {
         /// Which group.
         group: GroupId,
     },
-    /// The failover budget is spent.
+    /// The failover threshold is reached.
     FailoverRefused {
         /// Which group.
         group: GroupId,
@@ -313,7 +313,7 @@ pub enum RecordKind {
         /// The limit.
         limit: u32,
     },
-    /// A resource's restarts are used up.
+    /// A resource has reached its restart threshold.
     RestartsExhausted {
         /// Which.
         resource: ResourceId,
@@ -342,7 +342,7 @@ pub enum RecordKind {
         /// Whether it is on now.
         on: bool,
     },
-    /// The saved copy was written over a node's values.
+    /// The checkpoint was written over a node's values.
     CheckpointRestored {
         /// Which.
         checkpoint: CheckpointId,

@@ -1,4 +1,4 @@
-//! Facts told to people and to programs: names instead of ids. Nothing is decided here.
+//! Records as text for people and programs: names instead of ids. Nothing is decided here.
 
 use crate::decisions::clients::Answer;
 use crate::history::record::{Object, Record, RecordKind};
@@ -192,10 +192,10 @@ fn told(estate: &Estate, record: &Record) -> Told {
             plain("refused", *object, "{to} {object} refused: {reason}").to(verb.info().name)
         }
         RecordKind::FaultEnded { verb, object } => {
-            plain("fault-ended", *object, "{to} {object} is over").to(verb.info().name)
+            plain("fault-ended", *object, "{to} {object} ends").to(verb.info().name)
         }
         RecordKind::VotesCounted { votes, held } => {
-            plain("votes-counted", Object::Cluster, "votes held: {to}").to(votes_held(*held, *votes))
+            plain("votes-counted", Object::Cluster, "quorum votes: {to}").to(votes_held(*held, *votes))
         }
         RecordKind::NodeStateChanged { node, from, to } => change(
             "node-state-changed",
@@ -205,7 +205,7 @@ fn told(estate: &Estate, record: &Record) -> Told {
             "{object} {from} -> {to}: {reason}",
         ),
         RecordKind::HeartbeatsLate { node } => {
-            plain("heartbeats-late", Object::Node(*node), "no sign of {object}: {reason}")
+            plain("heartbeats-late", Object::Node(*node), "no heartbeat from {object}: {reason}")
         }
         RecordKind::FormingFailed { node } => {
             plain("forming-failed", Object::Node(*node), "{object} does not form the cluster: {reason}")
@@ -213,7 +213,7 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::CheckpointNotRestored { checkpoint } => plain(
             "checkpoint-not-restored",
             Object::Checkpoint(*checkpoint),
-            "checkpoint {object} is not restored: {reason}",
+            "registry checkpoint {object} is not restored: {reason}",
         ),
         RecordKind::NodeUnreachable { node } => {
             plain("node-unreachable", Object::Node(*node), "{object} unreachable: {reason}")
@@ -226,38 +226,38 @@ fn told(estate: &Estate, record: &Record) -> Told {
             "network {object} {from} -> {to}: {reason}",
         ),
         RecordKind::NoNetwork { node, .. } => {
-            plain("no-network", Object::Node(*node), "{object} cannot take part: {reason}")
+            plain("no-network", Object::Node(*node), "{object} cannot be a cluster member: {reason}")
         }
-        RecordKind::NodePruned { node } => plain(
-            "node-pruned",
-            Object::Node(*node),
-            "{object} is pruned, its Cluster service stops: {reason}",
-        ),
+        RecordKind::NodePruned { node } => {
+            plain("node-pruned", Object::Node(*node), "{object} is removed from the cluster: {reason}")
+        }
         RecordKind::AddressLeftOffline { resource } => {
             plain("address-left-offline", Object::Resource(*resource), "{object} stays offline: {reason}")
         }
         RecordKind::ClusterServiceHung { node, action } => plain(
             "cluster-service-hung",
             Object::Node(*node),
-            "the Cluster service of {object} hangs, {to}: {reason}",
+            "the Cluster service on {object} hangs, and {to}: {reason}",
         )
         .to(action.text()),
         RecordKind::Unmonitored { group } => {
-            plain("unmonitored", Object::Group(*group), "{object} stays there unmonitored: {reason}")
+            plain("unmonitored", Object::Group(*group), "{object} keeps running unmonitored: {reason}")
         }
         RecordKind::MonitoredAgain { group } => {
             plain("monitored-again", Object::Group(*group), "{object} is monitored again: {reason}")
         }
         RecordKind::NodeQuarantined { node, until } => {
-            plain("node-quarantined", Object::Node(*node), "{object} quarantined {to}: {reason}")
+            plain("node-quarantined", Object::Node(*node), "{object} is quarantined until {more}: {reason}")
                 .to(format!("until {until}"))
+                .more(until.spoken())
         }
         RecordKind::JoinRefused { node, until } => {
-            plain("join-refused", Object::Node(*node), "{object} may not join {to}: {reason}")
+            plain("join-refused", Object::Node(*node), "{object} cannot join until {more}: {reason}")
                 .to(format!("until {until}"))
+                .more(until.spoken())
         }
         RecordKind::QuarantineEnded { node } => {
-            plain("quarantine-ended", Object::Node(*node), "{object} may join again: {reason}")
+            plain("quarantine-ended", Object::Node(*node), "{object} can join again: {reason}")
         }
         RecordKind::FormingRefused { node, held, votes } if record.reason == Reason::MayOnlyJoin => {
             plain("forming-refused", Object::Node(*node), "{object} does not form the cluster: {reason}")
@@ -270,16 +270,20 @@ fn told(estate: &Estate, record: &Record) -> Told {
         )
         .to(votes_held(*held, *votes)),
         RecordKind::ForcedQuorumEnded => {
-            plain("forced-quorum-ended", Object::Cluster, "the forced start is over: {reason}")
+            plain("forced-quorum-ended", Object::Cluster, "forced quorum ends: {reason}")
         }
-        RecordKind::ForcedPartitionMet { node } => {
-            plain("forced-partition-met", Object::Node(*node), "{object} had quorum and stops: {reason}")
-        }
+        RecordKind::ForcedPartitionMet { node } => plain(
+            "forced-partition-met",
+            Object::Node(*node),
+            "{object} stops its Cluster service although it had quorum: {reason}",
+        ),
         RecordKind::ArbitrationStarted { wait } => {
-            plain("arbitration-started", Object::Cluster, "witness challenged: {reason}")
+            plain("arbitration-started", Object::Cluster, "arbitration for the witness: {reason}")
                 .to(format!("challenge, {wait}"))
         }
-        RecordKind::WitnessTaken => plain("witness-taken", Object::Cluster, "witness taken: {reason}"),
+        RecordKind::WitnessTaken => {
+            plain("witness-taken", Object::Cluster, "arbitration for the witness won: {reason}")
+        }
         RecordKind::QuorumLost { held, votes, .. } => {
             plain("quorum-lost", Object::Cluster, "quorum lost, the Cluster service stops: {to}")
                 .to(votes_held(*held, *votes))
@@ -288,7 +292,7 @@ fn told(estate: &Estate, record: &Record) -> Told {
             plain("cluster-service-stopped", Object::Node(*node), "{object} leaves the cluster: {reason}")
         }
         RecordKind::StaleDatabase { node } => {
-            plain("stale-database", Object::Node(*node), "{object} may not form the cluster: {reason}")
+            plain("stale-database", Object::Node(*node), "{object} cannot form the cluster: {reason}")
         }
         RecordKind::ClusterFormed => plain("cluster-formed", Object::Cluster, "cluster formed: {reason}"),
         RecordKind::ResourceStateChanged { resource, from, to } => change(
@@ -306,7 +310,7 @@ fn told(estate: &Estate, record: &Record) -> Told {
             "{object} {from} -> {to}: {reason}",
         ),
         RecordKind::MoveStarted { group, to, .. } => {
-            plain("move-started", Object::Group(*group), "{object} leaves for {to}: {reason}")
+            plain("move-started", Object::Group(*group), "{object} starts to move to {to}: {reason}")
                 .to(node_name(estate, *to))
         }
         RecordKind::GroupMoved { group, from, to, cause } => change(
@@ -318,35 +322,40 @@ fn told(estate: &Estate, record: &Record) -> Told {
         )
         .more(cause_text(*cause)),
         RecordKind::NowhereToGo { group } => {
-            plain("nowhere-to-go", Object::Group(*group), "{object} has nowhere to go: {reason}")
+            plain("nowhere-to-go", Object::Group(*group), "{object} cannot fail over: {reason}")
         }
         RecordKind::FailoverRefused { group, count, limit } => {
-            plain("failover-refused", Object::Group(*group), "{object} {to}: {reason}")
+            plain("failover-refused", Object::Group(*group), "{object} does not fail over: {reason}")
                 .to(format!("failover {count} refused, {limit} allowed"))
         }
-        RecordKind::RestartsExhausted { resource, retry_at } => {
-            plain("restarts-exhausted", Object::Resource(*resource), "{object} {to}: {reason}")
-                .to(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}")))
-        }
+        RecordKind::RestartsExhausted { resource, retry_at } => plain(
+            "restarts-exhausted",
+            Object::Resource(*resource),
+            "{object} is not restarted{more}: {reason}",
+        )
+        .more(retry_at.map(|at| format!(" (next try at {})", at.spoken())).unwrap_or_default())
+        .to(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}"))),
         RecordKind::CallDeadlocked { resource } => plain(
             "call-deadlocked",
             Object::Resource(*resource),
-            "a call into the DLL of {object} deadlocked: {reason}",
+            "the resource DLL of {object} is deadlocked: {reason}",
         ),
         RecordKind::MonitorRestarted { node } => plain(
             "monitor-restarted",
             Object::Node(*node),
-            "resource monitor on {object} ended and restarted: {reason}",
+            "the Resource Hosting Subsystem (RHS) on {object} restarts: {reason}",
         ),
-        RecordKind::NameNotRegistered { resource } => {
-            plain("name-not-registered", Object::Resource(*resource), "{object} is not registered: {reason}")
-        }
+        RecordKind::NameNotRegistered { resource } => plain(
+            "name-not-registered",
+            Object::Resource(*resource),
+            "{object} is not registered in DNS: {reason}",
+        ),
         RecordKind::MaintenanceChanged { resource, on } => {
             let to = if *on { "on" } else { "off" };
             plain(
                 "maintenance-changed",
                 Object::Resource(*resource),
-                "maintenance of {object} {to}: {reason}",
+                "maintenance mode of {object} is {to}: {reason}",
             )
             .to(to)
         }
@@ -355,20 +364,20 @@ fn told(estate: &Estate, record: &Record) -> Told {
             Object::Entry(*entry),
             &datum(estate, *from),
             &datum(estate, *to),
-            "registry {from} -> {to}: {reason}",
+            "registry value {from} -> {to}: {reason}",
         ),
         RecordKind::CheckpointSaved { checkpoint } => {
-            plain("checkpoint-saved", Object::Checkpoint(*checkpoint), "checkpoint saved: {reason}")
+            plain("checkpoint-saved", Object::Checkpoint(*checkpoint), "registry checkpoint saved: {reason}")
         }
         RecordKind::CheckpointChanged { checkpoint, added: true } => plain(
             "checkpoint-added",
             Object::Checkpoint(*checkpoint),
-            "checkpoint registered: {object} ({reason})",
+            "registry checkpoint added: {object} ({reason})",
         ),
         RecordKind::CheckpointChanged { checkpoint, added: false } => plain(
             "checkpoint-removed",
             Object::Checkpoint(*checkpoint),
-            "checkpoint removed: {object} ({reason})",
+            "registry checkpoint removed: {object} ({reason})",
         ),
         RecordKind::RegistryEdited { entry, from, to } => change(
             "registry-edited",
@@ -378,9 +387,11 @@ fn told(estate: &Estate, record: &Record) -> Told {
             "registry edited {from} -> {to}: {reason}",
         ),
         RecordKind::FileEdited { file } => plain("file-edited", Object::File(*file), "file edited: {object}"),
-        RecordKind::ServiceStarted { service } if record.reason == Reason::AdoptedRunning => {
-            plain("service-started", Object::Service(*service), "service {object} taken over: {reason}")
-        }
+        RecordKind::ServiceStarted { service } if record.reason == Reason::AdoptedRunning => plain(
+            "service-started",
+            Object::Service(*service),
+            "the cluster takes over service {object}: {reason}",
+        ),
         RecordKind::ServiceStarted { service } => {
             plain("service-started", Object::Service(*service), "service {object} started: {reason}")
         }
@@ -399,26 +410,26 @@ fn told(estate: &Estate, record: &Record) -> Told {
             plain("package-finished", Object::Package(*package), "package {object} finished")
         }
         RecordKind::PackageLost { package, .. } => {
-            plain("package-lost", Object::Package(*package), "package {object} lost: {reason}")
+            plain("package-lost", Object::Package(*package), "package {object} interrupted: {reason}")
         }
         RecordKind::WitnessReachable { reachable } => {
             let to = if *reachable { "reachable" } else { "unreachable" };
-            plain("witness-reachable", Object::Cluster, "witness {to}").to(to)
+            plain("witness-reachable", Object::Cluster, "the witness is {to}").to(to)
         }
         RecordKind::PropertySet { object, property, value } => {
             plain("property-set", *object, "{object}: {to} ({reason})").to(format!("{property} = {value}"))
         }
         RecordKind::OnlineAttempted { group } => {
-            plain("online-attempted", Object::Group(*group), "{object} begins to come online")
+            plain("online-attempted", Object::Group(*group), "{object} starts to come online")
         }
         RecordKind::OfflineAttempted { group } => {
-            plain("offline-attempted", Object::Group(*group), "{object} begins to go offline")
+            plain("offline-attempted", Object::Group(*group), "{object} starts to go offline")
         }
         RecordKind::StartWaits { group, .. } => {
             plain("start-waits", Object::Group(*group), "{object} waits: {reason}")
         }
         RecordKind::LowerPrioritiesWait => {
-            plain("lower-priorities-wait", Object::Cluster, "groups of lower priorities wait: {reason}")
+            plain("lower-priorities-wait", Object::Cluster, "roles with a lower priority wait: {reason}")
         }
         RecordKind::GroupHeld { group } => {
             plain("group-held", Object::Group(*group), "{object} stays offline: {reason}")
@@ -426,12 +437,14 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::OnlineBlocked { group } => {
             plain("online-blocked", Object::Group(*group), "{object} stays offline: {reason}")
         }
-        RecordKind::MoveNotCompleted { group, to } => {
-            plain("move-not-completed", Object::Group(*group), "{object} does not get to {to}: {reason}")
-                .to(node_name(estate, *to))
-        }
+        RecordKind::MoveNotCompleted { group, to } => plain(
+            "move-not-completed",
+            Object::Group(*group),
+            "{object} does not finish its move to {to}: {reason}",
+        )
+        .to(node_name(estate, *to)),
         RecordKind::DrainMoveFailed { group } => {
-            plain("drain-move-failed", Object::Group(*group), "{object} cannot leave: {reason}")
+            plain("drain-move-failed", Object::Group(*group), "{object} cannot move off the node: {reason}")
         }
         RecordKind::NodeStatusChanged { node, from, to } => change(
             "node-status-changed",
@@ -451,7 +464,7 @@ fn told(estate: &Estate, record: &Record) -> Told {
     }
 }
 
-/// What a client asked for and what it got, with the way of its credentials where it arrived as nobody.
+/// A client's request and its answer, with the KDC's answer after an anonymous logon.
 fn answer_text(answer: &Answer, way: Option<&CredentialPath>) -> String {
     let action = match answer.request.action {
         RequestAction::List => "lists",
@@ -462,8 +475,7 @@ fn answer_text(answer: &Answer, way: Option<&CredentialPath>) -> String {
         Some(way) if answer.anonymous => format!("; KDC: {}", words::kdc(way)),
         _ => String::new(),
     };
-    let (target, connect, verdict) = (target_text(answer), answer.connect.name(), answer.verdict.name());
-    format!("{action} {target}: connect {connect}, {verdict}: {}{kdc}", answer.detail)
+    format!("{action} {}: {}{kdc}", target_text(answer), answer.spoken())
 }
 
 /// What a client asked for: the kind of store and, when it got that far, the location in force.

@@ -4,6 +4,7 @@ use crate::history::record::{RecordKind, WindowsEvent};
 use crate::model::cluster::{HangRecoveryAction, WitnessKind};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::service::ServiceKind;
 use crate::model::states::NodeStatus;
 use crate::world::links::NetworkState;
 use crate::world::reason::{Occasion, Reason};
@@ -13,7 +14,6 @@ use crate::world::{GroupState, LoadedFrom, MoveCause, NodeState, ResourceState, 
 pub(crate) const WHILE_WAITING: &[u16] = &[1061, 1553, 1554, 1561, 1573, 5398];
 
 pub(crate) const CLUSTER: &str = "FailoverClustering";
-const SSIS: &str = "SQLISService";
 const SCM: &str = "Service Control Manager";
 
 /// The events of a fact. `node` is where it happened, `members` who was in the cluster afterwards.
@@ -29,6 +29,7 @@ pub(crate) fn of(
             .flat_map(|node| ids.iter().map(move |id| WindowsEvent { source, id: *id, node }))
             .collect()
     };
+    let ssis = |ids: &[u16]| here(ssis_source(estate, what), ids);
     let everywhere = |id| members.iter().map(|node| WindowsEvent { source: CLUSTER, id, node }).collect();
     let because = |occasion| reason.events_when(occasion);
     use Occasion::*;
@@ -111,22 +112,36 @@ pub(crate) fn of(
         RecordKind::ServiceStarted { service }
             if estate.is_ssis(*service) && *reason != Reason::AdoptedRunning =>
         {
-            here(SSIS, &[256, 257])
+            ssis(&[256, 257])
         }
         RecordKind::ServiceStopped { .. } if *reason == Reason::MachineStopped => Vec::new(),
         RecordKind::ServiceStopped { service } => match because(ServiceStopped) {
-            [] if estate.is_ssis(*service) => here(SSIS, &[258, 259]),
+            [] if estate.is_ssis(*service) => ssis(&[258, 259]),
             [] => here(SCM, &[7036]),
             events => here(SCM, events),
         },
         RecordKind::ConfigurationRead { loaded, .. } => match loaded.source {
             LoadedFrom::Configured(_) => Vec::new(),
-            LoadedFrom::DefaultFile(_) => here(SSIS, &[274]),
-            LoadedFrom::BuiltIn { event, .. } => here(SSIS, &[because(DefaultsRead), &[event]].concat()),
+            LoadedFrom::DefaultFile(_) => ssis(&[274]),
+            LoadedFrom::BuiltIn { event, .. } => ssis(&[because(DefaultsRead), &[event]].concat()),
         },
-        RecordKind::PackageLost { .. } => here(SSIS, because(PackageLost)),
+        RecordKind::PackageLost { .. } => ssis(because(PackageLost)),
         _ => Vec::new(),
     }
+}
+
+/// The event source of the SSIS service has the number of its release. The star matches any, as in `Get-WinEvent`.
+fn ssis_source(estate: &Estate, what: &RecordKind) -> &'static str {
+    let release = match what {
+        RecordKind::ServiceStarted { service }
+        | RecordKind::ServiceStopped { service }
+        | RecordKind::ConfigurationRead { service, .. } => match estate.services[*service].kind {
+            ServiceKind::Ssis(release) => Some(release),
+            _ => None,
+        },
+        _ => estate.sql_server,
+    };
+    release.map_or("SQLISService*", |release| release.literals().event_source)
 }
 
 fn has_share_witness(estate: &Estate) -> bool {

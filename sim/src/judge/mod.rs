@@ -1,4 +1,4 @@
-//! Judges the `[expect]` table of a scenario while it is played.
+//! Judges the `[expect]` table of a scenario while it is simulated.
 
 pub mod promise;
 
@@ -145,7 +145,7 @@ fn judge_promises(
     }
     match (expected, judged.iter().find(|promise| !promise.held)) {
         (PromisesExpectation::Kept, _) => judged,
-        (PromisesExpectation::Broken, None) => vec![of_all(false, None, "all are kept".to_owned())],
+        (PromisesExpectation::Broken, None) => vec![of_all(false, None, "all promises are kept".to_owned())],
         (PromisesExpectation::Broken, Some(broken)) => {
             vec![of_all(true, broken.at, format!("{}: {}", broken.text, broken.detail))]
         }
@@ -235,9 +235,9 @@ fn judge_by(estate: &Estate, world: &World, timed: &TimedExpectation, watch: &St
         When::Within(at) => watch.intervals.iter().find(|interval| covers(interval, at)),
     };
     let detail = match (decided, watch.intervals.first()) {
-        (Some((from, _)), _) => format!("from {from}"),
-        (None, Some((from, Some(to)))) => format!("seen from {from} to {to}"),
-        (None, Some((from, None))) => format!("seen from {from}"),
+        (Some((from, _)), _) => format!("from {}", from.spoken()),
+        (None, Some((from, Some(to)))) => format!("seen from {} to {}", from.spoken(), to.spoken()),
+        (None, Some((from, None))) => format!("seen from {}", from.spoken()),
         (None, None) => format!("never seen; at the end: {}", state_text(estate, world, timed.what.subject)),
     };
     let at = decided.or(watch.intervals.first()).map(|interval| interval.0);
@@ -246,7 +246,7 @@ fn judge_by(estate: &Estate, world: &World, timed: &TimedExpectation, watch: &St
 
 fn judge_never(watch: &StateWatch<'_>) -> Judgement {
     let seen = watch.intervals.first().map(|interval| interval.0);
-    let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {at}"));
+    let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {}", at.spoken()));
     Judgement { text: watch.expected.text.clone(), held: seen.is_none(), at: seen, detail }
 }
 
@@ -257,7 +257,7 @@ fn judge_client(expected: &ClientExpectation, answers: &[Answered]) -> Judgement
             && expected.store.is_none_or(|store| store == answer.request.store)
     };
     let Some(Answered { at, answer, kdc }) = answers.iter().find(asked) else {
-        let detail = "no such request was made".to_owned();
+        let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };
     let held = answer.verdict.name() == expected.verdict
@@ -277,8 +277,8 @@ fn is_of_the_kdc(wanted: &str, came: &str) -> bool {
 fn judge_outage(expected: &OutageExpectation, log: &OutageLog) -> Judgement {
     let shown = |intervals: &[(SimTime, Option<SimTime>)]| -> String {
         let each = intervals.iter().map(|(from, to)| match to {
-            Some(to) => format!("{from} to {to}"),
-            None => format!("from {from} on"),
+            Some(to) => format!("{} to {}", from.spoken(), to.spoken()),
+            None => format!("from {} on", from.spoken()),
         });
         each.collect::<Vec<_>>().join(", ")
     };

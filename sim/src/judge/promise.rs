@@ -36,7 +36,7 @@ pub fn what_instead(estate: &Estate, world: &World, promise: &Promise) -> String
         Condition::Can { client, request } => {
             let answer = clients::ask(estate, world, *client, *request);
             let name = &estate.clients[*client].name;
-            format!("{name} is told {}: {}", answer.verdict.name(), answer.detail)
+            format!("request of {name}: {}", answer.spoken())
         }
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
@@ -100,7 +100,7 @@ impl<'a> PromiseWatch<'a> {
             .collect()
     }
 
-    /// A step has been played: what was missing until now was so at least until this moment.
+    /// A step has been simulated: what was missing until now was so at least until this moment.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         self.settle(world.now);
         self.missing = match holds(estate, world, self.promise) {
@@ -144,7 +144,8 @@ impl<'a> PromiseWatch<'a> {
             text: format!("promise: {}", self.promise.text),
             held: broken.is_none(),
             at: broken.as_ref().map(|(at, _)| *at),
-            detail: broken.map_or("kept".to_owned(), |(at, instead)| format!("broken at {at}: {instead}")),
+            detail: broken
+                .map_or("kept".to_owned(), |(at, instead)| format!("broken at {}: {instead}", at.spoken())),
         }
     }
 }

@@ -101,63 +101,63 @@ macro_rules! knobs {
 
 knobs! {
     CheckpointInitialCopy "checkpoint-initial-copy" AllowedValues::Words(&["owner-at-registration"]), "wsfc:W-CHK-06",
-        "what a checkpoint holds when it is added: the owner node's values at that moment";
+        "which values a new registry checkpoint starts with (those on the owner node)";
     CheckpointSaveLagMs "checkpoint-save-lag-ms" AllowedValues::Time(Millis::ZERO), "wsfc:W-CHK-11",
-        "how long a change below a checkpointed key takes to reach the saved copy";
+        "how long the cluster takes to save a registry change to the checkpoint";
     CleanLeaveLatencyMs "clean-leave-latency-ms" AllowedValues::Time(Millis(300)), "wsfc:W-HB-07",
-        "how long the others take to see that a node left cleanly";
+        "how long the other nodes take to detect that a node stopped cleanly";
     CoreGroupNext "core-group-next" AllowedValues::Words(&["next-node-id"]), "wsfc:W-Q-25",
-        "which node takes the core group when its owner is lost";
+        "which node takes over Cluster Group when its owner node is lost";
     CountNodeDown "count-node-down" BOOL_FALSE, "wsfc:W-FO-08",
-        "whether a failover caused by a lost node uses up the group's failover budget";
+        "whether a failover after the loss of a node counts toward the failover threshold";
     CountOperatorMoves "count-operator-moves" BOOL_FALSE, "wsfc:W-FO-08",
-        "whether an operator's move uses up the group's failover budget";
+        "whether a move by an administrator counts toward the failover threshold";
     DeadOwnerGroup "dead-owner-group" AllowedValues::Words(&["offline-on-survivor"]), "wsfc:W-PLC-07",
-        "what becomes of a group whose owner is lost and that no survivor may run";
+        "what happens to a role when its owner node is lost and no possible owner is up";
     DiskChallengeWait "disk-challenge-wait" AllowedValues::Time(Millis::seconds(6)), "wsfc:W-Q-17m",
-        "how long a node waits before it takes a disk reservation from a dead owner";
+        "how long disk arbitration takes after the owner node is lost";
     EvenVote2012 "even-vote-2012" AllowedValues::Words(&["two-nodes-only", "always", "never"]), "wsfc:W-Q-09",
-        "when Windows Server 2012 takes a vote away to make the number odd";
+        "when Windows Server 2012 removes a vote to make the total odd";
     FailbackCounts "failback-counts" BOOL_FALSE, "wsfc:W-FB-08",
-        "whether a failback uses up the group's failover budget";
+        "whether a failback counts toward the failover threshold";
     FailbackEndInclusive "failback-end-inclusive" BOOL_FALSE, "wsfc:W-FB-05",
-        "whether the hour FailbackWindowEnd still belongs to the window";
+        "whether the failback window includes the hour FailbackWindowEnd";
     FailoverWindow "failover-window" AllowedValues::Words(&["sliding", "since-last"]), "wsfc:W-FO-09",
         "how FailoverPeriod is measured";
     IsolateAfterDeadlock "isolate-after-deadlock" BOOL_TRUE, "wsfc:W-HP-08",
-        "whether a resource whose DLL deadlocked has a monitor process of its own from then on";
+        "whether a resource gets its own RHS process after its DLL deadlocks";
     ManualOnlineResetsCounter "manual-online-resets-counter" BOOL_TRUE, "wsfc:W-RST-12",
-        "whether an operator's online of a failed resource clears its restart count";
+        "whether bringing a failed resource online by hand resets its restart count";
     OfflineTimeoutResult "offline-timeout-result" AllowedValues::Words(&["offline", "failed"]), "wsfc:W-RES-07",
-        "what a resource is after the watchdog ended its offline";
+        "the state of a resource that times out while it goes offline";
     OrWait "or-wait" AllowedValues::Words(&["settle", "first"]), "wsfc:W-DEP-04",
-        "whether a dependent waits until every alternative has come online or finished failing";
+        "whether a resource with an OR dependency waits until every alternative is online or has failed";
     PausedNodeAllowsRestart "paused-node-allows-restart" BOOL_FALSE, "wsfc:W-NODE-06m",
         "whether a resource that fails on a paused node is restarted there";
     PriorityRelease "priority-release" AllowedValues::Words(&["not-pending"]), "wsfc:W-START-02",
-        "when groups of the next lower priority start: when no group of a higher one is pending";
+        "when roles of the next lower priority start (once no role of a higher priority is pending)";
     PrunePolicy "prune-policy" AllowedValues::Words(&["largest-clique"]), "wsfc:W-RG-05",
-        "which members stay when not all of them hear each other: the most that do, of equally many those with the lowest NodeIDs";
+        "which nodes stay when some cannot reach each other (the largest fully connected set; in a tie, the lowest NodeIDs)";
     ResetRestartCountOnMove "reset-restart-count-on-move" BOOL_TRUE, "wsfc:W-RST-08",
-        "whether a resource's restart count starts afresh on another node";
+        "whether the restart count of a resource is reset on another node";
     RestartWindow "restart-window" AllowedValues::Words(&["sliding", "anchored"]), "wsfc:W-RST-07",
         "how RestartPeriod is measured";
     ResumeFailback "resume-failback" AllowedValues::Words(&["policy", "no", "immediate"]), "wsfc:W-DRAIN-03",
-        "what becomes of drained groups when a node is resumed without saying so";
+        "whether drained roles fail back when a node is resumed without a failback option";
     RetryMode "retry-mode" AllowedValues::Words(&["series", "once"]), "wsfc:W-RST-10",
         "whether RetryPeriodOnFailure starts a new series of restarts or one attempt";
     RhsLayout "rhs-layout" AllowedValues::Words(&["shared", "per-group"]), "wsfc:W-HP-07",
-        "whether all resources of a node share a monitor process, or those of each group there";
+        "whether a node runs one RHS process for all resources, or one per role";
     ScmRecovery "scm-recovery" AllowedValues::Words(&["off", "on"]), "wsfc:W-GS-08",
-        "whether the SCM's own recovery action restarts a service before the cluster polls it";
+        "whether the Service Control Manager restarts a failed service before the next health check";
     ServiceAlreadyRunning "service-already-running" AllowedValues::Words(&["adopt", "fail"]), "wsfc:W-GS-02",
-        "what the online of a generic service does when the service already runs outside the cluster";
+        "what happens when a Generic Service comes online while its service already runs outside the cluster";
     SqlAgentRestartAction "sql-agent-restart-action" AllowedValues::Words(&["1", "2", "0"]), "wsfc:W-SQL-06",
-        "RestartAction of a SQL Server Agent resource that states none";
+        "the default RestartAction of a SQL Server Agent resource";
     StartTie "start-tie" AllowedValues::Words(&["owner-then-name"]), "wsfc:W-START-04",
-        "in which order groups of one priority start";
+        "the order in which roles of the same priority start";
     ThresholdExceededOthers "threshold-exceeded-others" AllowedValues::Words(&["keep", "offline"]), "wsfc:W-FO-07",
-        "what becomes of the healthy resources of a group that is not failed over: its budget is spent, or no node is left";
+        "whether healthy resources stay online when their role cannot fail over";
 }
 
 impl Assumption {

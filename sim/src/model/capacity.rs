@@ -1,4 +1,4 @@
-//! What nodes have to give and what resources need, in the owner's units.
+//! The capacity of nodes and the load of resources, in units of the user's choice.
 
 /// Amounts of each unit; `None` where nothing is stated.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

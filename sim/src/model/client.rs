@@ -25,24 +25,24 @@ pub struct Rights {
     pub write: bool,
 }
 
-/// A seat from which someone uses Management Studio.
+/// A user who runs Management Studio on a client computer.
 #[derive(Debug, Clone)]
 pub struct Client {
     /// Its name in the estate.
     pub name: String,
-    /// The computer it sits at.
+    /// The client computer.
     pub computer: String,
     /// That computer, when it is a cluster node.
     pub node: Option<NodeId>,
     /// The user.
     pub user: String,
-    /// What the user types in the connect box, and what it means.
+    /// The server name typed in Management Studio, and what it means.
     pub connects_to: Option<ConnectName>,
     /// The user's account, and how its credentials travel.
     pub credentials: hop::Client,
 }
 
-/// What a computer name in the connect box means.
+/// What a computer name in Management Studio means.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConnectName {
     /// As written.

@@ -27,10 +27,10 @@ pub struct Cluster {
     pub networks: IdVec<NetworkId, Network>,
     /// `ClusSvcRegroupTickInMilliseconds`, 50 to 1000 ms (`wsfc:W-RG-02`).
     pub regroup_tick: Millis,
-    /// `ClusSvcRegroupOpeningTimeoutInSeconds` + `ClusSvcRegroupStageTimeoutInSeconds`: what a silent
+    /// `ClusSvcRegroupOpeningTimeout` + `ClusSvcRegroupStageTimeout`: what a silent
     /// member costs a regroup (`wsfc:W-RG-03`).
     pub regroup_stage_limits: Millis,
-    /// `ClusSvcRegroupPruningTimeoutInSeconds`: what partial connectivity costs besides (`wsfc:W-RG-03`, `W-RG-04`).
+    /// `ClusSvcRegroupPruningTimeout`: what partial connectivity costs besides (`wsfc:W-RG-03`, `W-RG-04`).
     pub regroup_pruning_timeout: Millis,
     /// `QuorumArbitrationTimeMax` (`wsfc:W-RG-07`).
     pub quorum_arbitration_time_max: Millis,
@@ -142,7 +142,7 @@ pub struct Witness {
     pub resource: ResourceId,
     /// What it is.
     pub kind: WitnessKind,
-    /// How long a challenger waits before it has the witness.
+    /// How long arbitration for the witness takes.
     pub challenge: Millis,
 }
 
@@ -168,7 +168,7 @@ pub struct Node {
     pub subnet: u16,
     /// Its site, in lower case; always `None` below 2016 (`wsfc:W-HB-03`, `W-PLC-12`).
     pub site: Option<String>,
-    /// What it has to give: its own statement, else that for every node.
+    /// Its capacity: its own, else the default for all nodes.
     pub capacity: Units,
     /// Whether the node is part of the cluster when the scenario starts.
     pub starts_up: bool,

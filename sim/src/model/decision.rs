@@ -1,4 +1,4 @@
-//! What chance decides in a run.
+//! The random choices of a run.
 
 use super::time::Millis;
 

@@ -19,7 +19,7 @@ pub struct Expectations {
     pub clients: Vec<ClientExpectation>,
     /// Interruptions.
     pub outages: Vec<OutageExpectation>,
-    /// What becomes of the estate's promises.
+    /// What happens to the estate's promises.
     pub promises: Option<PromisesExpectation>,
 }
 
@@ -74,7 +74,7 @@ impl Subject {
 /// A state as an expectation words it: `Online@N2`, `Online (wrong-file)`, `Failed`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatePattern {
-    /// The vendor's state name.
+    /// Microsoft's state name.
     pub state: String,
     /// The node it must be on, when stated.
     pub node: Option<NodeId>,

@@ -54,7 +54,7 @@ impl AffinityKind {
         matches!(self, AffinityKind::DifferentNode | AffinityKind::DifferentFaultDomain)
     }
 
-    /// Whether it speaks of fault domains rather than nodes.
+    /// Whether it applies to fault domains rather than nodes.
     pub fn is_about_fault_domains(self) -> bool {
         matches!(self, AffinityKind::SameFaultDomain | AffinityKind::DifferentFaultDomain)
     }

@@ -42,7 +42,7 @@ ids! {
     ResourceId
     /// A Windows service on one node, clustered or not.
     ServiceId
-    /// A client seat.
+    /// A client.
     ClientId
     /// A registry value's name: key and value name, the same on every node.
     EntryId

@@ -39,7 +39,7 @@ pub struct After {
     pub word: &'static str,
     /// Only losses of nodes, or any fault.
     pub only_losses: bool,
-    /// The most of them; `None` is as many as are played.
+    /// The most of them; `None` is as many as are simulated.
     pub most: Option<usize>,
 }
 
@@ -59,7 +59,7 @@ impl After {
         Self::ALL.into_iter().find(|after| after.word == word)
     }
 
-    /// Whether a promise is to hold after so many faults; none at all are no occasion.
+    /// Whether a promise covers this many faults. It never covers zero.
     pub fn covers(self, faults: usize, only_losses: bool) -> bool {
         faults > 0 && self.most.is_none_or(|most| faults <= most) && (only_losses || !self.only_losses)
     }

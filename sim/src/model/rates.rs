@@ -1,4 +1,4 @@
-//! How often things break, and for how long: what is drawn when a whole life is sampled.
+//! Failure rates and repair times, for sampling.
 
 use super::ids::PackageId;
 use super::scenario::{Action, ServiceTarget};
@@ -38,7 +38,7 @@ pub struct Rates {
     pub manual_restart: Timing,
     /// How likely a failed resource that is restarted in place comes online.
     pub restart_success: Chance,
-    /// The work that goes on meanwhile, in the order of the file.
+    /// Recurring packages, in the order of the file.
     pub package_runs: Vec<PackageRuns>,
 }
 
@@ -64,7 +64,7 @@ pub struct Failure {
     pub strikes: Vec<Action>,
     /// What undoes it, where anything does.
     pub mends: Vec<Action>,
-    /// From the moment it is whole to its next failure.
+    /// From its last repair to its next failure.
     pub mttf: Timing,
     /// From its failure, or from the moment a crew is free, until it is repaired. What is over at once has none.
     pub mttr: Option<Timing>,

@@ -23,7 +23,7 @@ pub struct Checkpoint {
     pub key: String,
     /// The values at or below the key.
     pub covers: Vec<EntryId>,
-    /// The saved copy, parallel to `covers`; `None` takes the owner's values (`wsfc:W-CHK-06`).
+    /// The saved values, parallel to `covers`; `None` takes the owner's values (`wsfc:W-CHK-06`).
     pub copy: Option<Vec<Option<DataId>>>,
 }
 

@@ -64,7 +64,7 @@ pub struct Resource {
     pub starts_online: bool,
     /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
     pub persistent_state: bool,
-    /// Whether it refuses moves that are no failovers while it is online (`wsfc:W-MOVE-03`).
+    /// Whether it refuses planned moves while it is online (`wsfc:W-MOVE-03`).
     pub vetoes_moves: bool,
     /// The registry keys replicated with it when the scenario starts.
     pub checkpoints: Vec<CheckpointId>,
@@ -137,7 +137,7 @@ pub enum ResourceKind {
     },
     /// `SQL Server Agent`.
     SqlServerAgent,
-    /// A witness, or a type that is carried without behaviour of its own.
+    /// A witness, or a type that is carried without behavior of its own.
     Other,
 }
 

@@ -21,11 +21,11 @@ pub struct Scenario {
     pub later: Vec<Estate>,
     /// What happens, in order of time.
     pub script: Vec<ScriptStep>,
-    /// What chance decides; everything else takes its typical course.
+    /// Fixed outcomes of random choices; all others are typical.
     pub choices: Vec<Chosen>,
     /// What is expected.
     pub expect: Expectations,
-    /// Nothing after this moment is played.
+    /// Nothing after this moment is simulated.
     pub horizon: SimTime,
 }
 

@@ -54,7 +54,7 @@ impl NetworkIdentity {
     }
 }
 
-/// What a service is, told from its name.
+/// What a service is, derived from its name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceKind {
     /// The Integration Services service of a release.

@@ -1,4 +1,4 @@
-//! The SSIS service's configuration, and what right means.
+//! The SSIS service's configuration, and the intended one.
 
 use super::ids::{ContentId, FileId, ResourceId, ServiceId, StoreId};
 use super::ids::{IdVec, NodeId};

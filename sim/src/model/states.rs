@@ -17,7 +17,7 @@ impl ResourceState {
         matches!(self, ResourceState::OnlinePending | ResourceState::OfflinePending)
     }
 
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             ResourceState::Offline => "Offline",
@@ -41,7 +41,7 @@ pub enum GroupState {
 }
 
 impl GroupState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             GroupState::Online => "Online",
@@ -82,7 +82,7 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NodeState::Up => "Up",
@@ -119,7 +119,7 @@ impl NodeStatus {
         NodeStatus::AvoidPlacement,
     ];
 
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NodeStatus::Normal => "Normal",

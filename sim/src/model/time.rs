@@ -30,6 +30,21 @@ impl Millis {
     pub const fn times(self, times: u64) -> Millis {
         Millis(self.0.saturating_mul(times))
     }
+
+    /// For people: `32.6 s`, `60 s`, `15 min`, `1 h 5 s`. Nothing is rounded. Programs read the `Display` form.
+    pub fn spoken(self) -> String {
+        let seconds = |time: Millis| time.to_string().replace('s', " s");
+        if self <= Millis::minutes(1) {
+            return seconds(self);
+        }
+        let (hours, minutes, rest) = (self.0 / 3_600_000, self.0 / 60_000 % 60, self.0 % 60_000);
+        let parts = [
+            (hours > 0).then(|| format!("{hours} h")),
+            (minutes > 0).then(|| format!("{minutes} min")),
+            (rest > 0).then(|| seconds(Millis(rest))),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
 }
 
 impl Add for Millis {
@@ -39,7 +54,7 @@ impl Add for Millis {
     }
 }
 
-/// `41.6s`, `5s`, `0s`; whole hours and minutes from one minute on, as in `1h 0m 5s`.
+/// `41.6s`, `5s`, `0s`; whole hours and minutes from one hour on, as in `1h 0m 5s`.
 impl fmt::Display for Millis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (seconds, rest) = (self.0 / 1000, self.0 % 1000);
@@ -80,6 +95,11 @@ impl SimTime {
     /// How long after `earlier` this is; zero when it is not after.
     pub fn since(self, earlier: SimTime) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
+    }
+
+    /// The time since the start, as [`Millis::spoken`] writes it.
+    pub fn spoken(self) -> String {
+        Millis(self.0).spoken()
     }
 }
 
@@ -134,14 +154,14 @@ impl Timing {
 pub struct Usual {
     /// The typical value.
     pub time: Millis,
-    /// Whether it is drawn anew each time.
+    /// Whether it is drawn again each time.
     pub varies: bool,
 }
 
 impl fmt::Display for Usual {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let on_average = if self.varies { " on average" } else { "" };
-        write!(f, "{}{on_average}", self.time)
+        write!(f, "{}{on_average}", self.time.spoken())
     }
 }
 
@@ -158,6 +178,14 @@ mod tests {
         assert_eq!(shown(1_005), "1.005s");
         assert_eq!(shown(3_660_000), "1h 1m 0s");
         assert_eq!(shown(120_000), "120s");
+    }
+
+    #[test]
+    fn spoken_times_have_a_space_before_each_unit_and_no_empty_parts() {
+        assert_eq!(
+            [0, 32_600, 60_000, 60_001, 900_000, 3_605_000, 33_780_000].map(|ms| SimTime(ms).spoken()),
+            ["0 s", "32.6 s", "60 s", "1 min 0.001 s", "15 min", "1 h 5 s", "9 h 23 min"]
+        );
     }
 
     #[test]

@@ -75,65 +75,65 @@ macro_rules! verbs {
 
 verbs! {
     NodePowerOff "node-power-off" Node [], [],
-        "the node loses power: nothing on it says goodbye, the others notice by missed heartbeats",
+        "the node loses power; the other nodes detect it by missed heartbeats",
         Nodes ["wsfc:W-HB-02"];
     NodeStop "node-stop" Node [], ["how"],
-        "a clean stop: `how = \"cluster-service\"` (default, like Stop-ClusterNode, refused when it would cost quorum) or `\"shutdown\"` (the operating system shuts down)";
+        "stops a node cleanly: `how = \"cluster-service\"` (default; like Stop-ClusterNode, refused if quorum would be lost) or `\"shutdown\"` (Windows shuts down)";
     NodeStart "node-start" Node [], ["how"],
-        "`how = \"normal\"` (default), `\"force-quorum\"`, `\"prevent-quorum\"` or `\"clear-quarantine\"` (Start-ClusterNode): powers the node on if it is off, starts its automatic services and the Cluster service, which joins or forms";
-    NodeReboot "node-reboot" Node [], [], "an operating system shutdown followed by a start";
+        "starts the node if it is off, then its Cluster service (Start-ClusterNode): `how = \"normal\"` (default), `\"force-quorum\"`, `\"prevent-quorum\"` or `\"clear-quarantine\"`";
+    NodeReboot "node-reboot" Node [], [], "shuts Windows down and starts it again";
     Pause "pause" Node [], [],
-        "Suspend-ClusterNode: the node keeps its vote and its groups, and takes no others until it is resumed";
+        "pauses a node (Suspend-ClusterNode): it keeps its vote and its roles, but accepts no other roles";
     Resume "resume" Node [], ["failback"],
-        "Resume-ClusterNode: `failback = \"no\"`, `\"immediate\"` (what was drained comes back now) or `\"policy\"` (as each group's failback says)";
+        "resumes a paused node (Resume-ClusterNode): `failback = \"no\"`, `\"immediate\"` (drained roles return now) or `\"policy\"` (by each role's failback settings)";
     Drain "drain" Node [], ["to", "force"],
-        "Suspend-ClusterNode -Drain, 2012 and later: pauses the node and moves its groups to `to`, or each to the best other node; `force` stops what cannot be moved";
+        "pauses a node and moves its roles to `to`, or to the best possible node (Suspend-ClusterNode -Drain, 2012 and later); `force` stops roles that cannot move";
     NetworkCut "network-cut" Network [], ["between", "on"],
-        "a whole cluster network (`target`), a node's adapters (`target`, `on` one network or all), or what lies `between` two sides (nodes, sites or lists of them; `on` one network or all) stops carrying heartbeats",
+        "disconnects a cluster network or a node (`target`), or the link `between` two sides (nodes, sites or lists of them); `on` limits this to one network",
         Networks ["wsfc:W-HB-01"];
     NetworkHeal "network-heal" Network [], ["between", "on"],
-        "what was cut carries heartbeats again; without `target` and `between` everything does";
-    WitnessLoss "witness-loss" None [], [], "no node can reach the witness any more",
+        "reconnects what was cut; without `target` and `between`, everything";
+    WitnessLoss "witness-loss" None [], [], "no node can reach the witness",
         Witness ["wsfc:W-Q-11"];
     WitnessReturn "witness-return" None [], [],
-        "the witness can be reached again; the cluster takes it back at its next retry (WitnessRestartInterval)";
+        "the witness is reachable again; the cluster uses it after its next retry";
     ServiceKill "service-kill" Service [], ["node"],
-        "the service process ends by itself; the cluster sees it at its next health check, the SCM at once",
+        "the service crashes; the cluster detects it at the next health check",
         Services ["wsfc:W-GS-04"];
-    ServiceHang "service-hang" Service [], ["node", "lasts"], "the process runs but does not answer",
+    ServiceHang "service-hang" Service [], ["node", "lasts"], "the process keeps running but stops responding",
         Hangs ["wsfc:W-GS-03"];
-    DllHang "dll-hang" Resource [], [], "the next call into the resource DLL does not return",
+    DllHang "dll-hang" Resource [], [], "the next call to the resource DLL hangs",
         Hangs ["wsfc:W-HP-06"];
     DiskPathLoss "disk-path-loss" Resource [], ["node", "lasts"],
-        "a node, or every node without `node`, loses its path to a disk",
+        "`node` loses its path to a disk; without `node`, every node does",
         Disks ["wsfc:W-DISK-02"];
     DiskCorrupt "disk-corrupt" Resource [], [], "the file system on a disk is damaged",
         Disks ["wsfc:W-DISK-03"];
-    IpConflict "ip-conflict" Resource [], ["lasts"], "another host answers under the address",
+    IpConflict "ip-conflict" Resource [], ["lasts"], "another computer uses the same IP address",
         Addresses ["wsfc:W-IP-01"];
     DnsLoss "dns-loss" None [], ["lasts"], "no DNS server answers",
         Directory ["wsfc:W-NN-01"];
     AdLoss "ad-loss" None [], ["lasts"], "no domain controller answers",
         Directory ["wsfc:W-NN-01"];
-    Online "online" ResourceOrGroup [], [], "an operator brings a resource (with its providers) or a whole group online";
-    Offline "offline" ResourceOrGroup [], [], "an operator takes a resource (with its dependents) or a whole group offline";
-    Move "move" Group [], ["to"], "an operator moves a group to a node, or to the best possible one";
-    Fail "fail" Resource [], [], "the resource fails at this moment, as if its health check had just said so",
+    Online "online" ResourceOrGroup [], [], "brings a role online, or a resource and its dependencies";
+    Offline "offline" ResourceOrGroup [], [], "takes a role offline, or a resource and all that depend on it";
+    Move "move" Group [], ["to"], "moves a role to a node, or to the best possible node";
+    Fail "fail" Resource [], [], "the resource fails now, as after a failed health check",
         Resources ["wsfc:W-HP-05"];
-    Restart "restart" Resource [], [], "an operator takes a resource offline and brings it online again";
+    Restart "restart" Resource [], [], "takes a resource offline and brings it online again";
     Set "set" Anything ["property", "value"], [],
-        "changes a property of a running cluster, a node, a group or a resource; `property` is its key in an estate";
+        "changes a property of the running cluster, a node, a role or a resource; `property` is its key in the estate file";
     RegistryEdit "registry-edit" Node ["key"], ["value-name", "data"],
         "changes a registry value on one node; without `data` the value is deleted";
     FileEdit "file-edit" Path [], ["node", "from"],
-        "replaces a file by the one given with `from`; without it the file is deleted";
+        "replaces a file with the one in `from`; without `from` the file is deleted";
     CheckpointAdd "checkpoint-add" Resource ["key"], [],
-        "registers a registry key for replication with the resource, capturing the owner's values";
-    CheckpointRemove "checkpoint-remove" Resource ["key"], [], "ends the replication of a key";
+        "adds a registry checkpoint to a resource, with the values on the owner node";
+    CheckpointRemove "checkpoint-remove" Resource ["key"], [], "removes a registry checkpoint";
     PackageRun "package-run" Service ["package", "lasts"], ["node"],
-        "a package starts to run through the SSIS service, on the service's node";
+        "starts a package through the SSIS service, on the node that runs the service";
     ClientList "client-list" Client ["store"], ["package"],
-        "the client lists the packages of a store: `store = \"msdb\"` or `\"file-system\"`; with `package` it looks for that one";
+        "the client lists the packages in `store = \"msdb\"` or `\"file-system\"`; with `package`, it looks for that package";
     ClientLoad "client-load" Client ["store", "package"], [], "the client opens a package";
     ClientSave "client-save" Client ["store", "package"], [], "the client saves a package";
     Clock "clock" None ["time-of-day"], [], "sets the cluster's local time of day";
@@ -195,7 +195,7 @@ pub struct Setting {
     pub property: String,
     /// Its new value, as the file writes it.
     pub value: String,
-    /// Which estate follows on which, for every one that can be in force when the line is played.
+    /// Which estate follows on which, for every one that can be in force when the line is simulated.
     pub next: Vec<(EstateId, EstateId)>,
 }
 
@@ -276,7 +276,7 @@ pub enum StopKind {
     Reboot,
 }
 
-/// What becomes of drained groups when their node is resumed (`wsfc:W-DRAIN-03`).
+/// What happens to drained groups when their node is resumed (`wsfc:W-DRAIN-03`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResumeFailback {
     /// They stay where they are.

@@ -145,8 +145,10 @@ pub struct Literals {
     pub service_name: &'static str,
     /// The key that locates the configuration file, relative to HKLM.
     pub configuration_key: &'static str,
-    /// Whether the row is by pattern or a single sighting rather than documented.
+    /// Whether the registry key follows the pattern of earlier releases and is not confirmed. The names are confirmed.
     pub by_pattern: bool,
+    /// The source of the service's events in the Application log: `SQLISService130`.
+    pub event_source: &'static str,
 }
 
 macro_rules! literals {
@@ -162,6 +164,7 @@ macro_rules! literals {
                 r"\SSIS\ServiceConfigFile"
             ),
             by_pattern: $by_pattern,
+            event_source: concat!("SQLISService", $number),
         }
     };
 }
@@ -175,6 +178,7 @@ pub const LITERALS: [Literals; 10] = [
         service_name: "MsDtsServer",
         configuration_key: r"SOFTWARE\Microsoft\MSDTS\ServiceConfigFile",
         by_pattern: false,
+        event_source: "SQLISService",
     },
     literals!(Sql2008, "2008", "100", false),
     literals!(Sql2008R2, "2008 R2", "100", false),
@@ -191,6 +195,11 @@ impl SqlVersion {
     /// The release of that name, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
         LITERALS.iter().find(|row| row.name.eq_ignore_ascii_case(name.trim())).map(|row| row.version)
+    }
+
+    /// The year in its name.
+    pub fn year(self) -> u16 {
+        self.literals().name[..4].parse().expect("every name begins with a year")
     }
 
     /// Its words.
@@ -234,6 +243,8 @@ mod tests {
     fn literals_follow_the_number_of_the_release() {
         let row = SqlVersion::Sql2016.literals();
         assert_eq!(row.service_name, "MsDtsServer130");
+        assert_eq!(row.event_source, "SQLISService130");
+        assert_eq!(SqlVersion::Sql2005.literals().event_source, "SQLISService");
         assert_eq!(
             row.configuration_key,
             r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile"

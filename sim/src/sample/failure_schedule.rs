@@ -35,7 +35,7 @@ enum NextChange {
     PartIsMended(u16),
 }
 
-/// What nature does.
+/// A failure or a repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureOrRepair {
     /// Which failure.
@@ -45,7 +45,7 @@ pub(crate) struct FailureOrRepair {
 }
 
 impl<'a> FailureSchedule<'a> {
-    /// Everything is whole.
+    /// Everything works.
     pub(crate) fn new(study: &'a SampledEstate, random: &mut ChaCha12Rng) -> FailureSchedule<'a> {
         let rates = &study.scenario.estate.rates;
         let mut nature = FailureSchedule {
@@ -69,8 +69,8 @@ impl<'a> FailureSchedule<'a> {
         self.due.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
     }
 
-    /// What happens next, and the lines of the script that are to be played at that moment; nothing where all that would
-    /// break is broken.
+    /// What happens next, and the lines of the script that are to be simulated at that moment; nothing where all that
+    /// would break is broken.
     pub(crate) fn advance(
         &mut self,
         random: &mut ChaCha12Rng,
@@ -99,8 +99,8 @@ impl<'a> FailureSchedule<'a> {
         happens.then_some(FailureOrRepair { failure, strikes: turn == NextChange::Strikes })
     }
 
-    /// Whether anything came of it. What is repaired by itself does not break again before it is; what holds several things
-    /// down together does so whatever else befalls them.
+    /// Whether anything changed. A target with its own repair cannot fail again before that repair; a failure with a
+    /// joint repair keeps its targets down regardless of other failures.
     fn strike(
         &mut self,
         at: SimTime,
@@ -161,7 +161,7 @@ impl<'a> FailureSchedule<'a> {
         self.due.iter().all(|(.., turn)| *turn == NextChange::Strikes) && self.waiting.is_empty()
     }
 
-    /// From now on what is whole fails so many times as often; what has been drawn is drawn anew.
+    /// Multiplies the failure rates from now on and redraws the next failure times.
     pub(crate) fn hasten(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
         self.weights.pass(now, false, 0, self.rates);
         // What was scheduled ahead has already been weighed.
@@ -219,7 +219,7 @@ impl<'a> FailureSchedule<'a> {
 #[derive(Debug, Clone)]
 struct Weights {
     factor: f64,
-    /// Failures in a millisecond of all that is whole, at their true rates; while they are accelerated.
+    /// The total true failure rate per millisecond of all working components, while rates are accelerated.
     whole: f64,
     until: SimTime,
     logarithm: f64,

@@ -1,4 +1,4 @@
-//! Lengths of time as nature and schedules draw them.
+//! Random durations for failures, repairs and schedules.
 
 use rand::RngExt;
 use rand_chacha::ChaCha12Rng;

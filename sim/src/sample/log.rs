@@ -23,7 +23,7 @@ impl Log {
         Log { level, since: SimTime::START, outage, last_blow: None, tally: LifeTally::default() }
     }
 
-    /// Nature has done something.
+    /// A failure or a repair has happened.
     pub(crate) fn note(&mut self, blow: Option<FailureOrRepair>) {
         if let Some(blow) = blow.filter(|blow| blow.strikes) {
             self.last_blow = Some(blow.failure);

@@ -1,9 +1,8 @@
-//! Simulated years of an estate, with failures drawn at random: how often it fails, for how long, and of what.
+//! Simulated years of an estate, with random failures: how often it fails, for how long, and why.
 //!
-//! A run begins with everything working. [`failure_schedule`] decides what breaks and what is repaired and when, the engine what
-//! follows of it; a [`watch`] says what counts as available, [`work`] what becomes of packages that run meanwhile, and a [`tally`] adds
-//! up what was seen. Tallies are whole
-//! numbers, so that they come to the same in whatever order runs are added.
+//! A run begins with everything working. [`failure_schedule`] decides when things fail and are repaired, and the engine
+//! simulates the effects. A [`watch`] says what counts as available, [`work`] follows running packages, and a [`tally`]
+//! adds up the results. Tallies are whole numbers, so the order of the runs does not matter.
 
 pub mod estimate;
 mod failure_schedule;

@@ -19,7 +19,7 @@ use crate::world::queue;
 
 /// The cycles of one run, unless they are longer than runs can be.
 pub const CYCLES: u64 = 1000;
-/// The weighed milliseconds of a run are kept in parts of one: the squares of a million runs are whole numbers.
+/// Weighted milliseconds are fixed-point numbers, so the squares of a million runs add up exactly.
 const PARTS: f64 = 1024.0;
 /// A cycle in which more happens than this will not end.
 const MOST_TURNS: u64 = 100_000;
@@ -42,7 +42,7 @@ pub struct RareTally {
     pub runs: u64,
     /// Cycles.
     pub cycles: u64,
-    /// Hastened cycles in which service was lost.
+    /// Accelerated cycles in which service was lost.
     pub hits: u64,
     /// Cycles that were given up.
     pub given_up: u64,
@@ -92,7 +92,7 @@ impl<'a> Cycles<'a> {
             tally.cycles += 1;
             let mut hastened = life.clone();
             lost += self.simulate_accelerated_cycle(&mut hastened, &mut tally);
-            // The two courses draw different numbers.
+            // The two runs draw different numbers.
             life.random = hastened.random;
             goes_on = self.simulate_cycle(&mut life, |_, _| {});
         }
@@ -101,14 +101,14 @@ impl<'a> Cycles<'a> {
         (!life.is_stopped()).then_some(tally)
     }
 
-    /// Goes on until the cluster rests for the first time. Whether it came to that.
+    /// Runs until the cluster is first stable. Returns whether it got there.
     fn come_to_rest(&mut self, life: &mut SimulatedRun<'_>) -> bool {
         let mut turns = 0..MOST_TURNS;
         turns.by_ref().any(|_| is_fully_recovered(life) || !life.go_on(&mut self.memo, &mut self.told));
         is_fully_recovered(life)
     }
 
-    /// Goes on until something has broken, everything is whole again, and the cluster rests. Whether it came to that.
+    /// Runs until something has failed, everything is repaired and the cluster is stable. Returns whether it got there.
     fn simulate_cycle<'b>(
         &mut self,
         life: &mut SimulatedRun<'b>,
@@ -134,8 +134,7 @@ impl<'a> Cycles<'a> {
         let weight_before = life.nature.weight(life.now);
         let (factor, mut phase) = (self.factor, Phase::Natural);
         let ended = self.simulate_cycle(life, |life, broken| {
-            // Between the end of a rest and what follows of it nothing else may be drawn: what was drawn to look for a
-            // known course is drawn again.
+            // Nothing else may be drawn between a trigger and its effects: the draws of a cache lookup are repeated.
             if life.rests() && broken {
                 phase = phase.after(life, factor);
             }
@@ -182,7 +181,7 @@ impl Phase {
     }
 }
 
-/// With it the next blow is a failure as often as a repair.
+/// With it, a failure and a repair are equally likely to come next.
 fn factor(study: &SampledEstate) -> f64 {
     let failures = &study.scenario.estate.rates.failures;
     let all: f64 = failures.iter().map(|failure| 1.0 / failure.mttf.nominal().0 as f64).sum();

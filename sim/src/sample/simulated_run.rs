@@ -52,13 +52,13 @@ pub struct RunSimulator<'a> {
 }
 
 impl<'a> RunSimulator<'a> {
-    /// The runs of a study. What one has seen, the next need not play.
+    /// Simulates the runs of an estate, with a cache that they share.
     pub fn of(study: &'a SampledEstate) -> RunSimulator<'a> {
         let memo = (!canonical::tells_time(&study.scenario.estate)).then(Memo::default);
         RunSimulator { memo, ..RunSimulator::played(study) }
     }
 
-    /// The same runs, all of them played: for tests; [`RunSimulator::of`] must give the same.
+    /// The same runs, without the cache: for tests; [`RunSimulator::of`] must give the same.
     pub fn played(study: &'a SampledEstate) -> RunSimulator<'a> {
         let start = World::unscripted(&study.scenario);
         RunSimulator { study, start, told: Step::telling(Detail::Nothing), memo: None }
@@ -141,7 +141,7 @@ impl<'a> RunSimulator<'a> {
     }
 }
 
-/// How a run goes on: the engine plays it, or it rests in a state that is known.
+/// How a run continues: the engine simulates it, or it rests in a state that is known.
 #[derive(Clone)]
 enum Progress {
     Played(Box<World>),
@@ -164,7 +164,7 @@ pub(super) struct SimulatedRun<'a> {
     /// The last moment at which anything happened.
     pub(super) now: SimTime,
     steps: u64,
-    /// Lines that nature plays at one moment, and what was drawn widely on the way to an end: kept to be used again.
+    /// Reused buffers: the failures and repairs of one moment, and the wide draws of a cache lookup.
     lines: Vec<u16>,
     wide: Vec<Millis>,
 }
@@ -199,7 +199,7 @@ impl<'a> SimulatedRun<'a> {
         }
     }
 
-    /// What is due next, in the cluster or of nature. Whether anything was, up to the end of the run.
+    /// What is due next, in the cluster or in the failure schedule. Whether anything was, up to the end of the run.
     pub(super) fn go_on(&mut self, memo: &mut Option<Memo>, told: &mut Step) -> bool {
         match (&self.course, memo) {
             _ if self.is_stopped() => false,
@@ -218,7 +218,7 @@ impl<'a> SimulatedRun<'a> {
         }
     }
 
-    /// Plays what is due next.
+    /// Simulates what is due next.
     fn play(&mut self, told: &mut Step) -> bool {
         let scenario = &self.study.scenario;
         let Progress::Played(world) = &mut self.course else { return false };
@@ -294,7 +294,7 @@ impl<'a> SimulatedRun<'a> {
         self.course = Progress::Rests(state);
     }
 
-    /// Something ends a rest: what is known to follow follows, anything else is played.
+    /// Handles a trigger from the cache if possible, and simulates it otherwise.
     fn end_rest(&mut self, state: StateId, memo: &Memo) -> bool {
         let horizon = self.study.scenario.horizon;
         let next = self.open.iter().map(|open| open.due).min();
@@ -371,7 +371,7 @@ impl<'a> SimulatedRun<'a> {
         self.course = Progress::Rests(end.to);
     }
 
-    /// The engine plays what ends a rest.
+    /// The engine simulates what ends a rest.
     fn wake(&mut self, state: StateId, at: SimTime, trigger: Option<Trigger>, memo: &Memo) {
         let estate = &self.study.scenario.estate;
         let mut world = form::world(estate, memo.form(state), &self.history, &self.open, at);

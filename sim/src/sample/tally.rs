@@ -14,13 +14,13 @@ pub struct LifeTally {
     pub looked_well: u64,
     /// The interruptions: how long each was, and the failure that came last before it.
     pub outages: Vec<(Millis, Option<u32>)>,
-    /// What became of each package that was run again and again.
+    /// What happened to each package that was run again and again.
     pub work: Vec<LifeWork>,
     /// Steps of the engine.
     pub steps: u64,
 }
 
-/// What became of one package in a run.
+/// What happened to one package in a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct LifeWork {
     /// Runs that started.
@@ -46,15 +46,15 @@ pub struct Tally {
     pub looked_well: u128,
     /// How long interruptions were.
     pub outages: Histogram,
-    /// Of each failure, and last of none: how many interruptions came of it, and how long they were together.
+    /// For each failure, and last for no failure: the number of outages that it caused, and their total length.
     pub causes: Vec<(u64, u128)>,
-    /// What became of each package.
+    /// What happened to each package.
     pub work: Vec<WorkTally>,
     /// Steps of the engine.
     pub steps: u128,
 }
 
-/// What became of one package in many runs.
+/// What happened to one package in many runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct WorkTally {
     /// The sum of [`LifeWork::started`].

@@ -1,7 +1,7 @@
-//! Packages that run through the SSIS service while a run goes on (`ssis:D-02`).
+//! Packages that run through the SSIS service during a run (`ssis:D-02`).
 //!
-//! They decide nothing of what the cluster does. So no step of the engine is spent on them: which of them are lost, and
-//! which find no service, follows of when the service ran. At one moment packages come first, whatever ends or starts then.
+//! They do not affect the cluster. So no step of the engine is spent on them: which of them are lost, and which find no
+//! service, follows from when the service ran. At one moment packages come first, whatever ends or starts then.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -37,7 +37,7 @@ pub(in crate::sample) enum PackageChange {
 #[derive(Clone, Default)]
 pub(in crate::sample) struct Work<'a> {
     runs: Vec<Runs<'a>>,
-    /// What became of them, where somebody wants to know.
+    /// What happened to them, where somebody wants to know.
     told: Option<Vec<Record>>,
 }
 
@@ -51,7 +51,7 @@ struct Runs<'a> {
     under_way: Vec<PackageRun>,
     seen: LifeWork,
     stop: &'a AtomicBool,
-    /// The most records that are told.
+    /// The most records that are kept.
     most_told: usize,
 }
 
@@ -92,7 +92,7 @@ impl<'a> Work<'a> {
         Work { runs, told: None }
     }
 
-    /// From now on what becomes of packages is told.
+    /// From now on what happens to packages is recorded.
     pub(in crate::sample) fn tell(&mut self, most: usize) {
         self.told = Some(Vec::new());
         self.runs.iter_mut().for_each(|runs| runs.most_told = most);
@@ -142,7 +142,7 @@ impl<'a> Work<'a> {
         }
     }
 
-    /// A run ends: what became of each package, and what was told of it.
+    /// A run ends: what happened to each package, and what was told of it.
     pub(in crate::sample) fn end(mut self, at: SimTime) -> (Vec<LifeWork>, Vec<Record>) {
         self.runs.iter_mut().for_each(|runs| runs.go_on(at, &mut self.told));
         (self.runs.into_iter().map(|runs| runs.seen).collect(), self.told.unwrap_or_default())

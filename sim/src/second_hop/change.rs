@@ -110,23 +110,30 @@ impl Change {
     pub fn side_effect(&self) -> String {
         let everywhere = |accounts: &[String]| match accounts.len() {
             0 | 1 => "",
-            _ => "; every node that may run the service needs it (delegation:D-37)",
+            _ => "; every possible owner of the service needs this (delegation:D-37)",
         };
         match self {
             Change::Register { spn, .. } if spn.starts_with("RPCSS/") => {
-                "whatever else answers RPC under that name then gets tickets for the wrong key (delegation:D-32)".to_owned()
+                "other RPC services at that name then get tickets that they cannot decrypt (delegation:D-32)"
+                    .to_owned()
             }
             Change::Register { .. } => {
-                "the account must be the one the service runs as (delegation:D-31, delegation:D-32)".to_owned()
+                "the service must run as this account (delegation:D-31, delegation:D-32)".to_owned()
             }
             Change::List { accounts, .. } => {
-                format!("to this SPN only (delegation:D-20, delegation:D-27){}", everywhere(accounts))
+                format!(
+                    "allows delegation to this SPN only (delegation:D-20, delegation:D-27){}",
+                    everywhere(accounts)
+                )
             }
             Change::AllowToAct { accounts, .. } => {
-                format!("to every SPN of that account (delegation:D-22){}", everywhere(accounts))
+                format!(
+                    "allows delegation to every SPN of that account (delegation:D-22){}",
+                    everywhere(accounts)
+                )
             }
             Change::TrustToAuth { accounts } => format!(
-                "the service can then speak for users who never came to it (delegation:D-15, delegation:D-25){}",
+                "the service can then act as users who never connected to it (delegation:D-15, delegation:D-25){}",
                 everywhere(accounts)
             ),
             other => other.known_side_effect().to_owned(),
@@ -136,22 +143,22 @@ impl Change {
     fn known_side_effect(&self) -> &'static str {
         match self {
             Change::TrustForDelegation { .. } => {
-                "restricts no target: whoever holds the account can go anywhere as its users (delegation:D-04)"
+                "whoever controls the account can then act as its users on any server (delegation:D-04)"
             }
             Change::NotSensitive { .. } => {
-                "every service with a right to delegate may then act for the user (delegation:D-05)"
+                "every service with delegation rights can then act as the user (delegation:D-05)"
             }
             Change::NotProtected { .. } => {
                 "the user loses the other protections of the group (delegation:D-64)"
             }
             Change::TypeTheNode { .. } => {
-                "wrong as soon as the group moves to another node (delegation:D-26, delegation:D-37)"
+                "stops working when the role moves to another node (delegation:D-26, delegation:D-37)"
             }
-            Change::ComeByKerberos => "without a ticket the client does not come at all (delegation:D-40)",
-            Change::AskForwardable => "as Windows clients do (delegation:D-05)",
+            Change::ComeByKerberos => "the client then cannot connect without a ticket (delegation:D-40)",
+            Change::AskForwardable => "Windows clients do this by default (delegation:D-05)",
             Change::NoCredentialGuard => "the computer loses that protection (delegation:D-62)",
             Change::AllowImpersonate | Change::AllowDelegate => {
-                "what Management Studio asks for is not documented (delegation:D-50, delegation:D-75)"
+                "the level that Management Studio requests is not documented (delegation:D-50, delegation:D-75)"
             }
             Change::Register { .. }
             | Change::List { .. }
@@ -165,32 +172,32 @@ impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Change::Register { spn, account } => {
-                write!(f, "register `{spn}` for `{account}` and nobody else")
+                write!(f, "register `{spn}` for `{account}`, after removing it from any other account")
             }
             Change::List { accounts, spn } => {
-                write!(f, "list `{spn}` in msDS-AllowedToDelegateTo of {}", quoted(accounts))
+                write!(f, "add `{spn}` to msDS-AllowedToDelegateTo of {}", quoted(accounts))
             }
             Change::AllowToAct { account, accounts } => write!(
                 f,
-                "list {} in msDS-AllowedToActOnBehalfOfOtherIdentity of `{account}`",
+                "add {} to msDS-AllowedToActOnBehalfOfOtherIdentity of `{account}`",
                 quoted(accounts)
             ),
             Change::TrustToAuth { accounts } => {
                 write!(f, "set TRUSTED_TO_AUTH_FOR_DELEGATION on {}", quoted(accounts))
             }
             Change::TrustForDelegation { account } => write!(f, "set TRUSTED_FOR_DELEGATION on `{account}`"),
-            Change::NotSensitive { user } => write!(f, "take NOT_DELEGATED off `{user}`"),
-            Change::NotProtected { user } => write!(f, "take `{user}` out of Protected Users"),
+            Change::NotSensitive { user } => write!(f, "clear NOT_DELEGATED on `{user}`"),
+            Change::NotProtected { user } => write!(f, "remove `{user}` from Protected Users"),
             Change::TypeTheNode { .. } => {
-                f.write_str("type the name of the node on which the service runs in the connect box")
+                f.write_str("in Management Studio, connect to the name of the node that runs the service")
             }
-            Change::ComeByKerberos => f.write_str("let the client come by Kerberos"),
-            Change::AskForwardable => f.write_str("let the client ask for forwardable tickets"),
-            Change::NoCredentialGuard => f.write_str("switch Credential Guard off on the client"),
+            Change::ComeByKerberos => f.write_str("make the client use Kerberos"),
+            Change::AskForwardable => f.write_str("make the client request forwardable tickets"),
+            Change::NoCredentialGuard => f.write_str("turn off Credential Guard on the client"),
             Change::AllowImpersonate => {
-                f.write_str("let the client ask for the impersonation level impersonate")
+                f.write_str("make the client request the impersonation level impersonate")
             }
-            Change::AllowDelegate => f.write_str("let the client ask for the impersonation level delegate"),
+            Change::AllowDelegate => f.write_str("make the client request the impersonation level delegate"),
         }
     }
 }

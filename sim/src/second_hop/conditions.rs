@@ -1,4 +1,4 @@
-//! The documentation's two conditions: separate (virtual) servers, and a third computer. Each of the four cells is
+//! The documentation's two conditions: separate (virtual) servers, and a client on neither. Each of the four cells is
 //! tried in the model.
 
 use super::follow::follow;
@@ -20,7 +20,7 @@ pub struct Cell {
     pub separate: bool,
     /// Whether the user is at a computer that runs neither.
     pub third_computer: bool,
-    /// What came of it.
+    /// The result.
     pub answer: Answer,
 }
 

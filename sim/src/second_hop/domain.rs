@@ -151,7 +151,7 @@ fn names_of_a_machine(resource: &Resource) -> Option<String> {
     match &resource.kind {
         ResourceKind::SqlServer { identity: NetworkIdentity::Machine, virtual_server_name, .. } => {
             Some(format!(
-                "no account has the SPNs of SQL Server on `{virtual_server_name}`: it runs as the node, and what it registers at its start is not played (delegation:D-35)"
+                "no account has the SPNs of SQL Server on `{virtual_server_name}`: it runs as the computer account, and callboard does not simulate automatic SPN registration (delegation:D-35)"
             ))
         }
         _ => None,
@@ -170,7 +170,7 @@ fn nothing_stated(accounts: &[Account]) -> Option<String> {
             && !account.is_trusted_to_auth()
     };
     let nothing = accounts.iter().all(is_bare);
-    nothing.then(|| "no account has a right to delegate, as installation leaves it".to_owned())
+    nothing.then(|| "no account has delegation rights, which is the default after setup".to_owned())
 }
 
 fn folded(name: &str) -> String {

@@ -1,4 +1,4 @@
-//! Follows one seat to one store.
+//! Follows one client to one store.
 
 use super::domain;
 use super::names;
@@ -19,7 +19,7 @@ use crate::model::storage::StoreKind;
 use crate::model::version::WindowsVersion;
 use crate::world::World;
 
-/// What is known of the way from a seat to a store at a moment.
+/// What is known of the way from a client to a store at a moment.
 #[derive(Debug, Clone)]
 pub struct StoreAccess {
     /// The answer of the documented rules.
@@ -31,11 +31,11 @@ pub struct StoreAccess {
 /// The way of the credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CredentialPath {
-    /// What was played.
+    /// What was simulated.
     pub hop: Hop,
     /// Which kind of way it is.
     pub kind: CredentialPathKind,
-    /// What came of it.
+    /// The result.
     pub played: Played,
     /// The same over the network name, where both services are on one machine (`delegation:D-03`).
     pub over_the_name: Option<Played>,
@@ -44,11 +44,11 @@ pub struct CredentialPath {
 /// How far credentials must go.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CredentialPathKind {
-    /// The user sits at the SSIS host: the user's own credentials go to the store.
+    /// The user is on the SSIS node: the user's own credentials go to the store.
     FromTheHost,
     /// The service has the store on its own machine.
     OneMachine,
-    /// The service would have to go on in the user's name.
+    /// The service would have to delegate.
     SecondHop,
 }
 
@@ -59,14 +59,14 @@ impl CredentialPath {
     }
 }
 
-/// Follows a seat to a store.
+/// Follows a client to a store.
 pub fn follow(estate: &Estate, world: &World, mode: Mode, client: ClientId, target: Target) -> StoreAccess {
     let (store, meant) = target.meant();
     let request = Request { store, action: RequestAction::List, package: None };
     let answer = clients::ask_for(estate, world, client, request, meant);
     let way = match answer.connect {
         Connect::Ok => answer.store.and_then(|_| way_to(estate, world, mode, &answer, target)),
-        // What would come behind the door tells that the door is all there is to repair, or not.
+        // The steps after DCOM show whether granting access would be enough.
         Connect::DeniedDcom => way_to(estate, world, mode, &answer, target),
         Connect::Unavailable => None,
     };

@@ -1,4 +1,4 @@
-//! The second hop of an estate: which seat can reach which store in whose name, by the documented rule and by what a
+//! The double hop of an estate: which client can reach which store in whose name, by the documented rule and by what a
 //! KDC would do. The two are different answers to different questions and are never mixed (`delegation:D-77`).
 
 pub mod change;
@@ -15,5 +15,5 @@ pub mod table;
 pub mod target;
 pub mod words;
 
-/// The vendor's statement about delegation by this service (`delegation:D-71`, `D-72`).
+/// Microsoft's statement about delegation by this service (`delegation:D-71`, `D-72`).
 pub const NOT_SUPPORTED: &str = "not supported by Microsoft for this service";

@@ -1,4 +1,4 @@
-//! Where the groups are that matter to a second hop.
+//! Where the groups are that matter to a double hop.
 
 use crate::decisions::placement;
 use crate::model::estate::Estate;
@@ -60,7 +60,7 @@ impl Placement {
             format!("{} on {}", estate.groups[*group].name, estate.cluster.nodes[*node].name)
         };
         let places: Vec<String> = self.0.iter().map(place).collect();
-        if places.is_empty() { "no group with SSIS or SQL Server".to_owned() } else { places.join(", ") }
+        if places.is_empty() { "no role with SSIS or SQL Server".to_owned() } else { places.join(", ") }
     }
 }
 

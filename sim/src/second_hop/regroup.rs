@@ -5,7 +5,7 @@ use crate::model::estate::{Estate, in_priority_order, virtual_machines};
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 
-/// With the SSIS resource in the group of a SQL Server, and a name of that group in everybody's connect box. `None`
+/// With the SSIS resource in the group of a SQL Server, and a name of that group as every client's server name. `None`
 /// where that group has no network name.
 pub fn together(estate: &Estate, ssis: ResourceId, sql: ResourceId) -> Option<(Estate, ConnectName)> {
     let group = estate.resources[sql].group;
@@ -22,7 +22,8 @@ pub fn together(estate: &Estate, ssis: ResourceId, sql: ResourceId) -> Option<(E
     Some((changed, typed))
 }
 
-/// With the SSIS resource alone in a group of its own, on the node where it is, and that node in everybody's connect box.
+/// With the SSIS resource alone in a group of its own, on the node where it is, and that node as every client's server
+/// name.
 pub fn apart(estate: &Estate, ssis: ResourceId, node: NodeId) -> Estate {
     let mut changed = estate.clone();
     let old = changed.resources[ssis].group;

@@ -15,12 +15,12 @@ use crate::model::ids::*;
 use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
-/// A change and what came of it.
+/// A change and its effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Remedy {
     /// What is changed.
     pub change: String,
-    /// What came of it when it was tried, and what else it does.
+    /// Its simulated result, and its side effects.
     pub effect: String,
 }
 
@@ -39,7 +39,7 @@ pub struct Denied<'a> {
     pub client: ClientId,
     /// For what.
     pub target: Target,
-    /// What came of it.
+    /// The result.
     pub followed: &'a StoreAccess,
 }
 
@@ -61,10 +61,14 @@ fn grant_access(denied: Denied<'_>) -> Option<Remedy> {
     changed.cluster.nodes[node].dcom[denied.client.index()] = Access::Granted;
     let followed = follow(&changed, denied.world, denied.mode, denied.client, denied.target);
     let change = format!(
-        "let the user, or a group of the user's, launch and activate MsDtsServer from elsewhere on `{}` (Component Services)",
+        "on `{}`, add the user to Distributed COM Users, grant launch, activation and access permissions on the SSIS application in dcomcnfg, then restart SSIS",
         changed.cluster.nodes[node].name
     );
-    allowed(&followed, change, "nothing copies these permissions: every node needs them (ssis:S-20)")
+    allowed(
+        &followed,
+        change,
+        "repeat this on every node, because the cluster does not copy these permissions (ssis:S-20)",
+    )
 }
 
 /// Both services in one group: one virtual server.
@@ -77,14 +81,14 @@ fn same_group(denied: Denied<'_>) -> Option<Remedy> {
     let world = denied.placement.world(&changed);
     let followed = follow(&changed, &world, denied.mode, denied.client, denied.target);
     let change = format!(
-        "put `{}` into the group `{}`, with its disk and its configuration, and type `{}`",
+        "put `{}` in the role `{}`, with its disk and its configuration, and connect to `{}`",
         changed.resources[ssis].name, changed.groups[group].name, typed.name
     );
-    let side = "the two fail over together and compete for CPU and memory on every node, and SSIS takes SQL Server along when it fails unless its RestartAction is 1";
+    let side = "both then fail over together and compete for CPU and memory; with RestartAction 2, a failure of SSIS can also move SQL Server";
     allowed(&followed, change, side)
 }
 
-/// The user sits at the computer on which the service runs.
+/// The user works on the computer on which the service runs.
 fn on_the_host(denied: Denied<'_>) -> Option<Remedy> {
     let node = denied.followed.answer.node?;
     let mut changed = denied.estate.clone();
@@ -92,8 +96,9 @@ fn on_the_host(denied: Denied<'_>) -> Option<Remedy> {
     let client = &mut changed.clients[denied.client];
     (client.node, client.computer) = (Some(node), name);
     let followed = follow(&changed, denied.world, denied.mode, denied.client, denied.target);
-    let change = "sit at the SSIS host, wherever its group is, for example by Remote Desktop".to_owned();
-    let side = "the host is another node after a failover, and people log on to a cluster node";
+    let change =
+        "run Management Studio on the node that owns SSIS, for example through Remote Desktop".to_owned();
+    let side = "the owner changes after a failover, and users must log on to a cluster node";
     allowed(&followed, change, side)
 }
 
@@ -104,14 +109,12 @@ fn local_service(denied: Denied<'_>) -> Option<Remedy> {
     let hop = Hop::single(way.hop.client.clone(), way.hop.back.clone());
     let played = play_single(domain::directory(denied.estate), denied.mode, &hop);
     let computer = &denied.estate.clients[denied.client].computer;
-    let change = format!(
-        "run the SSIS service on `{computer}` itself, with a configuration that names the instance as its ServerName"
-    );
+    let change =
+        format!("run the SSIS service on `{computer}`, with the instance as ServerName in its configuration");
     played.is_ok().then(|| Remedy {
         change,
         effect:
-            "allowed: one hop, the user's own credentials go to SQL Server (delegation:D-77, ssis:S-21); \
-                 the service must be installed and configured on that computer"
+            "allowed: the user's credentials go directly to SQL Server (delegation:D-77, ssis:S-21); the service must be installed and configured on that computer"
                 .to_owned(),
     })
 }

@@ -1,4 +1,4 @@
-//! The seats from which people ask: the estate's clients, and a seat at each node.
+//! The estate's clients, and a client on each node.
 
 use crate::delegation::hop;
 use crate::model::client::{Access, Client, ConnectName, NameTarget};
@@ -6,7 +6,7 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::storage::StoreKind;
 
-/// Who sits there where the estate has no client.
+/// The user, if the estate has no client.
 const SOMEBODY: &str = "somebody";
 
 /// The estate with a client at every node, who is the first client's user and types what that client types.
@@ -46,7 +46,7 @@ pub fn add(
     client
 }
 
-/// The seat that was added last may do what the first client may.
+/// The client that was added last may do what the first client may.
 pub(crate) fn give_rights_of(estate: &mut Estate, first: Option<ClientId>) {
     for node in estate.cluster.nodes.ids() {
         let dcom = &mut estate.cluster.nodes[node].dcom;

@@ -1,4 +1,4 @@
-//! Every seat to every store, with the groups in every place.
+//! Every client to every store, with the groups in every place.
 
 use super::follow::{StoreAccess, follow};
 use super::kdc_only::kdc_only;
@@ -21,7 +21,7 @@ pub struct Row {
     pub target: Target,
     /// Where the groups are.
     pub placement: Placement,
-    /// What comes of it.
+    /// The result.
     pub followed: StoreAccess,
     /// What makes it allowed by the documented rule.
     pub remedies: Vec<Remedy>,
@@ -32,7 +32,7 @@ pub struct Row {
 /// What is asked about.
 #[derive(Debug, Clone, Default)]
 pub struct Selection {
-    /// These seats; all when empty.
+    /// These clients; all when empty.
     pub clients: Vec<ClientId>,
     /// These stores; all when empty.
     pub targets: Vec<Target>,

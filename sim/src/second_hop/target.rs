@@ -74,7 +74,7 @@ impl Target {
                     _ => format!("msdb of {node}"),
                 }
             }
-            Target::Msdb(SqlTarget::Nothing) => "msdb of nothing".to_owned(),
+            Target::Msdb(SqlTarget::Nothing) => "msdb of an unknown instance".to_owned(),
             Target::Folder(store) => match &estate.stores[store].kind {
                 StoreKind::Folder { volume: Volume::Local(node), path, .. } => {
                     format!("folder {path} on {}", estate.cluster.nodes[*node].name)

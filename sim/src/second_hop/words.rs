@@ -1,4 +1,4 @@
-//! What became of a way, in sentences.
+//! The result of a credential path, in sentences.
 
 use super::follow::{CredentialPath, CredentialPathKind};
 use crate::delegation::played::{Arrival, Played};
@@ -26,7 +26,7 @@ pub fn kdc_word(way: Option<&CredentialPath>) -> &'static str {
 pub fn kdc(way: &CredentialPath) -> String {
     match way.kind {
         CredentialPathKind::OneMachine if way.arrives() => {
-            "not asked: both services are on one machine (delegation:D-01)".to_owned()
+            "not needed, because both services run on one node (delegation:D-01)".to_owned()
         }
         _ => outcome(&way.played),
     }
@@ -40,20 +40,20 @@ fn outcome(played: &Played) -> String {
     }
     let by = played.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());
     match &played.arrival {
-        Arrival::As(account) => format!("allowed by {by}: `{account}` arrives"),
+        Arrival::As(account) => format!("allowed by {by}: the server sees `{account}`"),
         Arrival::TicketToItself | Arrival::Anonymous | Arrival::Never => format!("allowed by {by}"),
     }
 }
 
-/// What becomes of the user's token where both services are on one machine.
+/// What happens to the user's token where both services are on one machine.
 pub fn token_path(way: &CredentialPath) -> Option<String> {
     if way.kind != CredentialPathKind::OneMachine || !way.arrives() {
         return None;
     }
-    let good = "derived: the user's token is good on this machine as long as both services are on it (delegation:D-01, delegation:D-02)";
+    let good = "derived: works only while both services run on this node (delegation:D-01, delegation:D-02)";
     Some(match &way.over_the_name {
         Some(over) => format!(
-            "{good}; over Kerberos to the network name it is delegation again, {} (delegation:D-03)",
+            "{good}; Kerberos to the network name would need delegation, {} (delegation:D-03)",
             outcome(over)
         ),
         None => good.to_owned(),

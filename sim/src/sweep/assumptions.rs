@@ -22,7 +22,7 @@ pub struct Verdicts {
 /// What all of them say.
 #[derive(Debug, Clone, Default)]
 pub struct Varied {
-    /// Every combination that was played, with its verdicts.
+    /// Every combination that was simulated, with its verdicts.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
@@ -48,8 +48,8 @@ pub fn values(stated: &Assumptions, knob: Assumption) -> Vec<String> {
     all
 }
 
-/// Plays every combination of the assumptions that decided something, and of those that do so under other values of these.
-/// `play` gives the verdicts under values; `None` when no estate can have them.
+/// Simulates every combination of the assumptions that decided something, and of those that do so under other values of
+/// these. `play` gives the verdicts under values; `None` when no estate can have them.
 pub fn vary(
     stated: &Assumptions,
     first: &Verdicts,

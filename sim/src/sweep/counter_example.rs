@@ -1,4 +1,4 @@
-//! A path that breaks a promise, as a scenario that anybody can play again.
+//! A path that breaks a promise, as a scenario that anybody can simulate again.
 
 use super::path::{Path, Start};
 use super::{Broken, Exploration};
@@ -12,7 +12,7 @@ use crate::world::choices::Stated;
 /// The scenario, and what happens in it.
 #[derive(Debug, Clone)]
 pub struct CounterExample {
-    /// The faults with their moments, the decisions of chance, and the promises that are expected to be kept.
+    /// The faults with their moments, the random choices, and the promises that are expected to be kept.
     pub scenario: Scenario,
     /// The run: it breaks the promise.
     pub run: Run,

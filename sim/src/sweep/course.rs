@@ -1,4 +1,4 @@
-//! One course of events: a fault happens, and what follows is played moment by moment until it is at rest.
+//! One run: a fault happens, and what follows is simulated moment by moment until it is at rest.
 
 use super::exhaustive::Exhaustive;
 use crate::decisions::quiescence::{self, Quiescence};
@@ -28,7 +28,7 @@ const PAUSE: Millis = Millis(1);
 /// The work of a step, beside what grows with the cluster.
 const STEP: u64 = 100;
 
-/// Why a course ended before its time.
+/// Why a run ended before its time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ended {
     /// The fault was refused: it cannot happen as things are.
@@ -37,7 +37,7 @@ pub enum Ended {
     Restless,
 }
 
-/// A course that is being played.
+/// A run that is being simulated.
 #[derive(Debug, Clone)]
 pub struct Course<'a> {
     scenario: &'a Scenario,
@@ -106,7 +106,7 @@ impl<'a> Course<'a> {
             && self.world.queue.find(is_check).first().is_some_and(|(due, _)| *due <= at)
     }
 
-    /// Plays what is left of this moment.
+    /// Simulates what is left of this moment.
     pub fn finish_moment(&mut self) -> Result<(), Ended> {
         while self.world.queue.next_due() == Some(self.world.now) {
             self.step()?;
@@ -115,7 +115,7 @@ impl<'a> Course<'a> {
         Ok(())
     }
 
-    /// Plays the next moment at which something happens, to its end.
+    /// Simulates the next moment at which something happens, to its end.
     pub fn next_moment(&mut self) -> Result<(), Ended> {
         self.step()?;
         self.finish_moment()
@@ -126,7 +126,7 @@ impl<'a> Course<'a> {
         quiescence::of(&self.world) <= Quiescence::Waiting
     }
 
-    /// Plays until nothing is under way any more.
+    /// Simulates until nothing is under way any more.
     pub fn come_to_rest(&mut self) -> Result<(), Ended> {
         self.finish_moment()?;
         while !self.is_at_rest() {

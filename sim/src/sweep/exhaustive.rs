@@ -1,7 +1,7 @@
 //! Every decision: a source of decisions that enumerates instead of drawing.
 //!
-//! What is played with it is played again and again: each time the last decision that has another option takes it,
-//! like the wheels of an odometer, until none has.
+//! The simulation is repeated: each time the last decision that has another option takes it, like the wheels of an
+//! odometer, until none has.
 
 use std::ops::RangeInclusive;
 
@@ -32,7 +32,7 @@ impl Exhaustive {
         Exhaustive { textbook, given: options.to_vec(), ..Exhaustive::default() }
     }
 
-    /// Goes on with these options, which begin with those that were taken so far.
+    /// Continues with these options, which begin with those that were taken so far.
     pub fn go_on_with(&mut self, options: &[u32]) {
         self.given.clear();
         self.given.extend_from_slice(options);
@@ -111,7 +111,7 @@ impl Choices for Exhaustive {
 pub fn durations(site: Site, nominal: Millis, range: &RangeInclusive<Millis>) -> Vec<Millis> {
     let mut durations = vec![nominal];
     match site {
-        // The phase of heartbeats is no statement of an estate; nominal is the longest a crash stays unseen.
+        // An estate does not state the phase of heartbeats; the nominal one gives the longest detection time.
         Site::HeartbeatPhase => {}
         _ => {
             durations.extend([*range.start(), *range.end()]);

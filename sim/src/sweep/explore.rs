@@ -1,4 +1,4 @@
-//! Level by level, one more fault each: every state at which a fault may strike, once.
+//! Level by level, one more fault each: every state at which a fault may happen, once.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -35,7 +35,7 @@ struct Job {
     faults: Vec<u16>,
 }
 
-/// Plays everything.
+/// Simulates everything.
 pub(super) fn explore(sweep: &mut Sweep<'_>) -> Exploration {
     let mut search = Search::default();
     search.start(sweep);
@@ -182,7 +182,7 @@ fn jobs_of(sweep: &Sweep<'_>, point: usize) -> impl Iterator<Item = Job> + use<>
     })
 }
 
-/// Where one thread plays: its way to the point it was at last, and a course that begins again and again.
+/// The workspace of one thread: the path to its last point, and a reusable run.
 struct Worker<'a> {
     trail: Trail<'a>,
     course: Course<'a>,
@@ -272,7 +272,7 @@ fn in_parallel<W: Send, T: Sync, R: Send>(
     std::thread::scope(|scope| {
         let (own, others) = workers.split_first_mut().expect("there is a worker");
         for worker in others.iter_mut().take(work.len() - 1) {
-            // Where the system has no more threads to give, those that there are do the work.
+            // If the system cannot start more threads, the existing ones do the work.
             if std::thread::Builder::new().spawn_scoped(scope, move || take_work(worker)).is_err() {
                 break;
             }

@@ -18,7 +18,7 @@ use crate::world::World;
 /// What was found out.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Found {
-    /// States at which another fault may strike.
+    /// States at which another fault may happen.
     pub states: Vec<ReachedState>,
     /// Promises that were broken.
     pub breaches: Vec<(Breach, Link)>,
@@ -28,11 +28,11 @@ pub(super) struct Found {
     pub knobs: AssumptionSet,
     /// Faults that happened.
     pub strikes: u64,
-    /// Courses that were played to their end.
+    /// Runs that were simulated to their end.
     pub courses: u64,
-    /// Courses that were given up because they did not come to rest.
+    /// Runs that were given up because they did not come to rest.
     pub restless: u64,
-    /// Faults of which not every outcome was played.
+    /// Faults of which not every outcome was simulated.
     pub cut: u64,
     /// States that had been visited before.
     pub merged: u64,
@@ -50,7 +50,7 @@ pub(super) struct Found {
     pub(super) outcomes: Vec<(u16, Outcome)>,
 }
 
-/// A state at which another fault may strike.
+/// A state at which another fault may happen.
 #[derive(Debug, Clone)]
 pub(super) struct ReachedState {
     /// How it was reached.
@@ -74,7 +74,7 @@ impl Found {
     }
 }
 
-/// Where and how the faults strike.
+/// Where and how the faults happen.
 pub(super) struct FaultSetting<'a> {
     /// The state.
     pub world: &'a World,
@@ -90,7 +90,7 @@ pub(super) struct FaultSetting<'a> {
     pub allowance: Allowance,
 }
 
-/// Plays every outcome of one fault. Where there is only one and nothing about it is special, what it was.
+/// Simulates every outcome of one fault. Where there is only one and nothing about it is special, what it was.
 pub(super) fn inject_fault(
     sweep: &Sweep<'_>,
     place: &FaultSetting<'_>,
@@ -154,7 +154,7 @@ struct FaultInjection<'a> {
 }
 
 impl<'a> FaultInjection<'a> {
-    /// One course, to its end or to a state from which everything has been played already.
+    /// One run, to its end or to a state from which everything has been simulated already.
     fn play(&self, course: &mut Course<'_>, seen: &mut Visited, found: &mut Found) -> Result<(), Ended> {
         let estate = &self.sweep.scenario.estate;
         let watch =
@@ -224,7 +224,7 @@ impl<'a> FaultInjection<'a> {
         Link { fault: self.fault, options: course.choices.options().into(), stage }
     }
 
-    /// Another fault may strike here, when there is to be one.
+    /// Another fault may happen here, when there is to be one.
     fn offer(&self, course: &Course<'_>, stage: Stage, found: &mut Found) {
         let wanted = match stage {
             Stage::Rest => self.sweep.settings.mode != Mode::Stormy,
@@ -255,7 +255,7 @@ impl<'a> FaultInjection<'a> {
         found.states.push(ReachedState { link, only_losses, state, present });
     }
 
-    /// Whether an earlier course has been in this state: what follows from here is then played already.
+    /// Whether an earlier run has been in this state: what follows from here is then simulated already.
     fn is_known(
         &self,
         course: &Course<'_>,
@@ -272,16 +272,16 @@ impl<'a> FaultInjection<'a> {
         let watched = observed.watch.as_ref().map(|watch| watch.open(now));
         state.add(&(observed.judging.remaining(now), watched, observed.rested));
         *work += state.size() as u64;
-        // A single course that never rests may fill the memory.
+        // A single run that never rests may fill the memory.
         seen.bytes() <= self.sweep.limits.chance && !seen.insert(&state, 0)
     }
 }
 
-/// What is seen along a course.
+/// What is seen along a run.
 struct Observed<'a> {
     judging: Judging,
     watch: Option<OutageWatch<'a>>,
-    /// How many decisions this course has in common with an earlier one.
+    /// How many decisions this run has in common with an earlier one.
     given: usize,
     moments: u32,
     rested: bool,

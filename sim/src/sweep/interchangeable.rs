@@ -1,9 +1,10 @@
 //! Things that are interchangeable: what a fault does to one it would do to the other, with other names.
 //!
-//! Two nodes are twins when nothing in the estate tells them apart: neither owns or is preferred for anything, and no
-//! other node stands between them in the order of NodeIDs, by which ties are broken. Two groups are twins when they
-//! are alike resource by resource and nothing else has to do with either. Twins in the same condition have the same
-//! future, so that the first stands for all. Where in doubt, things are not twins.
+//! Two nodes are interchangeable when nothing in the estate tells them apart: neither owns or is preferred for
+//! anything, and no other node stands between them in the order of NodeIDs, by which ties are broken. Two groups are
+//! interchangeable when they are alike resource by resource and nothing else has to do with either. Interchangeable
+//! parts in the same condition have the same future, so that the first stands for all. Where in doubt, things are not
+//! interchangeable.
 
 use super::course::FaultTiming;
 use crate::model::estate::Estate;
@@ -15,12 +16,12 @@ use crate::world::World;
 mod groups;
 mod nodes;
 
-/// The twins of an estate, by its file alone.
+/// The interchangeable parts of an estate, by its file alone.
 #[derive(Debug, Clone, Default)]
 pub struct InterchangeableParts {
-    /// For each node the first of its twins; empty where nothing is folded.
+    /// For each node the first that is interchangeable with it; empty where nothing is folded.
     nodes: Vec<NodeId>,
-    /// For each group the first of its twins.
+    /// For each group the first that is interchangeable with it.
     groups: Vec<GroupId>,
 }
 
@@ -38,7 +39,7 @@ impl InterchangeableParts {
     }
 }
 
-/// The twins that are in the same condition at one state.
+/// The interchangeable parts that are in the same condition at one state.
 #[derive(Debug, Clone)]
 pub struct Classes<'a> {
     estate: &'a Estate,
@@ -57,7 +58,7 @@ impl<'a> Classes<'a> {
         Classes { estate, nodes, groups }
     }
 
-    /// Whether no twin stands for what a fault is about.
+    /// Whether no interchangeable part stands in for the target of a fault.
     pub fn stands_for_itself(&self, action: &Action) -> bool {
         let (node, group) = self.about(action);
         let is_first_node = |node: NodeId| self.nodes.get(node.index()).is_none_or(|first| *first == node);
@@ -83,7 +84,7 @@ impl<'a> Classes<'a> {
     }
 }
 
-/// For each thing the first of those before it that it is the twin of.
+/// For each thing the first of those before it that it is interchangeable with.
 fn first_of_each<I: Id>(count: usize, are_twins: impl Fn(I, I) -> bool) -> Vec<I> {
     let mut firsts: Vec<I> = Vec::new();
     (0..count)

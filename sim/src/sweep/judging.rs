@@ -1,4 +1,4 @@
-//! Promises, judged along a course: each from its limit on, until everything is at rest.
+//! Promises, judged along a run: each from its limit on, until everything is at rest.
 
 use super::course::Course;
 use crate::judge::promise::{holds, what_instead};
@@ -16,7 +16,7 @@ pub struct Breach {
     pub instead: String,
 }
 
-/// The promises that cover the faults of a course.
+/// The promises that cover the faults of a run.
 #[derive(Debug, Clone)]
 pub struct Judging {
     open: Vec<(usize, Option<SimTime>)>,

@@ -43,7 +43,7 @@ impl Limits {
 /// What one job may take.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Allowance {
-    /// Work up to which chance takes other courses than the typical one.
+    /// The limit of work up to which untypical random outcomes are tried.
     pub(super) chance: u64,
     /// Work after which no further fault is tried.
     pub(super) work: u64,

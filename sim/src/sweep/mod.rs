@@ -1,4 +1,4 @@
-//! Every sequence of up to so many faults, and what becomes of the estate's promises.
+//! Every sequence of up to so many faults, and what happens to the estate's promises.
 //!
 //! A driver of the one transition: it tries each fault at each state that faults before it lead to, at rest or
 //! at every moment of the recovery, takes every decision both ways, and visits each state once. [`vocabulary`] says
@@ -35,7 +35,7 @@ use judging::Breach;
 use path::{Path, Start};
 use weak_points::WeakPoint;
 
-/// When a fault may strike after another one.
+/// When a fault may happen after another one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Mode {
     /// Once everything has come to rest.
@@ -52,11 +52,11 @@ pub enum Mode {
 pub struct Settings {
     /// The most faults of a sequence.
     pub faults: usize,
-    /// When they strike.
+    /// When they happen.
     pub mode: Mode,
-    /// Whether chance takes its typical course, instead of every one.
+    /// Whether only the typical random outcome is tried.
     pub textbook: bool,
-    /// The most states that are visited, and the most courses that follow one fault at one state. Above the default, it
+    /// The most states that are visited, and the most runs that follow one fault at one state. Above the default, it
     /// raises the limits on memory and work too.
     pub most_states: usize,
     /// How many threads share the work. It changes nothing but the time.
@@ -127,7 +127,7 @@ pub struct Exploration {
     pub knobs: AssumptionSet,
     /// Faults that happened at some state, which is as many sequences of faults.
     pub sequences: u64,
-    /// Courses that were played after them, one for each outcome of chance.
+    /// Runs that were simulated after them, one for each random outcome.
     pub courses: u64,
     /// States at which faults happened.
     pub states: usize,
@@ -137,9 +137,9 @@ pub struct Exploration {
     pub folded: u64,
     /// States, and pieces of work, that were left out at the limit or at the interruption.
     pub unvisited: u64,
-    /// Faults of which not every outcome was played.
+    /// Faults of which not every outcome was simulated.
     pub cut: u64,
-    /// Courses that were given up because they do not come to rest.
+    /// Runs that were given up because they do not come to rest.
     pub restless: u64,
     /// Whether somebody interrupted it.
     pub interrupted: bool,
@@ -170,12 +170,12 @@ impl Exploration {
     }
 }
 
-/// Plays every sequence of faults of a vocabulary (see [`vocabulary::scenario`]) until done or stopped.
+/// Simulates every sequence of faults of a vocabulary (see [`vocabulary::scenario`]) until done or stopped.
 pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> Exploration {
     play(scenario, settings, stop, &|_| {})
 }
 
-/// The same, and shows every state that a moment leaves behind, so that every course is played. With several threads in
+/// The same, and shows every state that a moment leaves behind, so that every run is simulated. With several threads in
 /// no order.
 pub fn explore_and_look(
     scenario: &Scenario,

@@ -1,9 +1,9 @@
 //! What the last faults came to, remembered: where two states differ only in a past that nothing asked for, the same
 //! fault does the same.
 //!
-//! Nothing is played after the last faults, so that no state need be known after them, only whether everything came to
-//! rest and what decided it. A strike that broke a promise, left something to chance, found something when it looked
-//! at the past, or had a health check look at its own time stands for itself alone.
+//! Nothing is simulated after the last faults, so that no state need be known after them, only whether everything came
+//! to rest and what decided it. A fault that broke a promise, left something to chance, found something when it looked
+//! at the past, or had a health check look at its own time is not cached.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::model::assumptions::AssumptionSet;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Present(pub(super) u32);
 
-/// What a strike came to.
+/// The outcome of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Outcome {
     /// Whether it was refused.
@@ -29,7 +29,7 @@ pub(super) struct Outcome {
     pub(super) work: u64,
 }
 
-/// Strikes at states without their past.
+/// Outcomes of faults, by state without its history.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OutcomeCache {
     strikes: Pairs,

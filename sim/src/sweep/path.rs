@@ -8,7 +8,7 @@ use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
 use crate::world::World;
 
-/// How far a course is played before the next fault happens.
+/// How far a run is simulated before the next fault happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
     /// Not at all.
@@ -42,7 +42,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Whether a course that came as far as this comes to the other if it is played on.
+    /// Whether a run that came as far as this comes to the other if it is simulated on.
     pub(super) fn leads_to(&self, other: &Link) -> bool {
         let is_earlier = match (self.stage, other.stage) {
             (Stage::Struck, _) | (Stage::Moments(_), Stage::Rest) => true,
@@ -53,7 +53,7 @@ impl Link {
     }
 }
 
-/// A state at which the next fault may strike.
+/// A state at which the next fault may happen.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Point {
     /// The point before it; `None` at a start, where the link holds its number.
@@ -62,7 +62,7 @@ pub struct Point {
     pub link: Link,
     /// Whether all faults were losses of nodes.
     pub only_losses: bool,
-    /// The same without its past, where the last faults strike.
+    /// The same without its past, where the last faults happen.
     pub(super) present: Option<Present>,
 }
 
@@ -74,10 +74,10 @@ impl Point {
     }
 }
 
-/// The first fault happens no earlier: every poll that began with the scenario is then due.
+/// The first fault happens no earlier: every health check that began with the scenario is then due.
 const FIRST: SimTime = SimTime(60_000);
 
-/// A state in which the estate can start, when the first fault may strike.
+/// A state in which the estate can start, when the first fault may happen.
 #[derive(Debug, Clone)]
 pub struct Start {
     /// The state.
@@ -106,7 +106,7 @@ pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, 
     (starts, restless + u64::from(next.is_some()))
 }
 
-/// Plays the start of an estate until it is at rest and the first fault may strike.
+/// Simulates the start of an estate until it is at rest and the first fault may happen.
 fn play_start(course: &mut Course<'_>) -> Result<(), Ended> {
     let before_first = SimTime(FIRST.0 - 1);
     course.come_to_rest()?;
@@ -140,7 +140,7 @@ impl Path {
         Path { start: here.link.fault, links }
     }
 
-    /// Plays it: the state at its end, every fault with its moment, and the decisions that were not typical.
+    /// Simulates it: the state at its end, every fault with its moment, and the decisions that were not typical.
     pub fn play(&self, scenario: &Scenario, starts: &[Start], textbook: bool) -> PlayedPath {
         let start = &starts[usize::from(self.start)];
         let mut calls = start.calls;
@@ -161,7 +161,7 @@ impl Path {
     }
 }
 
-/// Plays a course from one stage to a later one.
+/// Simulates a run from one stage to a later one.
 pub(super) fn play_on(course: &mut Course<'_>, from: Stage, to: Stage) -> Result<(), Ended> {
     match (from, to) {
         (_, Stage::Struck) => Ok(()),
@@ -176,7 +176,7 @@ pub(super) fn play_on(course: &mut Course<'_>, from: Stage, to: Stage) -> Result
     }
 }
 
-/// A path that was played.
+/// A path that was simulated.
 #[derive(Debug, Clone)]
 pub struct PlayedPath {
     /// The state at its end.

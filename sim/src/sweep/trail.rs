@@ -1,5 +1,5 @@
-//! The way to the point where faults strike next, with the world at each point on it. Points that are visited one after
-//! another share most of their way: only what differs is played.
+//! The way to the point where faults happen next, with the world at each point on it. Points that are visited one after
+//! another share most of their way: only what differs is simulated.
 
 use super::course::{Course, FaultTiming};
 use super::exhaustive::Exhaustive;
@@ -7,7 +7,7 @@ use super::path::{Link, Point, Stage, Start, play_on};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// The way to the last point, as far as it was played.
+/// The way to the last point, as far as it was simulated.
 pub(super) struct Trail<'a> {
     scenario: &'a Scenario,
     textbook: bool,
@@ -60,7 +60,7 @@ impl<'a> Trail<'a> {
         at.is_some_and(|(passed, _)| *passed == point)
     }
 
-    /// Plays from the point before to this one, or on from another one in between.
+    /// Simulates from the point before to this one, or on from another one in between.
     fn pass(&mut self, depth: usize, base: &World, point: u32, link: &Link) {
         if self.passed.len() == depth {
             let course = Course::new(self.scenario, base.clone(), Exhaustive::default());

@@ -96,7 +96,7 @@ impl Places {
         let size = (self.0.len() * 2).max(64);
         self.0 = vec![0; size];
         for number in 0..u32::try_from(count).expect("numbers are 32 bits") {
-            let place = self.find(hash_of(number), |_| false).expect_err("nothing is recognised");
+            let place = self.find(hash_of(number), |_| false).expect_err("nothing is recognized");
             self.0[place] = number + 1;
         }
         true

@@ -64,7 +64,7 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     }
 }
 
-/// Whether something behind a resource can end or hang while the rest of its node goes on.
+/// Whether something behind a resource can end or hang while the rest of its node keeps running.
 fn has_process(kind: &ResourceKind) -> bool {
     matches!(
         kind,

@@ -65,7 +65,7 @@ pub fn watched(estate: &Estate) -> Vec<ResourceId> {
     estate.groups.ids().flat_map(of_group).collect()
 }
 
-/// Watches the resources while a course is played.
+/// Watches the resources while a run is simulated.
 #[derive(Debug, Clone)]
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
@@ -119,7 +119,7 @@ impl<'a> OutageWatch<'a> {
         told.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect()
     }
 
-    /// The outages that are over. A course that joins an earlier one shares its future, not these.
+    /// The outages that are over. A run that joins an earlier one shares its future, not these.
     pub(super) fn so_far(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
         let interrupted =
             self.resources.iter().zip(&self.state).filter(|(_, state)| state.longest > Millis::ZERO);

@@ -10,7 +10,7 @@ use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::world::Machine;
 
-/// Where somebody sits, at one moment.
+/// Where a client is, at one moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Seat {
     /// No node of the cluster.
@@ -29,7 +29,7 @@ impl Seat {
     /// In words.
     pub fn name(self) -> &'static str {
         match self {
-            Seat::ThirdComputer => "third computer",
+            Seat::ThirdComputer => "client computer",
             Seat::BothNode => "node of both",
             Seat::SsisNode => "SSIS node",
             Seat::SqlNode => "SQL Server node",
@@ -38,10 +38,10 @@ impl Seat {
     }
 }
 
-/// Seats that got the same answer.
+/// Clients that got the same answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Access {
-    /// What kind of seat.
+    /// What kind of client.
     pub seat: Seat,
     /// Which.
     pub clients: Vec<ClientId>,
@@ -49,7 +49,7 @@ pub struct Access {
     pub answer: Answer,
 }
 
-/// Every seat whose computer runs lists msdb at the end of a course.
+/// Every client whose computer runs lists msdb at the end of a run.
 pub fn ask(seats: &Seats, subject: &MeasuredPair, course: &MeasuredRun) -> Vec<Access> {
     let (estate, world) = (&seats.estate, &course.last);
     let request = Request { action: RequestAction::List, store: StoreName::Msdb, package: None };

@@ -27,7 +27,7 @@ pub struct Wanted {
     pub capacity: Option<u64>,
     /// Resources that want some of it.
     pub who: Vec<ResourceId>,
-    /// Whether an SSIS that is no resource wants some of it.
+    /// Whether an SSIS service outside the cluster adds to the load.
     pub ssis_service: bool,
 }
 
@@ -44,7 +44,7 @@ impl Wanted {
     }
 }
 
-/// The end of a course.
+/// The end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contention {
     /// Every node and unit of which something is wanted.

@@ -22,34 +22,34 @@ use seats::Seats;
 use subject::{Lacks, MeasuredPair, Ssis};
 use traffic::Carried;
 
-/// What is played of each run: whatever one fault does has settled long before.
+/// How long each run is simulated: the recovery from one fault ends much earlier.
 pub const PLAYED: Millis = Millis::hours(1);
 
 /// One estate, measured.
 #[derive(Debug, Clone)]
 pub struct Measured {
-    /// The estate, with the seats from which it was asked.
+    /// The estate, with the clients from which it was asked.
     pub seats: Seats,
     /// Which SSIS and which SQL Server were measured.
     pub subject: MeasuredPair,
     /// Nothing happens; then each single loss of a node.
     pub courses: Vec<MeasuredRun>,
-    /// Row 1, for each course.
+    /// Row 1, for each run.
     pub access: Vec<Vec<Access>>,
-    /// Row 2, for each course.
+    /// Row 2, for each run.
     pub contention: Vec<Contention>,
-    /// Row 3, for each course: a load and a save from every node on which SSIS runs.
+    /// Row 3, for each run: a load and a save from every node on which SSIS runs.
     pub traffic: Vec<Vec<Carried>>,
     /// Row 4: SQL Server fails once.
     pub overlap: Overlap,
-    /// Row 4 the other way round: SSIS fails once. `None` for a service that is no resource.
+    /// Row 4 the other way round: SSIS fails once. `None` for a service that is not a resource.
     pub reverse: Option<Overlap>,
-    /// Row 5: SSIS's group is moved to each other node. `None` for a service that is no resource.
+    /// Row 5: SSIS's group is moved to each other node. `None` for a service that is not a resource.
     pub moves: Option<Vec<Move>>,
 }
 
 impl Measured {
-    /// Plays what the five rows ask for.
+    /// Simulates what the five rows ask for.
     pub fn of(estate: &Estate) -> Result<Measured, Lacks> {
         let subject = MeasuredPair::of(estate)?;
         let seats = Seats::of(estate, &subject);

@@ -15,7 +15,7 @@ use crate::run;
 use crate::world::World;
 use crate::world::choices::Nominal;
 
-/// What came of a failure.
+/// The result of a failure.
 #[derive(Debug, Clone)]
 pub struct Overlap {
     /// Whether both worked before.
@@ -38,7 +38,7 @@ pub struct Overlap {
     pub given_up: bool,
 }
 
-/// Plays the failure of a resource.
+/// Simulates the failure of a resource.
 pub fn fail(seats: &Seats, subject: &MeasuredPair, resource: ResourceId) -> Overlap {
     let estate = &seats.estate;
     let mut clock = Clock {

@@ -1,4 +1,4 @@
-//! From where an estate is asked: every client it has, a third computer, and every node.
+//! The clients that are tried: those of the estate, one outside the cluster, and one on every node.
 
 use std::collections::BTreeMap;
 
@@ -10,17 +10,17 @@ use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::second_hop::seats::add;
 
-/// An estate with seats at every node.
+/// An estate with clients at every node.
 #[derive(Debug, Clone)]
 pub struct Seats {
     /// The estate; what was added behaves as its first client.
     pub estate: Estate,
-    /// The seats that are shown: those of the estate, one third computer at least, one at each node. Those of a
+    /// The clients that are shown: those of the estate, at least one outside the cluster, one at each node. Those of a
     /// list get the same answer about msdb, wherever they ask.
     pub shown: Vec<Vec<ClientId>>,
-    /// Seats at each node that ask the SSIS of their own node.
+    /// Clients at each node that ask the SSIS of their own node.
     pub local: IdVec<NodeId, ClientId>,
-    /// Whether the third computer is none of the estate's.
+    /// Whether the client outside the cluster was added, because the estate has none.
     pub third_is_assumed: bool,
     /// What was typed into connect boxes for which the estate states nothing.
     pub assumed_name: Option<String>,
@@ -42,7 +42,7 @@ impl Seats {
         let typed = estate.clients.iter().next().and_then(|client| client.connects_to.clone());
         let typed = typed.or(default);
         if third_is_assumed {
-            add(&mut estate, "a third computer", None, typed.clone());
+            add(&mut estate, "(assumed)", None, typed.clone());
         }
         let mut shown: Vec<ClientId> = estate.clients.ids().collect();
         let names: Vec<(NodeId, String)> =
@@ -61,7 +61,7 @@ impl Seats {
     }
 }
 
-/// What decides the answer about msdb: the computer, what is behind the name that is typed, the door of each node.
+/// What decides the answer about msdb: the computer, what is behind the name that is typed, DCOM access on each node.
 type Key = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
 
 fn alike(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
@@ -84,8 +84,8 @@ fn alike(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
     seats.into_values().collect()
 }
 
-/// What people type who were told nothing: a network name that SSIS needs or has in its group; where SSIS stands
-/// alone, the name of SQL Server, behind which there is always an SSIS.
+/// The default server name of clients: a network name that SSIS needs or has in its group; where SSIS stands alone, the
+/// name of SQL Server, behind which there is always an SSIS.
 fn default_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> {
     let anchor = match subject.ssis {
         Ssis::Clustered(resource) => resource,

@@ -9,7 +9,7 @@ use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::model::storage::StoreKind;
 use crate::model::time::Millis;
 
-/// A load or a save by the SSIS service of one node, for somebody who sits there.
+/// A load or a save by the SSIS service of one node, for a user on that node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Carried {
     /// Load or save.
@@ -26,7 +26,7 @@ pub struct Carried {
     pub answer: Answer,
 }
 
-/// A load and a save on every node on which SSIS works at the end of a course.
+/// A load and a save on every node on which SSIS works at the end of a run.
 pub fn carry(seats: &Seats, subject: &MeasuredPair, course: &MeasuredRun) -> Vec<Carried> {
     let nodes = subject.ssis_nodes(&seats.estate, &course.last);
     let both = |node| [RequestAction::Load, RequestAction::Save].map(|action| (node, action));

@@ -1,5 +1,5 @@
-//! The one door for nondeterminism. Option 0 and `nominal` are the typical outcome; a handler cannot
-//! tell which source of decisions it has been given.
+//! The only source of nondeterminism. Option 0 and `nominal` are the typical outcome; a handler cannot tell which
+//! source of decisions it has been given.
 
 use std::ops::RangeInclusive;
 

@@ -1,6 +1,6 @@
-//! What `sp_server_diagnostics` has last said, and when (`wsfc:W-SQL-01`). Results come at the moment the instance
-//! came online and every third of HealthCheckTimeout after it. None is an event: the last one follows from when the
-//! instance stopped answering. Like a poll, a result comes before anything else of its moment.
+//! What `sp_server_diagnostics` has last said, and when (`wsfc:W-SQL-01`). Results come at the moment the instance came
+//! online and every third of HealthCheckTimeout after it. None is an event: the last one follows from when the instance
+//! stopped answering. Like a health check, a result comes before anything else of its moment.
 
 use crate::model::ids::{IdVec, ResourceId};
 use crate::model::resource::Components;
@@ -71,7 +71,7 @@ impl Diagnostics {
         [self.silent_since, self.mended_at, self.changed_at] == [at; 3]
     }
 
-    /// Whether it answers, without what its results have said: they begin anew when it comes online.
+    /// Whether it answers, without what its results have said: they begin again when it comes online.
     pub(crate) fn without_results(&self) -> Diagnostics {
         Diagnostics { hung: self.hung, ..Diagnostics::default() }
     }
@@ -98,7 +98,7 @@ impl Diagnostics {
     }
 }
 
-/// How a run plays health checks.
+/// How a run simulates health checks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub enum Polls {
     /// Only those that find something.
@@ -108,12 +108,12 @@ pub enum Polls {
     Every(IdVec<ResourceId, Seen>),
 }
 
-/// What polls that were really played have seen.
+/// What health checks that were really simulated have seen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Seen {
     /// The last result of `sp_server_diagnostics`.
     pub result: ServerResult,
-    /// The poll that has not returned.
+    /// The health check that has not returned.
     pub stuck_since: Option<SimTime>,
 }
 

@@ -15,7 +15,7 @@ pub enum Event {
     HeartbeatsLate(NodeId, NodeId),
     /// The nodes that reach each other agree on a new view; named by the lowest of them.
     RegroupSettled(NodeId),
-    /// A challenger has waited its time for the witness; named like a regroup.
+    /// Arbitration for the witness has ended; identified like a regroup.
     WitnessArbitrated(NodeId),
     /// A change of a cluster network is noticed.
     NetworkNoticed(NetworkId),
@@ -55,7 +55,7 @@ pub enum Event {
     PendingExpired(ResourceId),
     /// A pending call has not returned for DeadlockTimeout.
     CallDeadlocked(ResourceId),
-    /// The first poll that can find what is wrong; with every poll played, the next one.
+    /// The first health check that can find what is wrong; with every health check simulated, the next one.
     HealthCheckDue(ResourceId),
     /// RestartDelay has passed.
     RestartDue(ResourceId),
@@ -63,7 +63,7 @@ pub enum Event {
     RetryDue(ResourceId),
     /// The SCM's recovery action is due.
     ServiceRecoveryDue(ServiceId),
-    /// A change below a checkpointed key reaches the saved copy.
+    /// A change below a checkpointed key reaches the checkpoint.
     CheckpointSaveDue(CheckpointId),
     /// A running package ends; the number is the run's.
     PackageFinished(u16),

@@ -3,7 +3,7 @@
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::time::SimTime;
 
-/// The lasting faults of one resource. That its process has ended or hangs is no part of it: that is over with the
+/// The lasting faults of one resource. That its process has ended or hangs is not part of it: that is over with the
 /// process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Faults {

@@ -148,7 +148,7 @@ pub enum NetworkState {
 }
 
 impl NetworkState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NetworkState::Up => "Up",

@@ -41,7 +41,7 @@ pub use crate::world::waiting::*;
 /// The length of a day.
 pub const DAY: Millis = Millis::hours(24);
 
-/// Each checkpoint's saved copy, as one cluster database has it.
+/// Each checkpoint's values, as one cluster database has them.
 pub type SavedCopies = Shared<CheckpointId, Option<Vec<Option<DataId>>>>;
 
 /// The state of the whole estate at one moment.
@@ -106,13 +106,13 @@ pub struct World {
     pub ad_lost: bool,
     /// Each file's content; `None` where there is no such file.
     pub files: Shared<FileId, Option<ContentId>>,
-    /// Each checkpoint's saved copy; `None` while the key is not registered.
+    /// Each checkpoint's values; `None` while the key is not registered.
     pub checkpoints: SavedCopies,
     /// Which store holds which package.
     pub packages: Arc<BTreeSet<(StoreId, PackageId)>>,
     /// Packages that run through the SSIS service, by number; `None` once ended.
     pub running: Vec<Option<RunningPackage>>,
-    /// How health checks are played.
+    /// How health checks are simulated.
     pub polls: Polls,
     /// Each group set.
     pub group_sets: Shared<GroupSetId, GroupSetWorld>,
@@ -233,7 +233,7 @@ pub struct ResourceWorld {
     pub state: ResourceState,
     /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
     pub wanted: bool,
-    /// When it entered its state: while Online the phase of its polls (`wsfc:W-HP-04`), while pending the last
+    /// When it entered its state: while Online the phase of its health checks (`wsfc:W-HP-04`), while pending the last
     /// thing its DLL has said unless it reports progress.
     pub since: SimTime,
     /// Its process has ended by itself.
@@ -373,7 +373,7 @@ impl World {
         });
     }
 
-    /// What a working member lives by; `None` for a node that is no member.
+    /// The partition of a working member; `None` for a node that is not a member.
     pub fn partition_of(&self, node: NodeId) -> Option<Partition> {
         let alive = self.alive();
         match self.others.iter().find(|partition| partition.nodes.contains(node)) {
@@ -388,7 +388,7 @@ impl World {
         }
     }
 
-    /// A node no longer lives by a partition that the running cluster does not see.
+    /// A node no longer belongs to a partition that the running cluster does not see.
     pub fn leave_others(&mut self, node: NodeId) {
         for partition in &mut self.others {
             partition.nodes.remove(node);

@@ -31,7 +31,7 @@ impl Votes {
 /// What the nodes of a partition agreed on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Partition {
-    /// The nodes that live by it.
+    /// The nodes that belong to it.
     pub nodes: NodeSet,
     /// Its members as they last agreed.
     pub view: NodeSet,

@@ -32,8 +32,8 @@ struct Due {
 
 /// The low bits of a key say what comes first at one moment.
 const ORDER_BITS: u32 = 22;
-/// Set for everything but polls. A poll sees the world as it was before anything else happens, whenever the poll was
-/// scheduled: a fault at the very moment of a poll comes after it.
+/// Set for everything but health checks. A health check sees the world as it was before anything else happens, whenever
+/// the health check was scheduled: a fault at the very moment of a health check comes after it.
 const NOT_A_POLL: u64 = 1 << (ORDER_BITS - 1);
 /// The key of a free top: nothing comes before it.
 const FREE: u64 = 0;
@@ -272,7 +272,7 @@ mod tests {
         assert_eq!(order, [2, 0, 3].map(Event::ScriptStepDue));
     }
 
-    /// A queue and a list that is sorted anew each time, given the same orders.
+    /// A queue and a list that is sorted again each time, given the same orders.
     #[test]
     fn whatever_is_scheduled_called_off_and_taken_out_comes_in_order() {
         let (mut queue, mut list, mut seed) = (Queue::default(), Vec::new(), 7_u64);

@@ -73,230 +73,230 @@ macro_rules! reasons {
 }
 
 reasons! {
-    Script ("the script says so") &[];
-    InitialVotes ("the start") &["wsfc:W-Q-01"];
-    MembershipChanged ("membership changed") &["wsfc:W-Q-05"];
+    Script ("a step of the script") &[];
+    InitialVotes ("initial state") &["wsfc:W-Q-01"];
+    MembershipChanged ("cluster membership changed") &["wsfc:W-Q-05"];
     WitnessChanged ("the witness changed") &["wsfc:W-Q-11", "wsfc:W-Q-20"];
-    HeartbeatsMissed { delay: Millis, threshold: u64 } ("{threshold} heartbeats missed, one every {delay}")
+    HeartbeatsMissed { delay: Millis, threshold: u64 } ("{threshold} heartbeats missed, one every {}", delay.spoken())
         &["wsfc:W-HB-01", "wsfc:W-HB-02"];
-    HeartbeatsLate { missed: u64, threshold: u64 } ("{missed} of {threshold} heartbeats in a row are missed")
+    HeartbeatsLate { missed: u64, threshold: u64 } ("{missed} missed in a row, and the threshold is {threshold}")
         &["wsfc:W-HB-04"];
-    CoreGroupFailed ("the core group did not come online while the cluster formed") &["wsfc:W-GRP-05"];
+    CoreGroupFailed ("the core cluster resources did not come online") &["wsfc:W-GRP-05"];
     KeyInUse ("a process on the node has the key open") &["wsfc:W-CHK-07"];
     Vetoed { targeted: bool } ("one of its resources vetoes the move")
         &["wsfc:W-MOVE-03"], if targeted { &[(Refused, &[1252])] } else { &[(Refused, &[1253])] };
-    RemovedFromView ("the survivors agreed on a view without it")
+    RemovedFromView ("the other nodes removed it from cluster membership")
         &["wsfc:W-NODE-04", "wsfc:W-RG-01", "wsfc:W-RG-06"], &[(Removed, &[1135])];
-    LeftCleanly ("it left cleanly, nobody waits for heartbeats") &["wsfc:W-NODE-07", "wsfc:W-HB-07"];
-    Joined ("it joined") &["wsfc:W-NODE-03", "wsfc:W-RG-06"], &[(Joined, &[1062])];
-    OneVoteShort ("one vote short: a member challenges for the witness") &["wsfc:W-RG-07", "wsfc:W-Q-15"];
-    ArbitrationWon { wait: Millis } ("the witness's owner did not defend it within {wait}")
+    LeftCleanly ("it stopped cleanly, so the other nodes do not wait for heartbeats") &["wsfc:W-NODE-07", "wsfc:W-HB-07"];
+    Joined ("it joined the cluster") &["wsfc:W-NODE-03", "wsfc:W-RG-06"], &[(Joined, &[1062])];
+    OneVoteShort ("it is one vote short of a majority, so the witness decides") &["wsfc:W-RG-07", "wsfc:W-Q-15"];
+    ArbitrationWon { wait: Millis } ("the owner of the witness did not respond within {}", wait.spoken())
         &["wsfc:W-RG-07", "wsfc:W-Q-15", "wsfc:W-Q-17m"];
-    NoMajority ("the members hold no majority of the votes") &["wsfc:W-Q-01", "wsfc:W-NODE-05"];
-    QuorumReached ("the waiting nodes hold a majority of the last committed votes")
+    NoMajority ("the remaining nodes have no majority of the votes") &["wsfc:W-Q-01", "wsfc:W-NODE-05"];
+    QuorumReached ("the waiting nodes have a majority of the votes as last assigned")
         &["wsfc:W-NODE-03", "wsfc:W-Q-19"];
-    IncompleteConnectivity ("it does not hear every other member") &["wsfc:W-RG-04", "wsfc:W-RG-05"];
+    IncompleteConnectivity ("it cannot reach all other nodes") &["wsfc:W-RG-04", "wsfc:W-RG-05"];
     NoAdapter ("none of its network adapters works") &["wsfc:W-NODE-14"];
-    RoutesChanged ("heartbeats on its routes were missed, or pass again") &["wsfc:W-HB-01"];
-    LostTooOften { count: u32 } ("it lost its membership {count} times within an hour")
+    RoutesChanged ("heartbeats on this network stopped or resumed") &["wsfc:W-HB-01"];
+    LostTooOften { count: u32 } ("it lost cluster membership {count} times within an hour")
         &["wsfc:W-NODE-10", "wsfc:W-NODE-11"];
-    HungFor { after: Millis } ("no sign of life to the kernel for {after}") &["wsfc:W-NODE-12"];
-    HangRecovery ("it hung and is started again") &["wsfc:W-NODE-12"];
-    HasVirtualMachines ("it dropped out and has virtual machines that may still run") &["wsfc:W-NODE-09"];
-    ResiliencyPeriod { period: Millis } ("unless it is back within {period} they fail over")
+    HungFor { after: Millis } ("it did not respond to Windows for {}", after.spoken()) &["wsfc:W-NODE-12"];
+    HangRecovery ("its Cluster service hung and restarts") &["wsfc:W-NODE-12"];
+    HasVirtualMachines ("the node lost cluster membership, but its virtual machines may still be running") &["wsfc:W-NODE-09"];
+    ResiliencyPeriod { period: Millis } ("it fails over unless its node is back within {}", period.spoken())
         &["wsfc:W-NODE-09"];
-    NothingUnmonitored ("nothing of it is unmonitored any more") &["wsfc:W-NODE-09"];
-    NoReplies { after: Millis } ("it answered no update of the cluster database for {after}")
+    NothingUnmonitored ("it has no more unmonitored roles") &["wsfc:W-NODE-09"];
+    NoReplies { after: Millis } ("it did not answer cluster database updates for {}", after.spoken())
         &["wsfc:W-NODE-13"];
-    NetworkNotForClients ("the network of the address is not for clients (Role is not 3)")
+    NetworkNotForClients ("its network does not allow client connections (Role is not 3)")
         &["wsfc:W-IP-01"], &[(Failed, &[1223])];
-    NoInterface ("its node has no adapter in the network of the address")
+    NoInterface ("its node has no network adapter for this address")
         &["wsfc:W-IP-01", "wsfc:W-DEP-06"], &[(Failed, &[1045])];
-    InterfaceFailed ("its node's interface in the network of the address does not work")
+    InterfaceFailed ("the network interface for this address has failed")
         &["wsfc:W-IP-02"], &[(Failed, &[1127, 1077])];
-    WitnessMoved ("the witness failed, another node tries it")
+    WitnessMoved ("the witness failed, so another node tries to bring it online")
         &["wsfc:W-Q-20", "wsfc:W-Q-25"];
-    Quarantined ("it is in quarantine") &["wsfc:W-NODE-10"];
+    Quarantined ("it is quarantined") &["wsfc:W-NODE-10"];
     QuarantineIsOver ("QuarantineDuration has passed") &["wsfc:W-NODE-10"];
-    ClearedByOperator ("an operator cleared its quarantine") &["wsfc:W-NODE-10"];
-    TooFewVotesToForm ("the nodes that wait have no majority of the last weights")
+    ClearedByOperator ("an administrator cleared its quarantine") &["wsfc:W-NODE-10"];
+    TooFewVotesToForm ("the waiting nodes have no majority of the votes as last assigned")
         &["wsfc:W-Q-19"], &[(NotFormed, &[5398])];
-    MayOnlyJoin ("it was started with -PreventQuorum: it may only join") &["wsfc:W-Q-22"];
-    WitnessDefended ("the other side holds the witness with a better tag")
+    MayOnlyJoin ("it was started with -PreventQuorum, so it can only join a running cluster") &["wsfc:W-Q-22"];
+    WitnessDefended ("the other side won arbitration for the witness")
         &["wsfc:W-Q-14", "wsfc:W-Q-15", "wsfc:W-Q-16"], &[(ShareNotWon, &[1564])];
-    ArbitrationTooSlow ("the witness was not won within QuorumArbitrationTimeMax")
+    ArbitrationTooSlow ("arbitration for the witness took longer than QuorumArbitrationTimeMax")
         &["wsfc:W-RG-07"], &[(ShareNotWon, &[1564])];
-    Forced ("started with -ForceQuorum: whatever the votes") &["wsfc:W-Q-21"];
+    Forced ("an administrator forced quorum (-FixQuorum)") &["wsfc:W-Q-21"];
     EnoughVotesBack ("a majority of all configured votes is back") &["wsfc:W-Q-21"];
-    ForcedPartitionWins ("a partition that was started by force was met, and its database counts")
+    ForcedPartitionWins ("it met nodes started with forced quorum, and their cluster database replaces its own")
         &["wsfc:W-Q-23"];
-    NodeLost ("its node is gone") &["wsfc:W-RES-02", "wsfc:W-NODE-04"];
-    NotCovered ("this failover did not work: it waits for somebody (`coverage` of the rates)") &[];
-    ProvidersOnline ("everything it depends on is online") &["wsfc:W-DEP-03"];
-    GroupComesOnline ("its group comes online") &["wsfc:W-DEP-03"];
-    NothingToWaitFor ("it depends on nothing") &["wsfc:W-DEP-03"];
-    OperatorOnline ("an operator brings it online") &["wsfc:W-RES-08", "wsfc:W-RES-11"];
-    OperatorOffline ("an operator takes it offline") &["wsfc:W-RES-10", "wsfc:W-RES-11"];
+    NodeLost ("its owner node is down") &["wsfc:W-RES-02", "wsfc:W-NODE-04"];
+    NotCovered ("the failover did not work and needs an administrator (`coverage` in `[rates]`)") &[];
+    ProvidersOnline ("its dependencies are online") &["wsfc:W-DEP-03"];
+    GroupComesOnline ("its role is coming online") &["wsfc:W-DEP-03"];
+    NothingToWaitFor ("it has no dependencies") &["wsfc:W-DEP-03"];
+    OperatorOnline ("an administrator brings it online") &["wsfc:W-RES-08", "wsfc:W-RES-11"];
+    OperatorOffline ("an administrator takes it offline") &["wsfc:W-RES-10", "wsfc:W-RES-11"];
     OnlineTook { challenge: Millis, time: Usual } ("{}", online_took(challenge, time))
         match challenge {
             Millis::ZERO => &["wsfc:W-RES-02"],
             _ => &["wsfc:W-RES-02", "wsfc:W-DISK-04", "wsfc:W-Q-17m"],
         };
     OfflineTook { time: Usual } ("{}", took(time)) &["wsfc:W-RES-02"];
-    DependentsOffline ("its dependents are offline") &["wsfc:W-DEP-07"];
-    ProviderLost ("what it depends on is no longer online") &["wsfc:W-DEP-05"];
-    HealthCheck { interval: Millis } ("a poll, one every {interval}, found it not running")
+    DependentsOffline ("nothing that depends on it is online") &["wsfc:W-DEP-07"];
+    ProviderLost ("a resource that it depends on is no longer online") &["wsfc:W-DEP-05"];
+    HealthCheck { interval: Millis } ("a health check (every {}) found it stopped", interval.spoken())
         &["wsfc:W-HP-01", "wsfc:W-HP-05", "wsfc:W-GS-04"];
-    FailedByScript ("the script fails it") &["wsfc:W-HP-05"];
-    FileSystemCheck { interval: Millis } ("an IsAlive poll, one every {interval}, found its file system damaged")
+    FailedByScript ("simulated failure") &["wsfc:W-HP-05"];
+    FileSystemCheck { interval: Millis } ("the IsAlive health check (every {}) found its file system damaged", interval.spoken())
         &["wsfc:W-HP-01", "wsfc:W-HP-05", "wsfc:W-DISK-03"];
-    Unresponsive { limit: Millis } ("a poll found that sp_server_diagnostics has been silent for more than {limit}")
+    Unresponsive { limit: Millis } ("a health check found no response from sp_server_diagnostics for more than {}", limit.spoken())
         &["wsfc:W-SQL-01", "wsfc:W-SQL-02", "wsfc:W-SQL-03"];
-    ComponentError { component: &'static str, level: u8 } ("sp_server_diagnostics reports an error of `{component}`, which counts from FailureConditionLevel {level}")
+    ComponentError { component: &'static str, level: u8 } ("sp_server_diagnostics reports a `{component}` error, which is a failure at FailureConditionLevel {level} and above")
         &["wsfc:W-SQL-02"];
-    ReservationLost { interval: Millis } ("its reservation, renewed every {interval}, is lost")
+    ReservationLost { interval: Millis } ("the node lost its disk reservation (renewed every {})", interval.spoken())
         &["wsfc:W-DISK-01", "wsfc:W-DISK-02"], &[(Failed, &[1038])];
-    ToldAtOnce ("its DLL was told at once that it does not run") &["wsfc:W-HP-03", "wsfc:W-HP-05"];
-    PendingTimeout { limit: Millis } ("its DLL reported nothing for {limit}: terminated")
+    ToldAtOnce ("its resource DLL reported the failure immediately") &["wsfc:W-HP-03", "wsfc:W-HP-05"];
+    PendingTimeout { limit: Millis } ("the cluster terminated it after {} without progress", limit.spoken())
         &["wsfc:W-RES-04", "wsfc:W-RES-05", "wsfc:W-RES-06", "wsfc:W-RES-07"];
-    Deadlock { limit: Millis } ("the call has not returned for {limit}") &["wsfc:W-HP-06"];
-    DeadlockEndsMonitor ("a call in it does not return") &["wsfc:W-HP-06"];
-    MonitorEnded ("the monitor process it ran in was ended")
+    Deadlock { limit: Millis } ("a call did not return within {}", limit.spoken()) &["wsfc:W-HP-06"];
+    DeadlockEndsMonitor ("a call to a resource DLL hangs") &["wsfc:W-HP-06"];
+    MonitorEnded ("the cluster ended its Resource Hosting Subsystem (RHS) process")
         &["wsfc:W-HP-06", "wsfc:W-HP-07", "wsfc:W-HP-08"];
     DiskMissing ("the node has no path to the disk") &["wsfc:W-DISK-03"], &[(Failed, &[1034])];
     FileSystemCorrupt ("the file system on the disk is damaged") &["wsfc:W-DISK-03"], &[(Failed, &[1037])];
-    AddressInUse ("another host answers under the address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
+    AddressInUse ("another computer uses the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
     NoDomainController ("no writable domain controller answers")
         &["wsfc:W-NN-01"], &[(Failed, &[1211, 1212])];
     NoDnsServer ("no DNS server answers") &["wsfc:W-NN-01"];
     OperatorMaintenance ("MaintenanceMode was changed") &["wsfc:W-RES-14"];
-    Locked ("ERROR_CLUSTER_RESOURCE_LOCKED_STATUS: it is locked") &["wsfc:W-RES-13"], &[(Refused, &[1071])];
-    WrongType ("a resource of this type cannot have that fault") &[];
+    Locked ("it is locked (ERROR_CLUSTER_RESOURCE_LOCKED_STATUS)") &["wsfc:W-RES-13"], &[(Refused, &[1071])];
+    WrongType ("this fault does not apply to this resource type") &[];
     ServiceNotInstalled ("the specified service does not exist as an installed service (1060)")
         &["wsfc:W-GS-02", "ssis:S-02", "ssis:S-05"], &[(Failed, &[1040])];
     ServiceDisabled ("the service is disabled") &["wsfc:W-GS-02"], &[(Failed, &[1041])];
-    ServiceRunsForAnother ("the service is single-instance and already runs here for another resource")
+    ServiceRunsForAnother ("the service can run only once per node, and another resource already uses it")
         &["ssis:D-03", "tension:T11"], &[(Failed, &[1041])];
-    ServiceRunsOutsideCluster ("the service already runs here outside the cluster")
+    ServiceRunsOutsideCluster ("the service already runs on this node outside the cluster")
         &["wsfc:W-GS-02", "ssis:F-01"], &[(Failed, &[1041])];
-    ServiceEndedWhileStarting ("the service ended while it was starting")
+    ServiceEndedWhileStarting ("the service stopped during startup")
         &["wsfc:W-GS-02"], &[(Failed, &[1042])];
     Restart { number: u32, threshold: u32 } ("restart {number} of {threshold} allowed on this node")
         &["wsfc:W-RST-02", "wsfc:W-RST-03"];
-    Retry { period: Millis } ("RetryPeriodOnFailure of {period} has passed")
+    Retry { period: Millis } ("RetryPeriodOnFailure ({}) has passed", period.spoken())
         &["wsfc:W-RST-09", "wsfc:W-RST-10"];
-    RestartsExhausted { threshold: u32 } ("RestartThreshold {threshold} is used up on this node")
+    RestartsExhausted { threshold: u32 } ("it reached its restart threshold ({threshold}) on this node")
         &["wsfc:W-RST-05"];
-    RestartActionForbids ("RestartAction 0: it stays as it is") &["wsfc:W-RST-01"];
-    BudgetSpent { limit: u32 } ("FailoverThreshold {limit} is used up within FailoverPeriod")
+    RestartActionForbids ("it is set not to restart (RestartAction 0)") &["wsfc:W-RST-01"];
+    BudgetSpent { limit: u32 } ("the role reached its failover threshold ({limit})")
         &["wsfc:W-FO-04", "wsfc:W-FO-05", "wsfc:W-FO-06"];
-    OthersGoOffline ("its group is not failed over any more") &["wsfc:W-FO-07"];
-    GroupFailsWithService ("a service of its group runs for another group already, and the group fails with it")
+    OthersGoOffline ("its role cannot fail over") &["wsfc:W-FO-07"];
+    GroupFailsWithService ("its role failed because another role already runs the same service on this node")
         &["ssis:D-03", "tension:T11"];
-    OwnerLeft ("its owner left the cluster") &["wsfc:W-FO-01", "wsfc:W-FO-03"];
-    RetryUsedUp ("its one retry has failed") &["wsfc:W-RST-10"];
-    PackageDiesWithProcess ("the process it ran in ended, and running packages are not restarted")
+    OwnerLeft ("its owner node left the cluster") &["wsfc:W-FO-01", "wsfc:W-FO-03"];
+    RetryUsedUp ("its only retry failed") &["wsfc:W-RST-10"];
+    PackageDiesWithProcess ("its process stopped, and packages do not restart automatically")
         &["ssis:D-02", "tension:T12"];
-    Terminated ("what is left of its resource is terminated") &["wsfc:W-RST-02"];
+    Terminated ("its resource failed or lost a dependency") &["wsfc:W-RST-02"];
     KeyBeginsWithBackslash ("the key begins with a backslash") &["wsfc:W-CHK-01"];
-    NewerDatabaseElsewhere ("its copy of the cluster database is not the newest, and no disk witness holds one")
+    NewerDatabaseElsewhere ("its cluster database is out of date, and no disk witness has the current one")
         &["wsfc:W-Q-18", "wsfc:W-Q-19"];
-    OwnerDoesNotWork ("the Cluster service of its owner does not answer, or is stopping") &["wsfc:W-NODE-03"];
-    AlreadyMoving ("the group is on its way to another node") &[];
-    AlreadyStopping ("the node is being stopped already") &["wsfc:W-NODE-07"];
-    OwnedOffline ("another member owns it now") &["wsfc:W-PLC-07"];
-    WitnessRetry ("WitnessRestartInterval has passed since the witness was lost") &["wsfc:W-Q-20"];
-    WitnessUnreachable ("no node reaches the witness")
+    OwnerDoesNotWork ("the Cluster service on its owner node is stopping or not responding") &["wsfc:W-NODE-03"];
+    AlreadyMoving ("the role is moving to another node") &[];
+    AlreadyStopping ("the node is already stopping") &["wsfc:W-NODE-07"];
+    OwnedOffline ("another node owns it now") &["wsfc:W-PLC-07"];
+    WitnessRetry ("the retry interval for the witness has passed") &["wsfc:W-Q-20"];
+    WitnessUnreachable ("no node can reach the witness")
         &["wsfc:W-Q-20"], &[(NotStarted, &[1563]), (NotFormed, &[1573])];
-    ResourceGaveUp ("one of its resources cannot be restarted here any more")
+    ResourceGaveUp ("a resource reached its restart threshold on this node")
         &["wsfc:W-FO-01", "wsfc:W-FO-02", "wsfc:W-RST-06"];
-    NoEligibleNode ("no other node that is up may run every resource in it")
+    NoEligibleNode ("no other node that is up is a possible owner of all its resources")
         &["wsfc:W-PLC-02", "wsfc:W-PLC-07"];
-    EligibleNodeJoined ("a node that may run it joined or was resumed") &["wsfc:W-PLC-02"];
-    OperatorMove ("an operator moves it") &["wsfc:W-MOVE-01"];
-    NodeShutsDown ("its node is being stopped") &["wsfc:W-NODE-07"];
-    OfflineWithGroup ("its group is going offline") &["wsfc:W-FO-02", "wsfc:W-RES-09"];
-    TargetGone ("the node it was moving to cannot take it any more") &["wsfc:W-MOVE-03"];
-    Settled ("its resources have settled") &["wsfc:W-GRP-01"];
-    CheckpointBeforeOnline ("the saved copy is written to the node before the resource comes online")
+    EligibleNodeJoined ("a possible owner joined or was resumed") &["wsfc:W-PLC-02"];
+    OperatorMove ("an administrator moves it") &["wsfc:W-MOVE-01"];
+    NodeShutsDown ("its node is stopping") &["wsfc:W-NODE-07"];
+    OfflineWithGroup ("its role is going offline") &["wsfc:W-FO-02", "wsfc:W-RES-09"];
+    TargetGone ("the destination node can no longer own it") &["wsfc:W-MOVE-03"];
+    Settled ("it follows the state of its resources") &["wsfc:W-GRP-01"];
+    CheckpointBeforeOnline ("the cluster restores the registry checkpoint before the resource comes online")
         &["wsfc:W-CHK-03", "wsfc:W-CHK-04"];
-    SavedWhileOnline ("the resource is online: the change is saved to the cluster's copy") &["wsfc:W-CHK-02"];
-    NotSavedWhileOffline ("the resource is not online here: the change is not saved, the next online overwrites it")
+    SavedWhileOnline ("the resource is online, so the cluster saves the change to the checkpoint") &["wsfc:W-CHK-02"];
+    NotSavedWhileOffline ("the resource is not online on this node, so the checkpoint will overwrite this change")
         &["wsfc:W-CHK-03"];
-    NotCheckpointed ("no checkpoint covers it: the change stays on this node") &["wsfc:W-CHK-05"];
-    TakenFromOwner ("the owner's values are captured when the key is registered")
+    NotCheckpointed ("no registry checkpoint covers the key, so the change stays on this node") &["wsfc:W-CHK-05"];
+    TakenFromOwner ("it starts with the values on the owner node")
         &["wsfc:W-CHK-06", "ssis:D-06"];
-    Deregistered ("the key is no longer replicated") &["wsfc:W-CHK-09"];
-    ReadAtStart ("the registry names this file, and the service reads it only when it starts")
+    Deregistered ("the cluster no longer copies the key to other nodes") &["wsfc:W-CHK-09"];
+    ReadAtStart ("the registry points to this file, which the service reads only at startup")
         &["wsfc:W-GS-02", "tension:T14"];
     NoRegistryEntry ("the registry entry is missing or empty")
         &["tension:T13", "tension:T14"], &[(DefaultsRead, &[274])];
-    ConfigurationFileMissing ("there is no file at the path the registry names")
+    ConfigurationFileMissing ("the registry points to a file that the service cannot find")
         &["tension:T13", "tension:T14"];
-    ConfigurationFileInvalid ("the file at the path the registry names is not valid")
+    ConfigurationFileInvalid ("the registry points to an invalid file")
         &["tension:T13", "tension:T14"];
     StartedByResource ("its resource comes online") &["wsfc:W-GS-02", "tension:T14"];
-    StartedAtBoot ("start type Automatic: it starts with the machine, outside the cluster") &["ssis:F-01"];
-    RestartedByScm ("the SCM's recovery action") &["wsfc:W-GS-08"];
-    AdoptedRunning ("it already ran outside the cluster and keeps the configuration it read then")
+    StartedAtBoot ("its startup type is Automatic, so Windows starts it outside the cluster") &["ssis:F-01"];
+    RestartedByScm ("the Service Control Manager restarted it") &["wsfc:W-GS-08"];
+    AdoptedRunning ("it was already running outside the cluster and keeps the configuration that it loaded then")
         &["wsfc:W-GS-02", "ssis:F-01"];
     StoppedByResource ("its resource goes offline") &["wsfc:W-GS-05"];
-    ProcessEnded ("the process ended by itself") &["wsfc:W-GS-04"], &[(ServiceStopped, &[7034])];
+    ProcessEnded ("the process stopped unexpectedly") &["wsfc:W-GS-04"], &[(ServiceStopped, &[7034])];
     MachineStopped ("the machine stopped") &["wsfc:W-NODE-04"];
-    ServiceStopsPackages ("the service stopped, and running packages are not restarted")
+    ServiceStopsPackages ("the service stopped, and packages do not restart automatically")
         &["ssis:D-02", "tension:T12"], &[(PackageLost, &[336])];
-    RanToItsEnd ("it ran to its end") &[];
-    AlreadyInThatState ("it is in that state already") &[];
+    RanToItsEnd ("it completed") &[];
+    AlreadyInThatState ("it is already in that state") &[];
     NotAMember ("the node is not a member of the cluster") &[];
-    MachineIsOff ("the machine does not run") &[];
-    WouldLoseQuorum ("it would cost the cluster its quorum") &["wsfc:W-NODE-08"];
+    MachineIsOff ("the machine is not running") &[];
+    WouldLoseQuorum ("the cluster would lose quorum") &["wsfc:W-NODE-08"];
     ClusterIsDown ("the cluster is down") &[];
-    TargetNotEligible ("that node cannot bring the group online") &["wsfc:W-MOVE-02"];
-    KeyAlreadyRegistered ("ERROR_ALREADY_EXISTS (183): the key is registered already") &["wsfc:W-CHK-01"];
-    KeyNotRegistered ("the key is not registered") &["wsfc:W-CHK-01"];
-    ServiceDoesNotRun ("the service does not run") &[];
+    TargetNotEligible ("that node cannot bring the role online") &["wsfc:W-MOVE-02"];
+    KeyAlreadyRegistered ("the key already has a checkpoint (ERROR_ALREADY_EXISTS, 183)") &["wsfc:W-CHK-01"];
+    KeyNotRegistered ("the key has no checkpoint") &["wsfc:W-CHK-01"];
+    ServiceDoesNotRun ("the service is not running") &[];
     NothingRuns ("the resource is not online") &[];
     NoWitness ("no witness is configured") &[];
-    AskedByClient ("a client asks") &[];
-    TakesEffectAtOnce ("it takes effect at once") &["wsfc:W-HB-05"];
+    AskedByClient ("a client request") &[];
+    TakesEffectAtOnce ("it takes effect immediately") &["wsfc:W-HB-05"];
     SettingChanged ("a setting changed") &["wsfc:W-Q-01"];
-    NotWhileOnline ("while the resource is online, its new dependencies must be online, and an alternative that is online must stay")
+    NotWhileOnline ("an online resource cannot get a dependency that is not online, or lose an OR alternative that is online")
         &["wsfc:W-DEP-10"];
     OwnerExcluded ("the resource runs on a node that would no longer be a possible owner") &[];
-    GroupAttempt ("the Cluster service tries") &["wsfc:W-GRP-04"];
-    WaitsForCoreGroup ("the core group comes first") &["wsfc:W-START-05"];
-    WaitsForOwner { wait: Millis } ("the node it belongs to is not up: it waits for it, at most {wait}")
+    GroupAttempt ("the Cluster service requests it") &["wsfc:W-GRP-04"];
+    WaitsForCoreGroup ("the core cluster resources start first") &["wsfc:W-START-05"];
+    WaitsForOwner { wait: Millis } ("its default or preferred owner is not up, and has {} to join", wait.spoken())
         &["wsfc:W-START-07"];
-    WaitsForSets { wait: Millis } ("group sets it depends on are not ready: it waits for them, at most {wait}")
+    WaitsForSets { wait: Millis } ("the group sets that it depends on are not ready (timeout {})", wait.spoken())
         &["wsfc:W-START-09", "wsfc:W-START-10"];
-    WaitsForPriority ("groups of a higher priority are pending") &["wsfc:W-START-01", "wsfc:W-START-02"];
-    StartDelay { wait: Millis } ("GroupStartDelay of {wait}") &["wsfc:W-START-08"];
-    PlacedAtColdStart ("the cluster has just formed, and this is its place") &["wsfc:W-START-07"];
-    AutoStartOff ("Priority 0: an operator must bring it online") &["wsfc:W-START-03"];
-    ColdStartForbidden ("ColdStartSetting 1: it does not start with the cluster") &["wsfc:W-START-06"];
-    PersistentStateIgnored ("IgnorePersistentStateOnStartup: it does not start with the cluster")
+    WaitsForPriority ("roles with a higher priority are still starting") &["wsfc:W-START-01", "wsfc:W-START-02"];
+    StartDelay { wait: Millis } ("GroupStartDelay is {}", wait.spoken()) &["wsfc:W-START-08"];
+    PlacedAtColdStart ("the cluster has just started and assigns it to this node") &["wsfc:W-START-07"];
+    AutoStartOff ("an administrator must bring it online (Priority 0, No Auto Start)") &["wsfc:W-START-03"];
+    ColdStartForbidden ("it does not start with the cluster (ColdStartSetting 1)") &["wsfc:W-START-06"];
+    PersistentStateIgnored ("it does not start with the cluster (IgnorePersistentStateOnStartup)")
         &["wsfc:W-START-06"];
-    NotPersistent ("PersistentState 0: it was not online before") &["wsfc:W-START-06"];
-    AntiAffinity ("a group that it may not be with is there") &["wsfc:W-PLC-10"];
-    NodeIsFree ("no group that it may not be with is there any more") &["wsfc:W-PLC-10"];
-    AlternativeNotNeeded ("what depends on it has another provider: its group stays") &["wsfc:W-DEP-06"];
-    OperatorPauses ("an operator pauses it") &["wsfc:W-NODE-06"];
-    OperatorResumes ("an operator resumes it") &["wsfc:W-NODE-06"];
-    OperatorDrains ("an operator drains the node") &["wsfc:W-DRAIN-01"];
-    DrainEnds ("every group has had its turn") &["wsfc:W-DRAIN-01", "wsfc:W-DRAIN-02"];
-    DrainBrokenOff ("the node left before its drain had ended") &["wsfc:W-DRAIN-02"];
+    NotPersistent ("it was not online before (PersistentState 0)") &["wsfc:W-START-06"];
+    AntiAffinity ("anti-affinity with another role on that node") &["wsfc:W-PLC-10"];
+    NodeIsFree ("the anti-affinity conflict has ended") &["wsfc:W-PLC-10"];
+    AlternativeNotNeeded ("another resource meets the OR dependency, so the role does not fail over") &["wsfc:W-DEP-06"];
+    OperatorPauses ("an administrator pauses it") &["wsfc:W-NODE-06"];
+    OperatorResumes ("an administrator resumes it") &["wsfc:W-NODE-06"];
+    OperatorDrains ("an administrator drains the node") &["wsfc:W-DRAIN-01"];
+    DrainEnds ("the cluster has tried to move every role") &["wsfc:W-DRAIN-01", "wsfc:W-DRAIN-02"];
+    DrainBrokenOff ("the node left the cluster before the drain finished") &["wsfc:W-DRAIN-02"];
     ForcedOff ("no node can bring it online, and the drain is forced") &["wsfc:W-DRAIN-02"];
-    FailsBack ("a node that it prefers, or was drained from, is up again") &["wsfc:W-FB-02"];
-    NodeIsPaused ("its node is paused: nothing comes online there") &["wsfc:W-NODE-06"];
+    FailsBack ("a preferred owner, or the node that it was drained from, is available again") &["wsfc:W-FB-02"];
+    NodeIsPaused ("its node is paused, so nothing can come online there") &["wsfc:W-NODE-06"];
     NotPaused ("the node is not paused") &[];
-    NotInThisRelease ("this release of Windows Server cannot") &[];
+    NotInThisRelease ("this release of Windows Server does not support it") &[];
 }
 
 /// What a resource needed to come online, and how long a disk's reservation kept it.
 fn online_took(challenge: Millis, time: Usual) -> String {
     match challenge {
         Millis::ZERO => took(time),
-        _ => format!("took {challenge} to take the reservation from the dead owner + {time}"),
+        _ => format!("took {} for disk arbitration, then {time}", challenge.spoken()),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::world::queue::Timer;
 pub struct Drain {
     /// The only node that is to take its groups, when one was named.
     pub to: Option<NodeId>,
-    /// What becomes of a group that no node can take.
+    /// What happens to a group that no node can take.
     pub stuck: UndrainableGroup,
     /// Whether a group could not be moved.
     pub failed: bool,
@@ -16,7 +16,7 @@ pub struct Drain {
     pub told: bool,
 }
 
-/// What becomes of a group that cannot be drained.
+/// What happens to a group that cannot be drained.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UndrainableGroup {
     /// It stays online where it is, and the drain fails (`wsfc:W-DRAIN-02`).

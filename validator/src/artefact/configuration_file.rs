@@ -41,7 +41,7 @@ impl ConfigurationFile {
     pub(crate) fn foreign(name: &str, source: SourceId, place: Place) -> Self {
         let message = format!("`{name}` is not a configuration file of the SSIS service");
         let help = Some(
-            "name a copy of `MsDtsSrvr.ini.xml`: its root element is `<DtsServiceConfiguration>`".to_owned(),
+            "use a copy of `MsDtsSrvr.ini.xml`, whose root element is `<DtsServiceConfiguration>`".to_owned(),
         );
         let problems = [Problem { class: ProblemClass::Malformed, place, message, help }].into();
         ConfigurationFile { name: name.to_owned(), source, configuration: None, problems }

@@ -25,10 +25,10 @@ pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
     let declared = encoding_rs::Encoding::for_label(name.as_bytes()).filter(|_| !is_among(&WEB_ONLY));
     let name = Excerpt(name);
     let (span, message) = if declared.is_none() && !is_among(&DOTNET_ONLY) {
-        (span?, format!(".NET knows no encoding `{name}`"))
+        (span?, format!(".NET does not know the encoding `{name}`"))
     } else if is_utf16 != [Some(UTF_16LE), Some(UTF_16BE)].contains(&declared) {
         let saved = if is_utf16 {
-            "is saved as UTF-16, as `>` of Windows PowerShell does"
+            "is saved as UTF-16 (the default of `>` in Windows PowerShell)"
         } else {
             "is not saved as UTF-16"
         };

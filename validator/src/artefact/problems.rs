@@ -49,7 +49,7 @@ impl Problems {
         }
         let place = self.place(span);
         let problem = if self.found.len() == MOST_PROBLEMS {
-            let message = format!("more than {MOST_PROBLEMS} problems: the ones from here on are not listed");
+            let message = format!("more than {MOST_PROBLEMS} problems; the rest are not listed");
             Problem { class, place, message, help: None }
         } else {
             Problem { class, place, message: message.to_string(), help: Some(help.to_string()) }

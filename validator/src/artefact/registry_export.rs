@@ -106,7 +106,7 @@ struct ExportParser<'a> {
 
 impl ExportParser<'_> {
     fn header(&mut self) {
-        const ADVICE: &str = "the first line is `Windows Registry Editor Version 5.00` or `REGEDIT4`";
+        const ADVICE: &str = "the first line must be `Windows Registry Editor Version 5.00` or `REGEDIT4`";
         let after_header = self.lines.next;
         let Some(line) = self.lines.next() else {
             return self.malformed(0..0, format_args!("the file is empty"), ADVICE);
@@ -153,7 +153,7 @@ impl ExportParser<'_> {
             Some(_) => self.malformed(
                 line,
                 format_args!("`{}` is neither a key nor a value", Excerpt(content)),
-                "a key is written `[HKEY_LOCAL_MACHINE\\...]`, a value `\"name\"=data` or `@=data`",
+                "write a key as `[HKEY_LOCAL_MACHINE\\...]`, and a value as `\"name\"=data` or `@=data`",
             ),
         }
     }
@@ -178,7 +178,7 @@ impl ExportParser<'_> {
         }
         let rest = trimmed(self.text, line.start + close + 1..line.end);
         if !self.ends_at(&rest) {
-            let message = format_args!("`{}` follows the key", Excerpt(&self.text[rest.clone()]));
+            let message = format_args!("unexpected `{}` after the key", Excerpt(&self.text[rest.clone()]));
             self.malformed(rest, message, "write nothing after the `]`");
         }
         let path = Located::new(
@@ -208,7 +208,7 @@ impl ExportParser<'_> {
         match (key, data) {
             (None, _) => self.malformed(
                 named,
-                format_args!("a value stands before the first key"),
+                format_args!("a value comes before the first key"),
                 "put the `[key]` that it belongs to above it",
             ),
             (Some(key), Some(data)) => key.values.push(ExportedValue { name, data }),
@@ -242,7 +242,7 @@ impl ExportParser<'_> {
                     from = special + 1;
                     let escape = special..from + following.map_or(0, char::len_utf8);
                     let message = format_args!(
-                        "`{}` is not an escape: an import drops the backslash",
+                        "`{}` is not a valid escape, so an import drops the backslash",
                         Excerpt(&self.text[escape.clone()])
                     );
                     let help = format_args!("write a backslash in a string as `\\\\`");

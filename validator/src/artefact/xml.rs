@@ -23,7 +23,7 @@ pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE};
 /// Elements nested deeper than this are refused. The configuration file needs four levels.
 const DEEPEST: usize = 64;
 
-const ONE_ROOT: &str = "an XML file holds one element, with nothing but comments around it";
+const ONE_ROOT: &str = "an XML file must have one root element, with only comments around it";
 
 /// What the help says wherever a backslash stands before a `<`.
 pub(crate) const ESCAPED_BRACKETS: &str = "remove the `\\` before each `<`: the example in the Microsoft \
@@ -194,7 +194,8 @@ impl<'a> XmlReader<'a> {
         };
         let length = self.text[forbidden..].chars().next().map_or(0, char::len_utf8);
         let character = forbidden..forbidden + length;
-        let message = format!("XML allows no character `{}`", Excerpt(&self.text[character.clone()]));
+        let message =
+            format!("XML does not allow the character `{}`", Excerpt(&self.text[character.clone()]));
         Err(XmlError::new(character, message, "delete it"))
     }
 
@@ -235,7 +236,7 @@ impl<'a> XmlReader<'a> {
                 ))
             }
             None => {
-                let message = format!("`</{}>` closes nothing", Excerpt(name));
+                let message = format!("`</{}>` has no start tag", Excerpt(name));
                 Err(XmlError::new(at, message, "delete it, or write its start tag"))
             }
         }
@@ -254,7 +255,7 @@ impl<'a> XmlReader<'a> {
         if self.root_seen || self.faulty {
             return Ok(());
         }
-        Err(XmlError::new(end..end, "the file holds no element", ONE_ROOT))
+        Err(XmlError::new(end..end, "the file has no XML element", ONE_ROOT))
     }
 
     fn only_blanks(&self, text: &str, start: usize) -> Result<(), XmlError> {
@@ -265,7 +266,7 @@ impl<'a> XmlReader<'a> {
         let lead = text.len() - text.trim_start_matches(characters::BLANKS).len();
         let at = start + lead..start + lead + content.len();
         let side = if self.root_seen { "after" } else { "before" };
-        let message = format!("`{}` stands {side} the root element", Excerpt(content));
+        let message = format!("unexpected `{}` {side} the root element", Excerpt(content));
         let help = if content == "\\" { ESCAPED_BRACKETS } else { ONE_ROOT };
         Err(XmlError::new(at, message, help).recoverable())
     }
@@ -278,7 +279,7 @@ impl<'a> XmlReader<'a> {
         // When more than blanks stands before it, that was reported already.
         let reported = self.faulty && !self.root_seen;
         if at.start > 0 && !reported {
-            let help = "delete what stands before it, blank lines too";
+            let help = "delete everything before it, including blank lines";
             return Err(
                 XmlError::new(at, "the XML declaration is not at the start of the file", help).recoverable()
             );

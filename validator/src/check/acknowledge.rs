@@ -11,7 +11,7 @@ use crate::rules::{RULES, by_code};
 use crate::source::Located;
 use crate::survey::Survey;
 
-/// Reports acknowledgements of rules that do not exist: as with any unknown name, nothing is played then.
+/// Reports acknowledgements of rules that do not exist: as with any unknown name, nothing is simulated then.
 pub(crate) fn check_codes(survey: &Survey, reader: &mut Reader<'_>) {
     for acknowledge in &survey.document.acknowledge {
         let rule = acknowledge.value.rule.located();
@@ -27,15 +27,15 @@ pub(crate) fn check(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_
         let Some(rule) = acknowledge.value.rule.text() else {
             let help = "name the rule: `rule = \"SSIS001\"`";
             reader
-                .report("SYN005", "acknowledge", acknowledge.place, "an acknowledgement names no `rule`")
+                .report("SYN005", "acknowledge", acknowledge.place, "an acknowledgment has no `rule`")
                 .help(help);
             continue;
         };
         if acknowledge.value.reason.text().is_none_or(|reason| reason.trim().is_empty()) {
-            let message = format!("the acknowledgement of {rule} gives no `reason`");
+            let message = format!("the acknowledgment of {rule} has no `reason`");
             reader
                 .report("SYN012", rule, acknowledge.place, message)
-                .help("write `reason = \"...\"`: whoever looks next has to know why");
+                .help("add `reason = \"...\"` to tell the next reader why");
         }
         check_date(acknowledge, rule, today, reader);
     }
@@ -50,13 +50,13 @@ fn check_date(
     let Some(written) = acknowledge.value.until.located() else { return };
     match until(&acknowledge.value) {
         None => {
-            let message = format!("`{}` is no date", written.value);
+            let message = format!("`{}` is not a date", written.value);
             let help = "write year, month and day: `until = \"2027-01-31\"`";
             reader.report("SYN003", rule, written.place, message).help(help);
         }
         Some(until) if today.is_some_and(|today| today > until) => {
-            let message = format!("the acknowledgement of {rule} ended on {until}");
-            let help = "decide again: mend what it is about, or move the date";
+            let message = format!("the acknowledgment of {rule} expired on {until}");
+            let help = "fix the finding, or set a later date";
             reader.report("SYN012", rule, written.place, message).help(help);
         }
         Some(_) => {}
@@ -97,8 +97,8 @@ pub(crate) fn unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
         let (message, help) = match of_rule.next() {
             _ if !known => continue,
             None => (
-                format!("nothing is found that the acknowledgement of {} would accept", code.value),
-                "take it out, unless it is for another day",
+                format!("the acknowledgment of {} matches no finding", code.value),
+                "remove it if you no longer need it",
             ),
             Some(_)
                 if reader_findings.iter().any(|finding| {
@@ -106,8 +106,8 @@ pub(crate) fn unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
                 }) =>
             {
                 (
-                    format!("the acknowledgement of {} accepts no error", code.value),
-                    "only warnings can be accepted: mend it, or leave it out of the judging with --ignore",
+                    format!("the acknowledgment of {} does not apply to an error", code.value),
+                    "you can acknowledge only warnings; fix the error, or skip the rule with --ignore",
                 )
             }
             Some(_) => continue,

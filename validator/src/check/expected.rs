@@ -8,8 +8,8 @@ use super::{ExpectedFinding, Rehearsal};
 use crate::finding::{Finding, Report, Severity};
 
 impl Rehearsal {
-    /// Plays it by the textbook, but for the choices that the file states. The run's verdict is that of `callboard run`:
-    /// what was expected of the validation counts too.
+    /// Simulates it with typical values, except for the choices that the file states. The run's verdict is that of
+    /// `callboard run`: what was expected of the validation counts too.
     pub fn play(&self) -> Run {
         run::run(&self.scenario, &mut Nominal)
     }

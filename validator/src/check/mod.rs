@@ -1,4 +1,4 @@
-//! The door of this crate: a name in, a report out; and a scenario ready to run.
+//! The entry point of this crate: a name in, a report out; and a scenario ready to run.
 
 mod acknowledge;
 mod artefacts;
@@ -31,7 +31,7 @@ use crate::survey::script::{self, Script};
 use crate::syntax::overlay::lay_over;
 use crate::syntax::tree::{self, Node, Tree};
 
-/// A scenario that can be played, and what is expected of its validation.
+/// A scenario that can be simulated, and what is expected of its validation.
 #[derive(Debug, Clone)]
 pub struct Rehearsal {
     /// A short name.
@@ -44,7 +44,7 @@ pub struct Rehearsal {
     pub lesson: Option<String>,
 }
 
-/// A scenario whose estate Windows clustering would refuse: there is nothing to play, and what it expects of its
+/// A scenario whose estate Windows clustering would refuse: there is nothing to simulate, and what it expects of its
 /// validation is all that can be judged.
 #[derive(Debug, Clone)]
 pub struct Refusal {
@@ -54,7 +54,7 @@ pub struct Refusal {
     pub title: String,
     /// Findings it expects.
     pub expected: Vec<ExpectedFinding>,
-    /// Whether it plays or expects anything that only a run could show.
+    /// Whether it simulates or expects anything that only a run could show.
     pub wants_run: bool,
     /// What there is to learn.
     pub lesson: Option<String>,
@@ -63,7 +63,7 @@ pub struct Refusal {
 /// What a file turned out to be when it was read as a scenario.
 #[derive(Debug, Clone)]
 pub enum Stage {
-    /// It can be played.
+    /// It can be simulated.
     Ready(Box<Rehearsal>),
     /// It can be read, and its estate cannot exist.
     Refused(Refusal),
@@ -119,7 +119,7 @@ pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
     report(reader, None, None)
 }
 
-/// Reads a scenario: the report of its validation, and the rehearsal when it can be played.
+/// Reads a scenario: the report of its validation, and the rehearsal when it can be simulated.
 pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
     match stage(files, name) {
         (report, Stage::Ready(rehearsal)) => (report, Some(*rehearsal)),
@@ -137,8 +137,10 @@ pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
         Some(tree) if is_scenario(&tree) => scenario_of(reader, source, tree),
         Some(tree) => {
             let place = Place::new(source, 0..0);
-            let message = format!("`{name}` is not a scenario: it names no `estate` and has no `script`");
-            reader.report("SYN005", name, place, message).help("to check an estate, use `validate`");
+            let message = format!("`{name}` is not a scenario: it has no `estate` and no `script`");
+            reader
+                .report("SYN005", name, place, message)
+                .help("to check an estate, use `callboard validate`");
             drop(tree);
             (report(reader, None, None), Stage::Unreadable)
         }
@@ -146,7 +148,7 @@ pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
     }
 }
 
-/// Reads an estate and nothing else: its report, with the estate when it can be played.
+/// Reads an estate and nothing else: its report, with the estate when it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let Some(source) = reader.text(name, None) else { return report(reader, None, None) };
@@ -154,7 +156,9 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
         Some(tree) if is_scenario(&tree) => {
             let place = Place::new(source, 0..0);
             let message = format!("`{name}` is a scenario, not an estate");
-            reader.report("SYN005", name, place, message).help("name the estate that it changes");
+            reader
+                .report("SYN005", name, place, message)
+                .help("use the estate file that this scenario refers to");
             report(reader, None, None)
         }
         Some(tree) => estate_of(reader, source, tree),
@@ -179,7 +183,7 @@ pub fn is_scenario(tree: &Tree) -> bool {
     ["estate", "script", "expect", "change"].iter().any(|key| tree.get(key).is_some())
 }
 
-/// Whether a TOML text is a scenario; a text that is no TOML is taken for one, so that somebody is told.
+/// Whether a TOML text is a scenario; a text that is not TOML counts as one, so that the error is reported.
 pub fn is_scenario_text(text: &str) -> bool {
     let mut sources = Sources::default();
     let source = sources.add("", text);
@@ -188,7 +192,7 @@ pub fn is_scenario_text(text: &str) -> bool {
 }
 
 /// Whether a file found in a folder is of a kind that is read here, and not a `Cargo.toml` or a `pom.xml`. One that is
-/// damaged is taken for ours, so that somebody is told.
+/// damaged is taken for ours, so that the error is reported.
 pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
     let mentions = |text: &str, words: &[&str]| {
         let text = text.to_lowercase();
@@ -299,7 +303,7 @@ fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Rep
 
 fn require_title(document: &ScenarioDocument, place: Place, reader: &mut Reader<'_>) {
     if document.title.text().is_none_or(|title| title.trim().is_empty()) {
-        let help = "write a sentence that can be true or false";
+        let help = "add a `title` that says what the scenario shows";
         reader.report("SYN005", "title", place, "the scenario has no `title`").help(help);
     }
 }
@@ -325,8 +329,7 @@ fn estate_tree(
             reader.complain(complaints);
         }
         Some(change) => {
-            let message =
-                format!("`change` is a table with the keys of an estate, found {}", change.node.kind());
+            let message = format!("`change` must be a table of estate keys, found {}", change.node.kind());
             reader.report("SYN003", "change", change.place, message).help("for example `[change.cluster]`");
         }
         None => {}
@@ -351,8 +354,7 @@ fn expected_findings(document: &ScenarioDocument, reader: &mut Reader<'_>) -> Ve
                 expected.push(ExpectedFinding { code: rule.code.to_owned(), severity: Some(severity) });
             }
             _ => {
-                let message =
-                    format!("`{}` is no finding: expected a rule's code and a severity", written.value);
+                let message = format!("`{}` is not a rule code with a severity", written.value);
                 reader
                     .report("SYN003", &written.value, written.place, message)
                     .help("for example \"SSIS006:error\"");

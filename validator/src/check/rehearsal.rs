@@ -1,4 +1,4 @@
-//! Rules that ask what happens: the scenario is played once, by the textbook, for all of them.
+//! Rules that ask what happens: the scenario is simulated once, with typical values, for all of them.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::scenario::Scenario;

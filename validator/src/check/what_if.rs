@@ -1,5 +1,5 @@
-//! The door for what-ifs: an estate and the words of a command line in, a chain ready to be played out. No rule is asked:
-//! only what leaves nothing to play stops it.
+//! The entry point for what-ifs: an estate and the words of a command line in, a chain ready to be simulated. No rule
+//! is asked: only what leaves nothing to simulate stops it.
 
 use callboard_sim::chain::{Chain, Ends, Start, Turn};
 use callboard_sim::model::estate::Estate;
@@ -25,12 +25,12 @@ use crate::survey::script::{self, Line, Script};
 use crate::syntax::tree::Tree;
 use crate::words::keywords::same_word;
 
-/// The most lines: nobody types more.
+/// The maximum number of steps.
 const MOST_LINES: usize = 1_000;
 /// How long the cluster has to come to rest when no horizon is stated.
 const PATIENCE: Millis = Millis::hours(24);
 
-/// Why there is nothing to play.
+/// Why there is nothing to simulate.
 #[derive(Debug)]
 pub enum WhatIfError {
     /// The words of the command line.
@@ -63,7 +63,7 @@ impl InvalidArgument {
     }
 }
 
-/// Until when it is played.
+/// Until when it is simulated.
 #[derive(Debug, Clone, Copy)]
 pub struct Until<'a> {
     /// The option that says so.
@@ -72,7 +72,7 @@ pub struct Until<'a> {
     pub text: &'a str,
 }
 
-/// Reads an estate and what is asked of it. Without `until` it is played until rest.
+/// Reads an estate and what is asked of it. Without `until` it is simulated until rest.
 pub fn read(
     files: &dyn Files,
     name: &str,
@@ -173,9 +173,8 @@ impl ParsedActions {
     fn check(&self, reader: &mut Reader<'_>) {
         let lines = &self.script.lines;
         if let Some(line) = lines.get(MOST_LINES) {
-            let message =
-                format!("{} verbs and targets, the most that is played is {MOST_LINES}", lines.len());
-            reader.report("SYN008", "verbs", line.place, message).help("ask for fewer");
+            let message = format!("too many verbs and targets ({}); the limit is {MOST_LINES}", lines.len());
+            reader.report("SYN008", "verbs", line.place, message).help("use fewer");
         }
         let stated = self.turns.iter().filter_map(|(start, _)| match start {
             Start::At(at) => Some(*at),
@@ -185,10 +184,9 @@ impl ParsedActions {
         if let Some(pair) = stated.windows(2).find(|pair| pair[1] < pair[0])
             && let Some(line) = lines.first()
         {
-            let message = format!("the moment {} comes after the moment {}", pair[1], pair[0]);
-            reader.report("SYN003", "at", line.place, message).help(
-                "verbs are played in the order in which they are given: give them in the order of time",
-            );
+            let message =
+                format!("the step at {} is listed after the step at {}", pair[1].spoken(), pair[0].spoken());
+            reader.report("SYN003", "at", line.place, message).help("list the steps in order of time");
         }
     }
 
@@ -236,27 +234,24 @@ impl ParsedActions {
     }
 }
 
-/// The horizon, and whether it is played to it or to rest.
+/// The horizon, and whether it is simulated to it or to rest.
 fn end(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), InvalidArgument> {
     if last.0 > LATEST_HORIZON.0 {
-        return Err(InvalidArgument::new(
-            "`--at` or `lasts` is further away than 100 years",
-            "check its unit",
-        ));
+        return Err(InvalidArgument::new("`--at` or `lasts` is more than 100 years", "check its unit"));
     }
     let Some(Until { option, text }) = until else { return Ok((last + PATIENCE, Ends::AtRest)) };
     match parse_time(text) {
         None => Err(InvalidArgument::new(
-            format!("`{text}` is no length of time"),
+            format!("`{text}` is not a duration"),
             format!("for example `{option} 6h`"),
         )),
         Some(time) if time > LATEST_HORIZON => Err(InvalidArgument::new(
-            format!("`{option} {text}` is further away than 100 years"),
-            "a cluster settles within hours",
+            format!("`{option} {text}` is more than 100 years"),
+            "use a shorter time; a few hours are usually enough",
         )),
         Some(time) if SimTime(time.0) < last => Err(InvalidArgument::new(
-            format!("`{option} {text}` leaves out the moment {last}"),
-            "move it behind everything that is asked",
+            format!("`{option} {text}` ends before the step at {}", last.spoken()),
+            "use a time after the last step",
         )),
         Some(time) => Ok((SimTime(time.0), Ends::AtHorizon)),
     }

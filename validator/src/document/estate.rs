@@ -15,55 +15,55 @@ pub struct EstateDocument {
     pub name: Field<String>,
     /// The release of Windows Server on every node: "2008", "2008 R2", "2012", "2012 R2", "2016", "2019", "2022" or "2025". Defaults follow it.
     pub windows_server: Field<String>,
-    /// The release of SQL Server whose SSIS service is meant: "2005" to "2025". Names and paths follow it.
+    /// The SQL Server release of the SSIS service: "2005" to "2025". Names and paths depend on it.
     pub sql_server: Field<String>,
-    /// The literals that rules expect: "seed-strict" or "sql2005" to "sql2025". Default: the one of `sql-server`.
+    /// The names that rules expect: "seed-strict" or "sql2005" to "sql2025". Default: the one of `sql-server`.
     pub profile: Field<String>,
     /// Cluster-wide properties.
     pub cluster: ClusterDocument,
     /// The witness.
     pub quorum: QuorumDocument,
-    /// What holds for every node that does not state its own.
+    /// Defaults for all nodes.
     pub nodes: NodesDocument,
     /// The nodes.
     pub node: Vec<Located<NodeDocument>>,
     /// The cluster networks. Without any there is one that every node is in.
     pub network: Vec<Located<NetworkDocument>>,
-    /// The groups (clustered roles).
+    /// The roles (resource groups).
     pub group: Vec<Located<GroupDocument>>,
     /// Properties of resource types.
     pub resource_type: Vec<Located<ResourceTypeDocument>>,
-    /// Group sets, 2016 and later: which groups start before which.
+    /// Group sets, 2016 and later: which roles start before which.
     pub group_set: Vec<Located<GroupSetDocument>>,
-    /// Affinity rules, 2022 and later: which groups run together or apart.
+    /// Affinity rules, 2022 and later: which roles run together or apart.
     pub affinity_rule: Vec<Located<AffinityRuleDocument>>,
     /// The resources.
     pub resource: Vec<Located<ResourceDocument>>,
-    /// Registry keys replicated with a resource.
+    /// Registry checkpoints.
     pub checkpoint: Vec<Located<CheckpointDocument>>,
     /// Shared folders outside the cluster.
     pub share: Vec<Located<ShareDocument>>,
     /// The SSIS service.
     pub ssis: SsisDocument,
-    /// What the domain holds of the accounts that matter to delegation.
+    /// The Active Directory accounts that matter for delegation.
     pub directory: DirectoryDocument,
-    /// The seats from which people use Management Studio.
+    /// The users and client computers that run Management Studio.
     pub client: Vec<Located<ClientDocument>>,
     /// How long things take.
     pub timings: TimingsDocument,
-    /// How often things break and how long it takes to mend them: what `sample` draws.
+    /// Failure rates and repair times, for `sample`.
     pub rates: RatesDocument,
-    /// What it takes to carry a package between the SSIS service and msdb.
+    /// The cost of sending a package between the SSIS service and msdb.
     pub transfer: TransferDocument,
-    /// Named choices where documentation is silent; the names are those of the run's report.
+    /// Values that Microsoft does not document, by the names that a run reports.
     pub assumptions: Entries<Quantity>,
-    /// Findings the owner knows and accepts.
+    /// Findings that you know and accept.
     pub acknowledge: Vec<Located<AcknowledgeDocument>>,
     /// What the estate promises its clients.
     pub promise: Vec<Located<PromiseDocument>>,
 }
 
-/// Cluster-wide properties, with the vendor's names and units.
+/// Cluster-wide properties, with Microsoft's names and units.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClusterDocument {
@@ -71,11 +71,11 @@ pub struct ClusterDocument {
     pub name: Field<String>,
     /// SameSubnetDelay, 250 to 2000 ms. Default 1000.
     pub same_subnet_delay: Field<Quantity>,
-    /// SameSubnetThreshold, 3 to 120. Default by release: 5, 10 (2016) or 20 (2019 and later).
+    /// SameSubnetThreshold, 3 to 120. Default by release: 5, 10 (2016) or 20 (2019 and later). On 2012 R2 with KB 3153887, set 10.
     pub same_subnet_threshold: Field<u32>,
     /// CrossSubnetDelay, 250 to 4000 ms. Default 1000.
     pub cross_subnet_delay: Field<Quantity>,
-    /// CrossSubnetThreshold, 3 to 120. Default by release: 5 or 20 (2016 and later).
+    /// CrossSubnetThreshold, 3 to 120. Default by release: 5 or 20 (2016 and later). On 2012 R2 with KB 3153887, set 20.
     pub cross_subnet_threshold: Field<u32>,
     /// CrossSiteDelay, 250 to 4000 ms, 2016 and later. Default 1000.
     pub cross_site_delay: Field<Quantity>,
@@ -83,19 +83,25 @@ pub struct ClusterDocument {
     pub cross_site_threshold: Field<u32>,
     /// ClusSvcRegroupTickInMilliseconds, 50 to 1000. Default 300.
     pub clus_svc_regroup_tick_in_milliseconds: Field<Quantity>,
-    /// ClusSvcRegroupOpeningTimeoutInSeconds, 1 to 20. Default 5.
+    /// ClusSvcRegroupOpeningTimeout, 1 to 20 s. Default 5.
+    pub clus_svc_regroup_opening_timeout: Field<Quantity>,
+    /// Another spelling of `clus-svc-regroup-opening-timeout`.
     pub clus_svc_regroup_opening_timeout_in_seconds: Field<Quantity>,
-    /// ClusSvcRegroupStageTimeoutInSeconds, 2 to 30. Default 5.
+    /// ClusSvcRegroupStageTimeout, 2 to 30 s. Default 5.
+    pub clus_svc_regroup_stage_timeout: Field<Quantity>,
+    /// Another spelling of `clus-svc-regroup-stage-timeout`.
     pub clus_svc_regroup_stage_timeout_in_seconds: Field<Quantity>,
-    /// ClusSvcRegroupPruningTimeoutInSeconds, 1 to 30. Default 5.
+    /// ClusSvcRegroupPruningTimeout, 1 to 30 s. Default 5.
+    pub clus_svc_regroup_pruning_timeout: Field<Quantity>,
+    /// Another spelling of `clus-svc-regroup-pruning-timeout`.
     pub clus_svc_regroup_pruning_timeout_in_seconds: Field<Quantity>,
-    /// WitnessRestartInterval, 5 to 1440 min. Default 15.
+    /// WitnessRestartInterval, 5 to 1440 min. Default 15. Documented for a file share witness, and assumed for the others.
     pub witness_restart_interval: Field<Quantity>,
     /// ClusSvcHangTimeout in s, 6 or more. Default 60.
     pub clus_svc_hang_timeout: Field<Quantity>,
-    /// HangRecoveryAction: 0 (nothing), 1 (log), 2 (end the process), 3 (stop the machine), 4, 5, 6 (dump and end the process). Default 3; 2019 and later 6.
+    /// HangRecoveryAction: 0 (nothing), 1 (log), 2 (end the process), 3 (stop the machine), 6 (dump and end the process). callboard treats 4 and 5 like 6, unlike Windows. Default 3; 2019 and later 6.
     pub hang_recovery_action: Field<u32>,
-    /// RequestReplyTimeout, 5 to 1440 min. Default 60.
+    /// RequestReplyTimeout, 2012 and later, 5 to 1440 min. Default 60.
     pub request_reply_timeout: Field<Quantity>,
     /// ResiliencyLevel, 2016 and later: 1 (isolate a node that said it is cut off) or 2 (always). Default 2.
     pub resiliency_level: Field<u32>,
@@ -119,13 +125,13 @@ pub struct ClusterDocument {
     pub disable_group_preferred_owner_randomization: Field<Flag>,
     /// LowerQuorumPriorityNodeID: the node that loses its vote when the number must be odd.
     pub lower_quorum_priority_node_id: Field<u16>,
-    /// ClusterEnforcedAntiAffinity: groups that share an anti-affinity class are never online together. Default 0.
+    /// ClusterEnforcedAntiAffinity: roles that share an anti-affinity class are never online together. Default 0.
     pub cluster_enforced_anti_affinity: Field<Flag>,
-    /// PreferredSite, 2016 and later: the site in which groups without one of their own start.
+    /// PreferredSite, 2016 and later: the site in which roles without one of their own start.
     pub preferred_site: Field<String>,
-    /// IgnorePersistentStateOnStartup: no group starts with the cluster. Default 0.
+    /// IgnorePersistentStateOnStartup: no role starts with the cluster. Default 0.
     pub ignore_persistent_state_on_startup: Field<Flag>,
-    /// ClusterGroupWaitDelay, 0 to 3600 s: how long a group waits at cluster start for the node it belongs to. Default 120.
+    /// ClusterGroupWaitDelay, 2012 and later, 0 to 3600 s: how long a role waits at cluster start for its default or preferred owner. Default 120.
     pub cluster_group_wait_delay: Field<Quantity>,
     /// GroupDependencyTimeout in s, 2016 and later: how long a group set waits for the sets it depends on. Default 600.
     pub group_dependency_timeout: Field<Quantity>,
@@ -135,7 +141,7 @@ pub struct ClusterDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct QuorumDocument {
-    /// QuorumType: "NodeMajority", "NodeAndDiskMajority", "NodeAndFileShareMajority", "NodeAndCloudMajority" or "DiskOnly". Default: told from the quorum resource.
+    /// QuorumType: "NodeMajority", "NodeAndDiskMajority", "NodeAndFileShareMajority", "NodeAndCloudMajority" or "DiskOnly". Default: derived from the quorum resource.
     pub quorum_type: Field<String>,
     /// QuorumResource: the witness, a resource of `Cluster Group`. Without it there is no witness.
     pub quorum_resource: Field<String>,
@@ -155,15 +161,15 @@ pub struct NetworkDocument {
     pub nodes: Field<Vec<Located<String>>>,
 }
 
-/// What holds for every node that does not state its own.
+/// Defaults for all nodes.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct NodesDocument {
-    /// What a node has to give.
+    /// The capacity of a node.
     pub capacity: UnitsDocument,
 }
 
-/// What a node has, or a resource needs while it is online. The units are the owner's: cores, GB, or points.
+/// The capacity of a node, or the load of an online resource, in units of your choice, such as cores and GB.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct UnitsDocument {
@@ -189,13 +195,13 @@ pub struct NodeDocument {
     pub site: Field<String>,
     /// "Up", "Paused" or "Down" when a scenario starts. Default "Up".
     pub state: Field<String>,
-    /// A registry export of the node (`reg export HKLM\SOFTWARE\... file.reg`), relative to this file.
+    /// A registry export of the node (`reg export "HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS" n2.reg`), relative to this file.
     pub registry: Field<String>,
     /// Registry keys, relative to HKEY_LOCAL_MACHINE, that a process of the node keeps open: a checkpoint cannot be restored over them (1024).
     pub open_keys: Vec<Located<String>>,
-    /// Users and groups that may launch and activate the SSIS DCOM application from another computer. Without the key it is not judged.
+    /// Users and groups that have remote DCOM access to SSIS (Distributed COM Users, and launch, activation and access permissions). Without the key it is not checked.
     pub dcom_access: Field<Vec<Located<String>>>,
-    /// What the node has to give. Default: that of `nodes`; without either it is not judged.
+    /// The node's capacity. Default: that of `nodes`; without either it is not checked.
     pub capacity: UnitsDocument,
     /// Services installed on the node.
     pub service: Vec<Located<ServiceDocument>>,
@@ -209,13 +215,13 @@ pub struct NodeDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ServiceDocument {
-    /// Short name, as `sc query` shows it: `MsDtsServer130`, `MSSQLSERVER`, `MSSQL$INSTANCE`.
+    /// Short name, as `sc.exe query state= all` shows it: `MsDtsServer130`, `MSSQLSERVER`, `MSSQL$INSTANCE`.
     pub name: Field<String>,
     /// "Automatic", "Manual" or "Disabled". Default "Automatic", as setup leaves it.
     pub start_type: Field<String>,
     /// The account it runs under.
     pub account: Field<String>,
-    /// SCM recovery action "restart the service": its delay. Default: no such action.
+    /// The delay of the recovery action "Restart the Service". Default: no such action.
     pub restart_service_after: Field<Quantity>,
 }
 
@@ -237,7 +243,7 @@ pub struct FolderDocument {
     pub path: Field<String>,
     /// The packages in it when a scenario starts.
     pub packages: Vec<Located<String>>,
-    /// Its permissions. Without any they are not judged.
+    /// Its permissions. Without any they are not checked.
     pub grant: Vec<Located<GrantDocument>>,
 }
 
@@ -251,7 +257,7 @@ pub struct GrantDocument {
     pub rights: Vec<Located<String>>,
 }
 
-/// A group (clustered role).
+/// A role (resource group).
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct GroupDocument {
@@ -267,13 +273,13 @@ pub struct GroupDocument {
     pub failover_period: Field<Quantity>,
     /// Priority, 2012 and later: 3000 ("High"), 2000 ("Medium"), 1000 ("Low") or 0 ("NoAutoStart"). Default 2000.
     pub priority: Field<Quantity>,
-    /// PersistentState: whether it was online, or last brought online by an operator. Default: whether it has a resource that is "Online".
+    /// PersistentState: whether it was online, or last brought online by an administrator. Default: whether it has a resource that is "Online".
     pub persistent_state: Field<Flag>,
     /// ColdStartSetting, 2016 and later: 0 ("Always"), 1 ("DoNotStart") or 2 ("Allowed"). Default 0.
     pub cold_start_setting: Field<Quantity>,
-    /// DefaultOwner: the node on which an operator last placed it, by NodeID or name. Default: none.
+    /// DefaultOwner, 2012 and later: the node on which an administrator last placed it, by NodeID or name. Default: none.
     pub default_owner: Field<Quantity>,
-    /// GroupStartDelay in ms, 0 to 1800000: an extra wait before it comes online after a cluster start or a node loss. Default 0.
+    /// GroupStartDelay in ms, 2012 R2 and later, 0 to 1800000: an extra wait before it comes online after a cluster start or a node loss. Default 0.
     pub group_start_delay: Field<Quantity>,
     /// AutoFailbackType: 0 (prevent), 1 (allow). Default 0.
     pub auto_failback_type: Field<Quantity>,
@@ -281,29 +287,29 @@ pub struct GroupDocument {
     pub failback_window_start: Field<i64>,
     /// FailbackWindowEnd: an hour of the day, 0 to 23, or -1 for no window. Default -1.
     pub failback_window_end: Field<i64>,
-    /// AntiAffinityClassNames: groups that share one are kept on different nodes. Default: none.
+    /// AntiAffinityClassNames: roles that share one are kept on different nodes. Default: none.
     pub anti_affinity_class_names: Field<Vec<Located<String>>>,
-    /// ResiliencyPeriod in s, 2016 and later: how long virtual machines stay on a node that dropped out. Default 0: the cluster's.
+    /// ResiliencyPeriod in s, 2016 and later: how long virtual machines stay on an isolated node. Default 0: the cluster's.
     pub resiliency_period: Field<Quantity>,
     /// PreferredSite, 2016 and later: the site in which it starts.
     pub preferred_site: Field<String>,
 }
 
-/// A group set: its groups start after the sets it depends on.
+/// A group set: its roles start after the sets it depends on.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct GroupSetDocument {
     /// Its name.
     pub name: Field<String>,
-    /// Its groups. A group is in one set at most.
+    /// Its roles. A role is in one set at most.
     pub groups: Vec<Located<String>>,
     /// The sets that must be ready before it starts.
     pub depends_on: Vec<Located<String>>,
-    /// StartupSetting: "Delay" (a group has begun to come online) or "Online". Default "Delay".
+    /// StartupSetting: "Delay" (a role has begun to come online) or "Online". Default "Delay".
     pub startup_setting: Field<String>,
-    /// StartupCount: how many groups must have reached it: 4294967295 (all), 0 (a majority) or a number. Default all.
+    /// StartupCount: how many roles must have reached it: 4294967295 (all), 0 (a majority) or a number. Default all.
     pub startup_count: Field<u32>,
-    /// StartupDelay in s: what passes before the set is ready. Default 20.
+    /// StartupDelay in s: the delay before the set is ready. Default 20.
     pub startup_delay: Field<Quantity>,
 }
 
@@ -316,9 +322,9 @@ pub struct AffinityRuleDocument {
     /// RuleType: "SameNode", "DifferentNode", "SameFaultDomain" or "DifferentFaultDomain"; a fault domain is a site.
     #[serde(rename = "type")]
     pub kind: Field<String>,
-    /// The groups it is about.
+    /// The roles that it applies to.
     pub groups: Vec<Located<String>>,
-    /// Whether it is in force. Default 1.
+    /// Whether it is enabled. Default 1.
     pub enabled: Field<Flag>,
 }
 
@@ -345,15 +351,15 @@ pub struct ResourceDocument {
     /// The type's display name: "Physical Disk", "IP Address", "Network Name", "SQL Server", "SQL Server Agent", "Generic Service", "File Share Witness", "Cloud Witness" or another.
     #[serde(rename = "type")]
     pub kind: Field<String>,
-    /// The group it belongs to.
+    /// The role it belongs to.
     pub group: Field<String>,
     /// Possible owners. Default: every node.
     pub possible_owners: Field<Vec<Located<String>>>,
-    /// Providers: an expression such as "([a] or [b]) and [c]", or a list of names that must all be online.
+    /// Dependencies: an expression such as "([a] or [b]) and [c]", or a list of names that must all be online.
     pub depends_on: Field<Dependencies>,
     /// "Online" or "Offline" when a scenario starts. Default "Online".
     pub state: Field<String>,
-    /// RestartAction: 0 (do not restart), 1 (restart, do not affect the group), 2 (restart, then fail the group over). Default 2.
+    /// RestartAction: 0 (do not restart), 1 (restart, never fail over), 2 (restart, then fail the role over). Default 2.
     pub restart_action: Field<Quantity>,
     /// RestartThreshold: restarts allowed within RestartPeriod on one node. Default 1.
     pub restart_threshold: Field<u32>,
@@ -367,15 +373,15 @@ pub struct ResourceDocument {
     pub looks_alive_poll_interval: Field<Quantity>,
     /// IsAlivePollInterval in ms; 4294967295 means the type's value. Default 60000.
     pub is_alive_poll_interval: Field<Quantity>,
-    /// Whether the type's DLL is told of failures at once (asynchronous detection) instead of being asked by LooksAlive. Default 0.
+    /// Whether the type's DLL is notified of failures at once (asynchronous detection) instead of being checked by LooksAlive. Default 0.
     pub asynchronous_failure_detection: Field<Flag>,
-    /// PendingTimeout in ms, from 10: the longest silence of a pending call. Default 180000.
+    /// PendingTimeout in ms, from 10: how long a pending resource may go without reporting progress. Default 180000.
     pub pending_timeout: Field<Quantity>,
     /// DeadlockTimeout in ms, from 1000: after this a call that has not returned is a deadlock. Default 300000.
     pub deadlock_timeout: Field<Quantity>,
     /// How often its DLL reports progress while a call is pending. Default: it does not.
     pub reports_progress_every: Field<Quantity>,
-    /// SeparateMonitor: a monitor process of its own, from its next online on. Default 0.
+    /// SeparateMonitor: its own RHS process, from the next time it comes online. Default 0.
     pub separate_monitor: Field<Flag>,
     /// MaintenanceMode: 0 (none), 1 (health checks are ignored), 2 (offline inside, shown unchanged), 3 (released). Default 0.
     pub maintenance_mode: Field<u32>,
@@ -383,15 +389,15 @@ pub struct ResourceDocument {
     pub locked: Field<Flag>,
     /// PersistentState: whether it is meant to be online. Default: what `state` says.
     pub persistent_state: Field<Flag>,
-    /// EmbeddedFailureAction: 0 to 2. Default 2. Read and kept: it means something for virtual machines only.
+    /// EmbeddedFailureAction: 0 to 2. Default 2. Not simulated: it affects only virtual machines.
     pub embedded_failure_action: Field<u32>,
-    /// What it needs of its node while it is online. Default: nothing.
+    /// Its load on its node while it is online. Default: nothing.
     pub load: UnitsDocument,
     /// From the Online call to Online. Default: the type's, see `timings`.
     pub online_time: Field<Spread>,
     /// From the Offline call to Offline. Default: the type's, see `timings`.
     pub offline_time: Field<Spread>,
-    /// Whether it refuses moves that are no failovers while it is online (1252, 1253). Default 0.
+    /// Whether it refuses planned moves while it is online (1252, 1253). Default 0.
     pub vetoes_moves: Field<Flag>,
     /// Generic Service: ServiceName, the service's short name.
     pub service_name: Field<String>,
@@ -415,9 +421,9 @@ pub struct ResourceDocument {
     pub service_account: Field<String>,
     /// SQL Server: the TCP port. Default: 1433 for the default instance; a named one is found by its name.
     pub tcp_port: Field<u16>,
-    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012 and older 60000.
+    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012: 60000. Older releases lack the property; callboard treats them like 2012.
     pub health_check_timeout: Field<Quantity>,
-    /// SQL Server: FailureConditionLevel, 0 to 5. Default 3.
+    /// SQL Server: FailureConditionLevel, 2012 and later, 0 to 5. Default 3.
     pub failure_condition_level: Field<u32>,
     /// SQL Server: what sp_server_diagnostics says of `system`: "clean", "warning" or "error". Default "clean".
     pub system_state: Field<String>,
@@ -431,9 +437,9 @@ pub struct ResourceDocument {
     pub events_state: Field<String>,
     /// SQL Server: packages in msdb when a scenario starts.
     pub packages: Vec<Located<String>>,
-    /// SQL Server Availability Group: LeaseTimeout in ms. Default 20000.
+    /// SQL Server Availability Role: LeaseTimeout in ms. Default 20000.
     pub lease_timeout: Field<Quantity>,
-    /// File Share Witness: SharePath, such as `\\\\FS1\\witness`.
+    /// File Share Witness: SharePath, such as `\\FS1\witness`.
     pub share_path: Field<String>,
     /// Physical Disk: TotalSize of its partition in MB.
     pub total_size: Field<u32>,
@@ -447,7 +453,7 @@ pub struct ResourceDocument {
     pub folder: Vec<Located<FolderDocument>>,
 }
 
-/// A registry key replicated with a resource.
+/// A registry checkpoint.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct CheckpointDocument {
@@ -455,7 +461,7 @@ pub struct CheckpointDocument {
     pub resource: Field<String>,
     /// The key, relative to HKEY_LOCAL_MACHINE, without a leading backslash.
     pub key: Field<String>,
-    /// A registry export of the saved copy, relative to this file. Default: the owner's values.
+    /// A registry export of the checkpoint, relative to this file. Default: the owner's values.
     pub copy: Field<String>,
 }
 
@@ -465,7 +471,7 @@ pub struct CheckpointDocument {
 pub struct ShareDocument {
     /// Its path, such as `\\FS1\ssis`.
     pub path: Field<String>,
-    /// The site in which its file server stands.
+    /// The site of its file server.
     pub site: Field<String>,
     /// Files in it, with their full UNC paths.
     pub file: Vec<Located<FileDocument>>,
@@ -477,53 +483,53 @@ pub struct ShareDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct SsisDocument {
-    /// The resource that runs it, where its service name does not tell.
+    /// The resource that runs it, if its service name is unusual.
     pub resource: Field<String>,
-    /// The choice that was made: "same-group" (as SQL Server) or "different-group". Default: not stated.
+    /// The planned layout: "same-group" (as SQL Server) or "different-group". Default: not stated.
     pub placement: Field<String>,
-    /// The group that was selected to receive the resource. Default: not stated.
+    /// The role that should hold the resource. Default: not stated.
     pub group: Field<String>,
-    /// What right means. Each part that is missing is derived: the group's own virtual server and disk.
+    /// The intended configuration. Missing parts are derived from the SQL Server instance and the disk in the role.
     pub intended: IntendedDocument,
 }
 
-/// What right means.
+/// The intended configuration.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct IntendedDocument {
     /// The configuration file the service should read.
     pub configuration_file: Field<String>,
-    /// The virtual SQL Server whose msdb it should serve, `NAME` or `NAME\INSTANCE`.
+    /// The failover cluster instance whose msdb it should serve, `NAME` or `NAME\INSTANCE`.
     pub server_name: Field<String>,
     /// The folder whose packages it should serve.
     pub store_path: Field<String>,
 }
 
-/// A seat from which someone uses Management Studio.
+/// A user who runs Management Studio on a client computer.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientDocument {
-    /// A name for the seat.
+    /// A name for the client.
     pub name: Field<String>,
-    /// The computer: a node's name, or any other. Default: the seat's name.
+    /// The computer: a node's name, or any other. Default: the client's name.
     pub computer: Field<String>,
     /// The user.
     pub user: Field<String>,
     /// Groups the user is in.
     pub groups: Vec<Located<String>>,
-    /// What the user types in the connect box. Default: the network name of the SSIS resource's group.
+    /// The server name typed in Management Studio. Default: the network name of the SSIS resource's role.
     pub connects_to: Field<String>,
-    /// How the client comes to the service: "negotiate" (Kerberos, else NTLM), "kerberos" or "ntlm". Default "negotiate".
+    /// How the client logs on to the service: "negotiate" (Kerberos, else NTLM), "kerberos" or "ntlm". Default "negotiate".
     pub authentication: Field<String>,
     /// Whether the client asks for forwardable tickets, as Windows does. Default 1.
     pub forwardable: Field<Flag>,
-    /// Whether Credential Guard is on. Default 0.
+    /// Whether Credential Guard is on. Default 0. Windows turns it on by default from Windows 11 22H2 and Windows Server 2025 on.
     pub credential_guard: Field<Flag>,
     /// What the client lets the service do: "anonymous", "identify", "impersonate" or "delegate". Default "delegate" (assumed): what Management Studio asks for is not documented.
     pub impersonation_level: Field<String>,
 }
 
-/// The domain, as far as delegation asks. What is not stated is taken as a fresh installation leaves it, and said.
+/// The Active Directory settings for delegation. Anything left out is assumed to be as after setup, and the result says so.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct DirectoryDocument {
@@ -539,7 +545,7 @@ pub struct DirectoryDocument {
 pub struct AccountDocument {
     /// sAMAccountName; those of computers, network names and managed service accounts end in `$`.
     pub name: Field<String>,
-    /// "user", "computer", "virtual-computer-object" (of a network name) or "managed-service-account". Default: told from the name.
+    /// "user", "computer", "virtual-computer-object" (of a network name) or "managed-service-account". Default: derived from the name.
     pub kind: Field<String>,
     /// userAccountControl: the names of the bits that are set beside those of the kind, such as "TRUSTED_FOR_DELEGATION" or "NOT_DELEGATED".
     pub user_account_control: Field<Vec<Located<String>>>,
@@ -565,29 +571,29 @@ pub struct TimingsDocument {
     pub node_boot: Field<Spread>,
 }
 
-/// How often things break and how long it takes to mend them: what `sample` draws. A bare number is hours; a plain length of time is the mean of an exponential distribution.
+/// Failure rates and repair times, for `sample`. A bare number is hours; a plain duration is the mean of an exponential distribution.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct RatesDocument {
     /// How long a node runs until it loses its power. Without it nodes do not fail.
     pub mttf: Field<Spread>,
-    /// How long it takes to mend a node, until it is started again.
+    /// How long it takes to repair a node, until it is started again.
     pub mttr: Field<Spread>,
     /// How many repairs are done at once. Default: as many as are needed.
     pub crews: Field<u32>,
-    /// How likely a group whose owner is lost is failed over without help: 0 to 1. Default 1.
+    /// How likely a role whose owner is lost is failed over without help: 0 to 1. Default 1.
     pub coverage: Field<Share>,
-    /// How long it takes until somebody brings such a group online. Default 30 min.
+    /// How long it takes until somebody brings such a role online. Default 30 min.
     pub manual_restart: Field<Spread>,
     /// How likely a restart in place brings a failed resource online: 0 to 1. Default 1.
     pub restart_success: Field<Share>,
-    /// Whatever else fails.
+    /// Other failures.
     pub failure: Vec<Located<FailureDocument>>,
-    /// Packages that run meanwhile, and are lost with the service.
+    /// Recurring packages, which are interrupted when the service stops.
     pub package_run: Vec<Located<PackageRunDocument>>,
 }
 
-/// A package that is run through the SSIS service again and again. A bare number is hours; a plain length of time is exactly that long.
+/// A package that is run through the SSIS service again and again. A bare number is hours; a plain duration is exactly that long.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct PackageRunDocument {
@@ -603,11 +609,11 @@ pub struct PackageRunDocument {
     pub lasts: Field<Spread>,
 }
 
-/// Something that fails, again and again: a verb of a script, or the same verb on several targets at once.
+/// A recurring failure: a verb of a script, or the same verb on several targets at once.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct FailureDocument {
-    /// What it is called where causes are ranked. Default: the verb and its targets.
+    /// Its name in the list of causes. Default: the verb and its targets.
     pub name: Field<String>,
     /// "node-power-off", "network-cut", "witness-loss", "service-kill", "service-hang", "dll-hang", "disk-path-loss", "disk-corrupt", "ip-conflict", "dns-loss", "ad-loss" or "fail".
     #[serde(rename = "do")]
@@ -622,15 +628,15 @@ pub struct FailureDocument {
     pub between: Field<Vec<Located<Side>>>,
     /// One network of several, as in a script.
     pub on: Field<String>,
-    /// How long it is whole until it fails.
+    /// Time to failure.
     pub mttf: Field<Spread>,
-    /// How long it takes to mend it; "service-kill" and "fail" need no mending.
+    /// How long it takes to repair it; "service-kill" and "fail" need no repair.
     pub mttr: Field<Spread>,
-    /// How several targets are mended: "together" or "each" by itself. Default "together".
+    /// How several targets are repaired: "together" or "each" by itself. Default "together".
     pub repair: Field<String>,
 }
 
-/// What it takes to carry a package between the SSIS service and msdb: `compare` shows what is assumed of it.
+/// The cost of sending a package between the SSIS service and msdb, for `compare`.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct TransferDocument {
@@ -638,25 +644,25 @@ pub struct TransferDocument {
     pub package_size: Field<Quantity>,
     /// The speed between two nodes in bits per second, or such as "1Gbps". Default 1 Gbps (assumed).
     pub link_speed: Field<Quantity>,
-    /// The questions and answers of one load or save. Default 10 (assumed).
+    /// Network round trips per load or save. Default 10 (assumed).
     pub round_trips: Field<u32>,
-    /// One question and its answer, in ms. Default 1 (assumed).
+    /// The time of one round trip, in ms. Default 1 (assumed).
     pub round_trip_time: Field<Quantity>,
 }
 
-/// A finding the owner knows and accepts.
+/// A finding that you know and accept.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct AcknowledgeDocument {
     /// The rule's code.
     pub rule: Field<String>,
-    /// Why.
+    /// Why you accept it.
     pub reason: Field<String>,
-    /// A date; it is printed, and judged only against a date that is given.
+    /// The expiry date. It is checked only with `validate --today`.
     pub until: Field<String>,
 }
 
-/// What the estate promises: what a client can do, or the state of a group or resource, or both. `sweep` looks for faults that break it, and `run` judges it where a scenario expects something of promises.
+/// What the estate promises: what a client can do, or the state of a role or resource, or both. `sweep` looks for faults that break it, and `run` checks it if the scenario has `promises` in `[expect]`.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct PromiseDocument {
@@ -668,11 +674,11 @@ pub struct PromiseDocument {
     pub package: Field<String>,
     /// The resource.
     pub resource: Field<String>,
-    /// The group.
+    /// The role.
     pub group: Field<String>,
     /// Its state, as an expectation writes it, or "as-intended": Online, with the configuration that is intended.
     pub is: Field<String>,
-    /// How soon after the last fault. Default: once everything has come to rest.
+    /// How soon after the last fault. Default: once the cluster is stable.
     pub within: Field<Quantity>,
     /// After what: "any-one-loss", "any-two-losses" or "any-losses" of nodes; "any-one-fault", "any-two-faults" or "any-faults".
     pub after: Field<String>,

@@ -1,5 +1,5 @@
 //! A lesson: terms, then steps that explain and ask. What is right is not written here: a choice says which result it
-//! means, and the played scenario says which of them came.
+//! means, and the simulated scenario says which of them came.
 
 use serde::Deserialize;
 
@@ -51,9 +51,9 @@ pub struct StepDocument {
 pub struct QuestionDocument {
     /// The question itself.
     pub text: Field<String>,
-    /// The scenario that is played, relative to this file.
+    /// The scenario that is simulated, relative to this file.
     pub scenario: Field<String>,
-    /// Instead: a table of delegation cases that is played, relative to this file.
+    /// Instead: a table of delegation cases that is simulated, relative to this file.
     pub table: Field<String>,
     /// The case of the table.
     pub case: Field<String>,
@@ -63,7 +63,7 @@ pub struct QuestionDocument {
     pub state_of: Field<String>,
     /// At this moment; at the end when not stated.
     pub at: Field<Quantity>,
-    /// The things whose course the timeline shows.
+    /// The objects that the timeline shows.
     pub watch: Vec<Located<String>>,
     /// The rules behind the explanation, with their sheets.
     pub rules: Vec<Located<String>>,

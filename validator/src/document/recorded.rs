@@ -75,7 +75,7 @@ pub struct HopDocument {
     pub client_forwardable: Field<bool>,
     /// The same for the ticket to the front service.
     pub evidence_forwardable: Field<bool>,
-    /// The way the front service goes on.
+    /// How the middle service delegates.
     pub method: Field<String>,
     /// The accounts whose keys the front process can decrypt with.
     pub front_keys: Field<Vec<Located<String>>>,

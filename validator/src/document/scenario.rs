@@ -21,22 +21,22 @@ pub struct ScenarioDocument {
     pub title: Field<String>,
     /// What it is for: "R" rehearsal, "P" pre-flight failure, "L" lesson.
     pub uses: Vec<Located<String>>,
-    /// The statements it carries, with their sheet: "seed:059", "tension:T1".
+    /// The statements it demonstrates, with their sheet: "seed:059", "tension:T1".
     pub sources: Vec<Located<String>>,
     /// The estate file, relative to this file.
     pub estate: Field<String>,
-    /// Nothing after this moment is played, at most 100 years. Default: ten minutes after the last moment the file names.
+    /// Nothing after this moment is simulated, at most 100 years. Default: ten minutes after the last moment the file names.
     pub horizon: Field<Quantity>,
     /// What this scenario changes in the estate.
     #[serde(skip_deserializing)]
     pub change: Change,
     /// What happens.
     pub script: Vec<Located<ScriptDocument>>,
-    /// What chance decides; everything else takes its textbook course. A sweep writes it into a counter-example.
+    /// Fixed outcomes of random choices; all others are typical. A sweep writes them into a counterexample.
     pub choice: Vec<Located<ChoiceDocument>>,
     /// What is expected.
     pub expect: ExpectDocument,
-    /// What there is to learn.
+    /// The point of the scenario.
     pub lesson: LessonDocument,
 }
 
@@ -48,7 +48,7 @@ fn with_change(schema: &mut Schema) {
 }
 
 impl ScenarioDocument {
-    /// Whether it plays or expects anything that only a run could show.
+    /// Whether it simulates or expects anything that only a run could show.
     pub fn wants_run(&self) -> bool {
         let ExpectDocument { validate: _, last, by, never, client, outage, promises } = &self.expect;
         let expects_nothing = last.0.is_empty()
@@ -72,7 +72,7 @@ impl JsonSchema for Change {
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
             "type": "object",
-            "description": "The keys of an estate, laid over it: named things merge by name (files and folders by path); remove = true takes one out, unset = [\"key\"] takes keys out."
+            "description": "Estate keys that override the estate. Entries merge by name (files and folders by path). remove = true removes an entry, and unset = [\"key\"] removes keys."
         })
     }
 }
@@ -112,9 +112,9 @@ pub struct ScriptDocument {
     pub between: Field<Vec<Located<Side>>>,
     /// One network of several (`network-cut`, `network-heal`).
     pub on: Field<String>,
-    /// What drained groups do: "no", "immediate" or "policy" (`resume`).
+    /// What drained roles do: "no", "immediate" or "policy" (`resume`).
     pub failback: Field<String>,
-    /// Whether what cannot be moved is stopped (`drain`).
+    /// Whether roles that cannot move are stopped (`drain`).
     pub force: Field<bool>,
     /// A key of an estate (`set`).
     pub property: Field<String>,
@@ -124,7 +124,7 @@ pub struct ScriptDocument {
     pub time_of_day: Field<String>,
 }
 
-/// A decision of chance.
+/// The outcome of a random choice.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
@@ -132,7 +132,7 @@ pub struct ChoiceDocument {
     pub number: Field<u32>,
     /// What is decided: "placement", "tie-breaker-vote", "online-time", "offline-time", "node-boot", "heartbeat-phase", "failover", "restart" or "manual-restart".
     pub what: Field<String>,
-    /// The option, from 0, of a placement or vote; the milliseconds of a time, or of an exponential one its quantile in millionths.
+    /// For a placement or vote, the option, from 0. For a time, milliseconds. For an exponential time, its quantile in millionths.
     pub takes: Field<u32>,
 }
 
@@ -153,7 +153,7 @@ pub struct ExpectDocument {
     pub client: Vec<Located<ClientExpectDocument>>,
     /// Interruptions of resources.
     pub outage: Vec<Located<OutageDocument>>,
-    /// What becomes of the estate's promises that cover the faults of the script: "kept" (each of them) or "broken" (one of them).
+    /// What happens to the estate's promises that cover the faults of the script: "kept" (each of them) or "broken" (one of them).
     pub promises: Field<String>,
 }
 
@@ -161,7 +161,7 @@ pub struct ExpectDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ByDocument {
-    /// A node, group or resource.
+    /// A node, role or resource.
     pub object: Field<String>,
     /// Its state.
     pub state: Field<String>,
@@ -175,7 +175,7 @@ pub struct ByDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct NeverDocument {
-    /// A node, group or resource.
+    /// A node, role or resource.
     pub object: Field<String>,
     /// The state.
     pub state: Field<String>,
@@ -211,7 +211,7 @@ pub struct OutageDocument {
     pub to: Field<Quantity>,
 }
 
-/// What there is to learn.
+/// The point of the scenario.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct LessonDocument {

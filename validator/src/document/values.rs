@@ -12,7 +12,7 @@ use crate::words::keywords::yes_or_no;
 
 pub use crate::words::times::parse_time;
 
-/// A whole number in the vendor's unit and encoding, or text: a unit (`"15min"`) or an enumeration's name.
+/// A whole number in Microsoft's unit and encoding, or text: a unit (`"15min"`) or an enumeration's name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are plain words")]
 pub enum Quantity {
@@ -20,7 +20,7 @@ pub enum Quantity {
     Text(String),
 }
 
-/// The vendor's unit of a bare number.
+/// Microsoft's unit of a bare number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are units")]
 pub enum Unit {
@@ -52,7 +52,7 @@ impl Unit {
 }
 
 impl Quantity {
-    /// The length of time; a bare number is in `unit`. `None` when the text is no length of time.
+    /// The duration; a bare number is in `unit`. `None` when the text is not a duration.
     pub fn time(&self, unit: Unit) -> Option<Millis> {
         match self {
             Quantity::Number(number) => number.checked_mul(unit.milliseconds()).map(Millis),
@@ -224,7 +224,7 @@ impl Visitor<'_> for QuantityVisitor {
     type Value = Quantity;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a whole number that is not negative, or text")
+        f.write_str("a whole number (0 or more), or text")
     }
 
     fn visit_bool<E: de::Error>(self, value: bool) -> Result<Quantity, E> {
@@ -306,7 +306,9 @@ impl<'de> Deserialize<'de> for Spread {
             type Value = Spread;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a length of time, or one of { fixed = t }, { uniform = [low, high] }, { exponential = mean }")
+                f.write_str(
+                    "a duration, or one of { fixed = t }, { uniform = [low, high] }, { exponential = mean }",
+                )
             }
 
             fn visit_i64<E: de::Error>(self, number: i64) -> Result<Spread, E> {

@@ -29,7 +29,7 @@ pub struct Ledger {
     compared: usize,
 }
 
-/// What became of the findings of one rule in one file.
+/// What happened to the findings of one rule in one file.
 #[derive(Debug, Default)]
 struct Count {
     kept: usize,

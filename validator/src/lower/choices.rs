@@ -1,4 +1,4 @@
-//! `[[choice]]`: what chance decides in a run.
+//! `[[choice]]`: fixed outcomes of random choices.
 
 use callboard_sim::model::decision::{Chosen, Decision, Site};
 use callboard_sim::model::time::Millis;
@@ -27,7 +27,7 @@ fn one(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chos
             Some(near) => format!("did you mean `{near}`?"),
             None => format!("one of: {}", names.join(", ")),
         };
-        let message = format!("chance decides nothing called `{}`", what.value);
+        let message = format!("no random choice is named `{}`", what.value);
         reader.report("SYN003", what.value, what.place, message).help(help);
         return None;
     };

@@ -1,4 +1,4 @@
-//! Clients, and what they type in the connect box.
+//! Clients, and what they type in Management Studio.
 
 use std::collections::HashMap;
 
@@ -68,12 +68,12 @@ impl Lowering<'_, '_> {
                 if instance.is_none() && !same_name(wanted, computer) {
                     let (message, help) = match host {
                         Host::Cluster => (
-                            format!("`{typed}` is the cluster itself, wherever `Cluster Group` is"),
-                            "what answers there is not played: type the network name of the SSIS group",
+                            format!("`{typed}` is the name of the cluster, which moves with `Cluster Group`"),
+                            "use the network name of the SSIS role; callboard does not simulate connections to the cluster name",
                         ),
                         _ => (
-                            format!("no node and no network name is called `{typed}`"),
-                            "the client will find nobody there",
+                            format!("no node or network name is called `{typed}`"),
+                            "correct the name, or the client cannot connect",
                         ),
                     };
                     let finding = self.reader.report("SYN006", &name.value, name.place, message);

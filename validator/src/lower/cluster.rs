@@ -47,7 +47,11 @@ impl Lowering<'_, '_> {
                 .number(&document.cross_site_threshold, 3..=120)
                 .map_or(CROSS_SITE_THRESHOLD, u64::from),
         };
-        let pruning = self.time(&document.clus_svc_regroup_pruning_timeout_in_seconds, Unit::Seconds, 1..=30);
+        let pruning = self.regroup_timeout(
+            &document.clus_svc_regroup_pruning_timeout,
+            &document.clus_svc_regroup_pruning_timeout_in_seconds,
+            1..=30,
+        );
         let witness_restart = self.time(&document.witness_restart_interval, Unit::Minutes, 5..=1440);
         let hang = self.time(&document.clus_svc_hang_timeout, Unit::Seconds, 6..=u64::from(u32::MAX));
         let reply = self.time(&document.request_reply_timeout, Unit::Minutes, 5..=1440);
@@ -62,8 +66,16 @@ impl Lowering<'_, '_> {
         let quarantine_duration =
             self.time(&document.quarantine_duration, Unit::Seconds, 0..=u64::from(u32::MAX));
         let tick = self.time(&document.clus_svc_regroup_tick_in_milliseconds, Unit::Milliseconds, 50..=1000);
-        let opening = self.time(&document.clus_svc_regroup_opening_timeout_in_seconds, Unit::Seconds, 1..=20);
-        let stage = self.time(&document.clus_svc_regroup_stage_timeout_in_seconds, Unit::Seconds, 2..=30);
+        let opening = self.regroup_timeout(
+            &document.clus_svc_regroup_opening_timeout,
+            &document.clus_svc_regroup_opening_timeout_in_seconds,
+            1..=20,
+        );
+        let stage = self.regroup_timeout(
+            &document.clus_svc_regroup_stage_timeout,
+            &document.clus_svc_regroup_stage_timeout_in_seconds,
+            2..=30,
+        );
         let arbitration = self.time(&document.quorum_arbitration_time_max, Unit::Seconds, 1..=3600);
         let shutdown = self.time(&document.shutdown_timeout_in_minutes, Unit::Minutes, 0..=1440);
         let group_wait = self.time(&document.cluster_group_wait_delay, Unit::Seconds, 0..=3600);
@@ -171,7 +183,7 @@ impl Lowering<'_, '_> {
             Quantity::Number(3) => NetworkRole::ClusterAndClient,
             other => {
                 let help = "0 (not used), 1 (cluster only) or 3 (cluster and client)";
-                let message = format!("`{other}` is no Role of a network");
+                let message = format!("`{other}` is not a network role");
                 self.reader.report("SYN003", other.to_string(), written.place, message).help(help);
                 NetworkRole::ClusterAndClient
             }
@@ -190,7 +202,7 @@ impl Lowering<'_, '_> {
         // Windows shows 0 where no node is chosen.
         if node.is_none() && *written.value != 0 {
             let message = format!("no node has the NodeID {}", written.value);
-            let help = "NodeID is the position in the file unless `node-id` states it";
+            let help = "without `node-id`, a node's NodeID is its position in the file";
             self.reader.report("SYN006", written.value.to_string(), written.place, message).help(help);
         }
         node.map(|node| self.ids.nodes[node])
@@ -268,8 +280,8 @@ impl Lowering<'_, '_> {
             "DiskOnly",
         ];
         if !fits && known.iter().any(|name| is(name)) {
-            let message = format!("quorum type `{}` does not go with this `quorum-resource`", written.value);
-            let help = "leave `quorum-type` out: it is told from the witness";
+            let message = format!("quorum type `{}` does not match this `quorum-resource`", written.value);
+            let help = "remove `quorum-type`; callboard derives it from the witness";
             self.reader.report("SYN003", written.value, written.place, message).help(help);
         }
     }

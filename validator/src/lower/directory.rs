@@ -105,7 +105,7 @@ impl Lowering<'_, '_> {
         names: &mut HashSet<String>,
     ) -> Option<StatedAccount> {
         let Some(name) = document.value.name.located().filter(|name| !name.value.trim().is_empty()) else {
-            let help = "give its sAMAccountName";
+            let help = "set `name` to its sAMAccountName";
             self.reader
                 .report("SYN005", "account", document.place, "an account of the directory has no `name`")
                 .help(help);
@@ -113,8 +113,8 @@ impl Lowering<'_, '_> {
         };
         let wanted = account_name(name.value);
         if !names.insert(folded(&wanted)) {
-            let message = format!("the account `{wanted}` is stated twice");
-            self.reader.report("SYN003", wanted, name.place, message).help("state an account once");
+            let message = format!("the account `{wanted}` is listed twice");
+            self.reader.report("SYN003", wanted, name.place, message).help("list each account once");
             return None;
         }
         let document = &document.value;
@@ -147,7 +147,7 @@ impl Lowering<'_, '_> {
                         None => format!("one of: {}", names.join(", ")),
                     };
                     let message =
-                        format!("`{}` is no bit of userAccountControl that matters here", name.value);
+                        format!("`{}` is not a userAccountControl flag that callboard knows", name.value);
                     self.reader.report("SYN003", &name.value, name.place, message).help(help);
                 }
             }

@@ -120,7 +120,7 @@ impl ExpectationReader<'_, '_> {
                 .map(|group| group.name.value.as_str())
                 .chain(survey.resources.iter().map(|resource| resource.name.value.as_str()))
                 .chain(survey.nodes.iter().map(|node| node.name.value.as_str()));
-            unknown_name(self.reader, "node, group or resource", name, names);
+            unknown_name(self.reader, "node, role or resource", name, names);
         }
         found
     }
@@ -151,18 +151,27 @@ impl ExpectationReader<'_, '_> {
                 None => format!("one of: {}", known.join(", ")),
             };
             self.reader
-                .report("SYN003", state, written.place, format!("`{state}` is no state of this thing"))
+                .report(
+                    "SYN003",
+                    state,
+                    written.place,
+                    format!("`{state}` is not a valid state for this object"),
+                )
                 .help(help);
             return None;
         };
         if let (Subject::Node(_), Some(_)) = (subject, &node) {
-            let message = format!("a node is `{state}`, not `{state}` on a node");
-            self.reader.report("SYN003", *state, written.place, message).help("leave out what follows `@`");
+            let message = format!("the node state `{state}` cannot have an owner node");
+            self.reader
+                .report("SYN003", *state, written.place, message)
+                .help("remove the `@` and the name after it");
             return None;
         }
         if configuration.is_some() && !self.is_ssis(subject) {
-            let message = "only a clustered SSIS service has a configuration to speak of";
-            self.reader.report("SYN003", *state, written.place, message).help("leave out the parentheses");
+            let message = "only a clustered SSIS service has a configuration to check";
+            self.reader
+                .report("SYN003", *state, written.place, message)
+                .help("remove the part in parentheses");
             return None;
         }
         let node = match node {
@@ -187,7 +196,7 @@ impl ExpectationReader<'_, '_> {
         let names = NodeStatus::ALL.map(NodeStatus::name);
         let known = names.into_iter().find(|name| same_word(name, words));
         if known.is_none() {
-            let message = format!("`{words}` is no status of a node");
+            let message = format!("`{words}` is not a node status");
             let help = format!("one of: {}", names.join(", "));
             self.reader.report("SYN003", words, written.place, message).help(help);
         }
@@ -211,7 +220,7 @@ impl ExpectationReader<'_, '_> {
             ("any configuration", _) => Some(ConfigurationPattern::Any),
             (_, Some(effective)) => Some(ConfigurationPattern::Exactly(effective.name())),
             _ => {
-                let message = format!("`{words}` says nothing about a configuration");
+                let message = format!("`{words}` is not a configuration status");
                 let help = "one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file";
                 self.reader.report("SYN003", words, written.place, message).help(help);
                 None
@@ -298,7 +307,7 @@ impl ExpectationReader<'_, '_> {
             Some(near) => format!("did you mean `{near}`?"),
             None => format!("one of: {}", known.join(", ")),
         };
-        let message = format!("`{}` is not one of the values this key takes", written.value);
+        let message = format!("`{}` is not a valid value for this key", written.value);
         self.reader.report("SYN003", written.value, written.place, message).help(help);
         None
     }
@@ -320,7 +329,7 @@ impl ExpectationReader<'_, '_> {
         let from = moment(self.reader, &document.from);
         let to = moment(self.reader, &document.to);
         if from.is_none() && document.to.0.is_some() {
-            self.missing("outage", outage.place, "a `from` where it has a `to`");
+            self.missing("outage", outage.place, "a `from` with its `to`");
             return None;
         }
         self.moments.extend(from.into_iter().chain(to));

@@ -119,7 +119,7 @@ impl Lowering<'_, '_> {
                 Some(group) => groups.push(self.ids.groups[group]),
                 None => {
                     let names = self.survey.groups.iter().map(|group| group.name.value.as_str());
-                    unknown_name(self.reader, "group", name.as_ref(), names);
+                    unknown_name(self.reader, "role", name.as_ref(), names);
                 }
             }
         }
@@ -131,13 +131,15 @@ impl Lowering<'_, '_> {
     /// A name is present, and nothing else of its kind has it.
     fn check_name(&mut self, kind: &str, name: &Field<String>, whole: Place, names: &NameCounts) {
         let Some(written) = name.located() else {
-            let message = format!("a {kind} has no `name`");
-            self.reader.report("SYN005", kind, whole, message).help("give it one");
+            let message = format!("this {kind} has no `name`");
+            self.reader.report("SYN005", kind, whole, message).help("add `name = \"...\"`");
             return;
         };
         if names.count(written.value) > 1 {
-            let message = format!("the name `{}` is given to more than one {kind}", written.value);
-            self.reader.report("SYN003", written.value, written.place, message).help("give each its own");
+            let message = format!("more than one {kind} is named `{}`", written.value);
+            self.reader
+                .report("SYN003", written.value, written.place, message)
+                .help("give each a different name");
         }
     }
 
@@ -146,10 +148,11 @@ impl Lowering<'_, '_> {
         let mut listed = HashSet::new();
         for group in sets.iter().flat_map(|set| &set.value.groups) {
             if !listed.insert(folded(&group.value)) {
-                let message = format!("`{}` is listed twice: a group is in one set at most", group.value);
+                let message =
+                    format!("`{}` is listed twice, but a role can be in only one group set", group.value);
                 self.reader
                     .report("SYN003", &group.value, group.place, message)
-                    .help("leave it in the set it belongs to");
+                    .help("remove one of the entries");
             }
         }
     }
@@ -178,7 +181,7 @@ impl Lowering<'_, '_> {
             let message = format!("`{name}` depends on itself");
             self.reader
                 .report("SYN003", name, document.place, message)
-                .help("take one `depends-on` out of the circle");
+                .help("remove one `depends-on` to break the cycle");
         }
     }
 

@@ -162,7 +162,7 @@ impl Lowering<'_, '_> {
         allowed.then_some(window)
     }
 
-    /// An hour of the day; what is none is no window, and CLU006 says so.
+    /// An hour of the day. Any other value means no window, which CLU006 reports.
     fn hour(field: &Field<i64>) -> Option<u8> {
         field.value().and_then(|hour| u8::try_from(*hour).ok()).filter(|hour| *hour < 24)
     }
@@ -178,9 +178,9 @@ impl Lowering<'_, '_> {
     pub(super) fn since(&mut self, first: WindowsVersion, stated: Option<Place>, what: &str) -> bool {
         let Some(windows) = self.survey.windows else { return true };
         if let (false, Some(place)) = (windows >= first, stated) {
-            let message = format!("Windows Server {windows} has no `{what}`: it does nothing");
+            let message = format!("`{what}` has no effect on Windows Server {windows}");
             let help =
-                format!("it came with Windows Server {first}: take it out, or correct `windows-server`");
+                format!("it needs Windows Server {first} or later; remove it, or correct `windows-server`");
             self.reader.report("SYN011", what, place, message).help(help);
         }
         windows >= first
@@ -202,7 +202,7 @@ impl Lowering<'_, '_> {
                 self.survey.document.group[group].value.owner_node.place().unwrap_or(facts.name.place);
             self.reader
                 .report("SYN003", &facts.name.value, place, message)
-                .help("a group is owned by a node that is up");
+                .help("set `owner-node` to a node that is up");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Health checks of resources: polls, timeouts, `sp_server_diagnostics`; and the types that state them.
+//! Health checks of resources: health checks, timeouts, `sp_server_diagnostics`; and the types that state them.
 
 use std::ops::RangeInclusive;
 
@@ -23,7 +23,7 @@ pub(super) struct Intervals {
 }
 
 impl<'a> Lowering<'a, '_> {
-    /// Zero is no interval (`wsfc:W-HP-02`).
+    /// Zero is not a valid interval (`wsfc:W-HP-02`).
     pub(super) fn intervals(&mut self, document: &ResourceDocument) -> Intervals {
         let unstated = ResourceTypeDocument::default();
         let of_type = self.resource_type(document).unwrap_or(&unstated);
@@ -90,7 +90,7 @@ impl<'a> Lowering<'a, '_> {
         self.word(field, &[("clean", false), ("warning", false), ("error", true)], false)
     }
 
-    /// What is said of a type is for one that has behaviour here, or that some resource has.
+    /// What is said of a type is for one that has behavior here, or that some resource has.
     pub(super) fn check_type_names(&mut self) {
         let document = &self.survey.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());

@@ -25,7 +25,7 @@ impl Lowering<'_, '_> {
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
             None => self.derived_file(ssis).map(|file| {
-                derivation.push(format!("configuration file {} (on the group's disk)", file.path.value));
+                derivation.push(format!("configuration file {} (on the role's disk)", file.path.value));
                 file.path.value.clone()
             }),
         };
@@ -44,7 +44,7 @@ impl Lowering<'_, '_> {
             Some(path) => Some(path.to_owned()),
             None => self
                 .derived_store(ssis)
-                .inspect(|path| derivation.push(format!("store {path} (on the group's disk)"))),
+                .inspect(|path| derivation.push(format!("package store {path} (on the role's disk)"))),
         };
         let store = store.and_then(|path| match self.folder_path(&path) {
             Some(Located::Shared(store)) => Some(store),
@@ -70,13 +70,10 @@ impl Lowering<'_, '_> {
     /// What is intended has to be the same on every node.
     fn not_shared(&mut self, field: &Field<String>) {
         if let Some(written) = field.located() {
-            let message = format!(
-                "`{}` is not on shared storage: it would be another one on every node",
-                written.value
-            );
+            let message = format!("`{}` is not on shared storage, so each node has its own", written.value);
             self.reader
                 .report("SYN003", written.value, written.place, message)
-                .help("name a path on a clustered disk or a share");
+                .help("use a path on a clustered disk or a share");
         }
     }
 
@@ -85,7 +82,7 @@ impl Lowering<'_, '_> {
         let servers = self.survey.sql_servers();
         if !servers.iter().any(|(_, name, instance)| server_name_means(written.value, name, instance)) {
             let names: Vec<&str> = servers.iter().map(|(_, name, _)| name.as_str()).collect();
-            unknown_name(self.reader, "virtual SQL Server", written, names.iter().copied());
+            unknown_name(self.reader, "SQL Server failover cluster instance", written, names.iter().copied());
         }
     }
 

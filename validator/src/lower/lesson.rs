@@ -1,4 +1,4 @@
-//! Lessons: read and held to their form. Whether a lesson agrees with the engine only playing it can tell.
+//! Reads lessons and checks their form. Only a simulation shows whether a lesson agrees with the engine.
 
 use callboard_sim::model::time::SimTime;
 
@@ -41,14 +41,14 @@ pub struct LessonStep {
 #[deprecated = "use `LessonStep`"]
 pub type Step = LessonStep;
 
-/// A question whose answer comes from something that is played.
+/// A question whose answer comes from something that is simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Question {
     /// The question itself.
     pub text: String,
-    /// What is played, and what of it is asked for.
+    /// What is simulated, and what of it is asked for.
     pub asks: Asks,
-    /// The things whose course is worth watching.
+    /// The objects that the timeline shows.
     pub watch: Vec<String>,
     /// The rules behind the explanation.
     pub rules: Vec<String>,
@@ -56,7 +56,7 @@ pub struct Question {
     pub choices: Vec<Choice>,
 }
 
-/// What is played, and what of it is asked for.
+/// What is simulated, and what of it is asked for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Asks {
     /// What the last request of a client came to.
@@ -177,10 +177,10 @@ impl LessonReader<'_> {
         results.sort_unstable();
         results.dedup();
         if choices.len() < 2 || choices.len() > 8 || results.len() < choices.len() {
-            self.complain("SYN003", place, "a question has 2 to 8 choices, each with a result of its own");
+            self.complain("SYN003", place, "a question needs 2 to 8 choices, each with a different result");
         }
         if choices.iter().filter(|choice| choice.because.is_some()).count() != 1 {
-            self.complain("SYN003", place, "exactly one choice says `because`");
+            self.complain("SYN003", place, "exactly one choice must have `because`");
         }
         Question {
             text: self.text(&question.text, place, "text"),
@@ -216,7 +216,7 @@ impl LessonReader<'_> {
                 Asks::Arrival { table: beside(table), case: case.to_owned() }
             }
             _ => {
-                let message = "a question has `scenario` with `client` or `state-of` (and `at`), or `table` with `case`";
+                let message = "a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`";
                 self.complain("SYN003", place, message);
                 Asks::Arrival { table: String::new(), case: String::new() }
             }

@@ -170,9 +170,9 @@ fn is_too_much(survey: &Survey, reader: &mut Reader<'_>) -> bool {
 }
 
 fn refuse(survey: &Survey, reader: &mut Reader<'_>) {
-    let message =
-        "the clients, folders, checkpoints and registry values of the estate are too many to be combined";
-    let help = "leave out what no rehearsal needs; of a registry export, keep the keys of the services";
+    let message = "the estate has too many clients, folders, checkpoints and registry values";
+    let help =
+        "remove what the simulation does not need; in registry exports, keep only the keys of the services";
     reader.report("SYN008", "estate", survey.place, message).help(help);
 }
 
@@ -278,7 +278,7 @@ impl Lowering<'_, '_> {
         services
     }
 
-    /// What a service is, told from its name; of two releases that share one, the estate's.
+    /// What a service is, derived from its name; of two releases that share one, the estate's.
     fn service_kind(&self, name: &str) -> ServiceKind {
         let versions: Vec<_> = ssis_versions_of_service(name).collect();
         let own = versions.iter().find(|version| Some(**version) == self.survey.sql);

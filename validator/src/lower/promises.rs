@@ -76,7 +76,7 @@ impl Lowering<'_, '_> {
                 (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
-                self.promise_needs("`resource` or `group`, one of them, with `is`", place);
+                self.promise_needs("`is` with either `resource` or `group`", place);
                 return None;
             }
         };
@@ -94,7 +94,7 @@ impl Lowering<'_, '_> {
         let ssis = self.survey.ssis_resources();
         let is_ssis = ssis.into_iter().any(|index| subject == Subject::Resource(self.ids.resources[index]));
         if !is_ssis {
-            let message = "only a clustered SSIS service has a configuration that is as intended";
+            let message = "only a clustered SSIS service has an intended configuration";
             self.reader.report("SYN003", AS_INTENDED, written.place, message).help("write `is = \"Online\"`");
             return None;
         }
@@ -144,14 +144,14 @@ impl Lowering<'_, '_> {
                 Some(near) => format!("did you mean `{near}`?"),
                 None => format!("one of: {}", words.join(", ")),
             };
-            let message = format!("`{}` is not one of the values this key takes", written.value);
+            let message = format!("`{}` is not a valid value for this key", written.value);
             self.reader.report("SYN003", written.value, written.place, message).help(help);
         }
         known
     }
 }
 
-/// How soon, of the promises that may be judged after the faults of a script: how far it has to be played.
+/// How soon, of the promises that may be judged after the faults of a script: how far it has to be simulated.
 pub(super) fn longest_limit(promises: &[Promise]) -> Millis {
     promises.iter().filter_map(|promise| promise.within).max().unwrap_or(Millis::ZERO)
 }

@@ -19,7 +19,7 @@ use crate::survey::Survey;
 use crate::survey::script;
 use crate::syntax::field::Field;
 
-/// More failures than this are no estate anybody watches.
+/// The maximum number of failures in an estate.
 const MOST_FAILURES: usize = 10_000;
 /// Longer than this nothing lasts that is worth a rate.
 const LONGEST: Millis = Millis::hours(24 * 366 * 10_000);
@@ -46,12 +46,10 @@ pub(super) fn rates(survey: &Survey, estate: &Estate, lowered: &Lowered, reader:
     let mut lowering = RatesLowering { survey, estate, lowered, reader };
     let mut failures = lowering.nodes(document);
     if document.failure.len() > MOST_FAILURES {
-        let message = format!(
-            "there are {} failures, the most that is sampled is {MOST_FAILURES}",
-            document.failure.len()
-        );
+        let message =
+            format!("too many failures to sample ({}); the limit is {MOST_FAILURES}", document.failure.len());
         let place = document.failure[MOST_FAILURES].place;
-        lowering.reader.report("SYN008", "failure", place, message).help("leave out what cannot matter");
+        lowering.reader.report("SYN008", "failure", place, message).help("remove those that matter least");
     } else {
         failures.extend(document.failure.iter().filter_map(|failure| lowering.failure(failure)));
     }
@@ -101,8 +99,8 @@ impl RatesLowering<'_, '_> {
     }
 
     fn incomplete(&mut self, object: &str, place: Place) {
-        let message = format!("the rates of {object} state only one of `mttf` and `mttr`");
-        let help = "state how long it is whole (`mttf`), and how long it takes to mend it (`mttr`)";
+        let message = format!("the rates of {object} have only one of `mttf` and `mttr`");
+        let help = "set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)";
         self.reader.report("SYN005", object, place, message).help(help);
     }
 
@@ -115,8 +113,8 @@ impl RatesLowering<'_, '_> {
         let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
         match (mends.is_empty(), document.mttr.place()) {
             (true, Some(place)) => {
-                let message = format!("`{}` is over at once: there is nothing to mend", verb.info().name);
-                self.reader.report("SYN002", &name, place, message).help("leave out `mttr`");
+                let message = format!("`{}` needs no repair, because it ends immediately", verb.info().name);
+                self.reader.report("SYN002", &name, place, message).help("remove `mttr`");
             }
             (false, None) => self.incomplete(&name, written.place),
             _ => {}
@@ -170,8 +168,9 @@ impl RatesLowering<'_, '_> {
             "together" => Repair::Together,
             "each" => Repair::Each,
             other => {
-                let help = "\"together\": all at once; \"each\": every target by itself";
-                let message = format!("`{other}` is no way to mend what fails together");
+                let help =
+                    "use \"together\" to repair all targets at once, or \"each\" to repair them separately";
+                let message = format!("`{other}` is not a repair mode");
                 self.reader.report("SYN003", other, written.place, message).help(help);
                 Repair::Together
             }
@@ -182,8 +181,8 @@ impl RatesLowering<'_, '_> {
         let written = document.verb.located()?;
         let names: Vec<&str> =
             VERBS.iter().filter(|info| FAILS.contains(&info.verb)).map(|info| info.name).collect();
-        let message = format!("`{}` is nothing that fails by itself", written.value);
-        let help = format!("what fails is one of: {}", names.join(", "));
+        let message = format!("`{}` is not a fault", written.value);
+        let help = format!("one of: {}", names.join(", "));
         self.reader.report("SYN003", written.value, written.place, message).help(help);
         None
     }
@@ -191,8 +190,8 @@ impl RatesLowering<'_, '_> {
     fn crews(&mut self, field: &Field<u32>) -> Option<u32> {
         let written = field.located()?;
         if *written.value == 0 {
-            let help = "state at least one, or leave it out: then every repair begins at once";
-            self.reader.report("SYN003", "crews", written.place, "no crew mends nothing").help(help);
+            let help = "set 1 or more, or remove the key so that every repair starts immediately";
+            self.reader.report("SYN003", "crews", written.place, "repairs need at least one crew").help(help);
         }
         Some(*written.value)
     }
@@ -204,7 +203,7 @@ impl RatesLowering<'_, '_> {
         if rate.is_none() {
             let help = "a mean such as \"1000h\", or { fixed = \"4h\" }, { uniform = [\"3h\", \"8h\"] }, { exponential = \"4h\" }, \
                         from a millisecond to ten thousand years";
-            self.reader.report("SYN003", "rates", written.place, "this is no rate").help(help);
+            self.reader.report("SYN003", "rates", written.place, "this is not a valid rate").help(help);
         }
         rate
     }

@@ -196,8 +196,8 @@ impl Lowering<'_, '_> {
         };
         let known = ACTIONS.iter().find(|(word, _)| same_name(word, &text)).map(|(_, action)| *action);
         if let (None, Some(written)) = (known, written) {
-            let message = format!("`{text}` is no RestartAction");
-            let help = "0 (DontRestart), 1 (RestartNoNotify: do not affect the group) or 2 (RestartNotify)";
+            let message = format!("`{text}` is not a RestartAction");
+            let help = "0 (DontRestart), 1 (RestartNoNotify, never fail over) or 2 (RestartNotify, restart and then fail over)";
             self.reader.report("SYN003", text, written.place, message).help(help);
         }
         (

@@ -21,11 +21,11 @@ use crate::survey::script::network::Cut;
 use crate::survey::script::setting::{self, Settable};
 use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 
-/// Nothing is played after this.
+/// Nothing is simulated after this.
 pub(crate) const LATEST_HORIZON: Millis = Millis::hours(24 * 365 * 100);
-/// What is played after the last moment a file names.
+/// What is simulated after the last moment a file names.
 const AFTERMATH: Millis = Millis::minutes(10);
-/// More lines than this are no script anybody wrote.
+/// The maximum number of steps in a script.
 const MOST_LINES: usize = 30_000;
 
 /// Lowers a scenario whose estate has been lowered.
@@ -40,8 +40,7 @@ pub(crate) fn scenario(
 ) -> Option<Scenario> {
     let title = document.title.text().unwrap_or("").trim().to_owned();
     if script.lines.len() > MOST_LINES {
-        let message =
-            format!("the script has {} lines, the most that is played is {MOST_LINES}", script.lines.len());
+        let message = format!("the script has {} steps; the limit is {MOST_LINES}", script.lines.len());
         reader.report("SYN008", "script", script.lines[MOST_LINES].place, message).help("split the scenario");
     }
     let expect = super::expectations::read(&document.expect, survey, &lowered.ids, reader);
@@ -56,10 +55,11 @@ pub(crate) fn scenario(
     if last > horizon
         && let Some(place) = document.horizon.place()
     {
-        let message = format!("the scenario names a moment, {last}, that its horizon {horizon} leaves out");
+        let message =
+            format!("a step or expectation at {} is after the horizon ({})", last.spoken(), horizon.spoken());
         reader
             .report("SYN003", "horizon", place, message)
-            .help("move the horizon behind everything that is played or expected");
+            .help("set `horizon` to a time after the last step and expectation");
     }
     let later = settings.later.into_iter().collect::<Option<Vec<_>>>()?;
     (!super::is_blocked(reader)).then_some(Scenario {
@@ -96,14 +96,14 @@ fn horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) 
     match written.value.time(Unit::Milliseconds) {
         Some(time) if time <= LATEST_HORIZON => SimTime(time.0),
         Some(_) => {
-            let message = format!("the horizon `{}` is further away than 100 years", written.value);
+            let message = format!("the horizon `{}` is more than 100 years", written.value);
             reader
                 .report("SYN003", "horizon", written.place, message)
-                .help("a rehearsal settles within hours");
+                .help("use a shorter time; a few hours are usually enough");
             last
         }
         None => {
-            let message = format!("`{}` is no length of time", written.value);
+            let message = format!("`{}` is not a duration", written.value);
             reader.report("SYN003", "horizon", written.place, message).help("for example \"10min\"");
             last
         }

@@ -42,7 +42,7 @@ pub(crate) fn follow(
     let mut trees = vec![tree.clone()];
     for (count, (line, setting)) in settings_of(script).enumerate() {
         if count == MOST_SETTINGS {
-            let message = format!("the script has more than {MOST_SETTINGS} `set` lines");
+            let message = format!("the script has more than {MOST_SETTINGS} `set` steps");
             reader.report("SYN008", "set", setting.property.place, message).help("split the scenario");
             return settings;
         }
@@ -88,15 +88,15 @@ fn check_same_things(
     match changed {
         Some(changed) if things(first) == things(changed) => {}
         Some(_) => {
-            let message = format!("`{}` is no setting of a running cluster", property.value);
-            let help = "a setting changes how things are, not which things there are";
+            let message = format!("`set` cannot change `{}`", property.value);
+            let help = "`set` changes properties; it cannot add or remove objects";
             reader.report("SYN003", &property.value, property.place, message).help(help);
         }
         // The value itself has been refused, with its own cause.
         None if lower::is_blocked(reader) => {}
         None => {
-            let message = format!("no cluster can have this value of `{}`", property.value);
-            let help = "a provider is another resource of the same group, and nothing depends on itself";
+            let message = format!("Windows would reject this value of `{}`", property.value);
+            let help = "a resource can depend only on other resources in its role, without cycles";
             reader.report("SYN003", &property.value, setting.value.place, message).help(help);
         }
     }

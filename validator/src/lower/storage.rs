@@ -174,7 +174,7 @@ impl Lowering<'_, '_> {
         let known: Vec<&str> = RIGHTS.iter().map(|row| row[0]).collect();
         for right in folder.grants.iter().flatten().flat_map(|(_, rights)| rights) {
             if plain(right, RIGHTS).is_none() {
-                let message = format!("`{right}` is no right on a folder");
+                let message = format!("`{right}` is not a folder permission");
                 let help = match nearest(right, known.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("one of: {}", known.join(", ")),

@@ -51,7 +51,7 @@ impl Lowering<'_, '_> {
             let names: Vec<&str> = units.iter().map(|(name, _)| *name).collect();
             let message = match amount {
                 Some(_) => format!("`{}` is outside the range of this key", written.value),
-                None => format!("`{}` is no amount", written.value),
+                None => format!("`{}` is not a valid amount", written.value),
             };
             let help = format!(
                 "{} to {} {}, or a text with one of the units {}",

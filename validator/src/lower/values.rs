@@ -13,7 +13,7 @@ use crate::syntax::nearest::nearest;
 use crate::words::keywords::{self, same_word};
 
 impl Lowering<'_, '_> {
-    /// A length of time in the vendor's unit; the range counts that unit.
+    /// A duration in Microsoft's unit; the range counts that unit.
     pub(super) fn time(
         &mut self,
         field: &Field<Quantity>,
@@ -34,12 +34,29 @@ impl Lowering<'_, '_> {
                 );
                 let message = match time {
                     Some(_) => format!("`{}` is outside the range of this property", written.value),
-                    None => format!("`{}` is no length of time", written.value),
+                    None => format!("`{}` is not a duration", written.value),
                 };
                 self.reader.report("SYN003", written.value.to_string(), written.place, message).help(help);
                 None
             }
         }
+    }
+
+    /// A regroup timeout, whose key may end in `-in-seconds`.
+    pub(super) fn regroup_timeout(
+        &mut self,
+        plain: &Field<Quantity>,
+        in_seconds: &Field<Quantity>,
+        range: RangeInclusive<u64>,
+    ) -> Option<Millis> {
+        let Some(written) = plain.located() else { return self.time(in_seconds, Unit::Seconds, range) };
+        if in_seconds.located().is_some() {
+            let message = "this timeout is also set with `-in-seconds` at the end of its key".to_owned();
+            self.reader
+                .report("SYN003", written.value.to_string(), written.place, message)
+                .help("use one spelling");
+        }
+        self.time(plain, Unit::Seconds, range)
     }
 
     /// A number in a range.
@@ -66,7 +83,7 @@ impl Lowering<'_, '_> {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("one of: {}", list.join(", ")),
                 };
-                let message = format!("`{}` is not one of the values this key takes", written.value);
+                let message = format!("`{}` is not a valid value for this key", written.value);
                 self.reader.report("SYN003", written.value, written.place, message).help(help);
                 default
             }
@@ -85,12 +102,12 @@ impl Lowering<'_, '_> {
         let timing = written.value.timing().filter(|timing| timing.nominal() <= LONGEST);
         if timing.is_none() {
             let help = "a number of milliseconds, \"5s\", { uniform = [\"3s\", \"8s\"] } or { exponential = \"5s\" }, at most a year";
-            self.reader.report("SYN003", "timing", written.place, "this is no timing").help(help);
+            self.reader.report("SYN003", "timing", written.place, "this is not a valid timing").help(help);
         }
         timing
     }
 
-    /// A challenge for a disk takes two renewals, where nothing else is stated (`wsfc:W-Q-17m`).
+    /// Disk arbitration takes two renewals, where nothing else is stated (`wsfc:W-Q-17m`).
     fn follow_disk_arb_interval(&mut self, assumptions: &mut Assumptions) {
         let name = Assumption::DiskChallengeWait.name();
         let stated =
@@ -124,10 +141,10 @@ impl Lowering<'_, '_> {
                 (AllowedValues::Time(_), None) => value.value.to_string(),
             };
             if let Err(expected) = assumptions.set(knob, &text) {
-                let message = format!("`{}` is no value of `{}`", value.value, name.value);
+                let message = format!("`{}` is not a valid value for `{}`", value.value, name.value);
                 self.reader
                     .report("SYN003", &name.value, value.place, message)
-                    .help(format!("it takes {expected}"));
+                    .help(format!("use {expected}"));
             }
         }
         self.follow_disk_arb_interval(&mut assumptions);

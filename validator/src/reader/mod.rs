@@ -103,13 +103,13 @@ impl<'a> Reader<'a> {
             Ok(bytes) => bytes,
             Err(why @ ReadError::TooLarge(_)) => {
                 self.report("SYN008", name, asked_at, format!("`{name}` cannot be read: {why}"))
-                    .help("give the file that was meant");
+                    .help("check the file name");
                 return None;
             }
             Err(why) => {
                 let help = match asked_at {
                     Some(_) => "correct the path: it is relative to the file that names it",
-                    None => "make sure that it is a file and that you may read it",
+                    None => "check that it is a file and that you have permission to read it",
                 };
                 self.report("SYN007", name, asked_at, format!("`{name}` cannot be read: {why}")).help(help);
                 return None;
@@ -120,7 +120,7 @@ impl<'a> Reader<'a> {
             Some(left) => left,
             None => {
                 let message = format!(
-                    "`{name}` and the files before it are together more than four times as large as a file may be"
+                    "with `{name}`, the files total more than four times the size limit for one file"
                 );
                 self.report("SYN008", name, asked_at, message).help("describe one cluster per estate");
                 return None;
@@ -145,8 +145,8 @@ impl<'a> Reader<'a> {
         let format = FileFormat::of("", text);
         if format != FileFormat::Toml {
             let help = match format {
-                FileFormat::Json => "stored runs are read by `callboard diff`, shards by `callboard merge`",
-                _ => "name the estate that points at this file, or check it with `callboard validate`",
+                FileFormat::Json => "use `callboard diff` for stored runs, and `callboard merge` for shards",
+                _ => "use the estate that refers to this file, or check the file with `callboard validate`",
             };
             let message = format!("`{name}` is {}; estates and scenarios are TOML", format.name());
             self.report("SYN001", name, asked_at.unwrap_or(Place::new(source, 0..0)), message).help(help);
@@ -158,7 +158,7 @@ impl<'a> Reader<'a> {
             || !complaints.is_empty() || !decode::<EstateDocument>(tree.clone()).1.is_empty();
         if asked_at.is_some() && !recognition::is_estate(&tree) && has_foreign_parts() {
             self.report("SYN001", name, asked_at, format!("`{name}` is not an estate"))
-                .help("name a TOML file with `windows-server` and `[[node]]`");
+                .help("use a TOML file with `windows-server` and `[[node]]`");
             return None;
         }
         let readable = complaints.iter().all(|complaint| complaint.code != "SYN001");
@@ -178,7 +178,7 @@ impl<'a> Reader<'a> {
             };
             let place = asked_at.unwrap_or(Place::new(source, 0..0));
             self.report("SYN010", name, place, format!("`{name}` is not a registry export{instead}"))
-                .help("make one with `reg export KEY FILE.reg`");
+                .help("create one with `reg export \"KEY\" FILE.reg`");
             return None;
         }
         let (export, problems) = registry_export::read(source, text);

@@ -1,4 +1,4 @@
-//! Words and names that a file uses and that nothing stands behind.
+//! Reports unknown words and names.
 
 use super::Reader;
 use crate::source::Located;
@@ -15,7 +15,7 @@ pub(crate) fn choice<T>(
     let written = field.located()?;
     let value = named(written.value);
     if value.is_none() {
-        let message = format!("`{}` is not one of the values this key takes", written.value);
+        let message = format!("`{}` is not a valid value for this key", written.value);
         let finding = reader.report("SYN003", written.value, written.place, message);
         finding.help(format!("one of: {}", known.join(", ")));
     }

@@ -11,7 +11,7 @@ pub(super) const MOST_THINGS: usize = 60_000;
 pub(crate) fn is_readable(tree: &Tree, reader: &mut Reader<'_>) -> bool {
     let mut left = MOST_THINGS;
     let Err(beyond) = count(tree, &mut left) else { return true };
-    let message = format!("the estate states more than {MOST_THINGS} things, the most that is read");
+    let message = format!("the estate exceeds the limit of {MOST_THINGS} entries");
     reader.report("SYN008", "estate", beyond, message).help("describe one cluster per estate");
     false
 }

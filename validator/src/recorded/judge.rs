@@ -1,4 +1,4 @@
-//! Plays the cases and compares.
+//! Simulates the cases and compares.
 
 use std::collections::BTreeMap;
 
@@ -53,7 +53,7 @@ pub struct Mismatch {
     pub case: String,
     /// Where it stands.
     pub place: Place,
-    /// As which KDC it was played.
+    /// As which KDC it was simulated.
     pub mode: Mode,
     /// What was recorded, in one line.
     pub expected: String,
@@ -80,7 +80,7 @@ pub struct Difference {
     pub came: String,
 }
 
-/// Plays every case as every KDC that is asked for and recorded.
+/// Simulates every case as every KDC that is asked for and recorded.
 pub fn verify(table: &CaseTable, modes: &[Mode]) -> Verified {
     let mut verified = Verified::default();
     for mode in modes {

@@ -66,9 +66,9 @@ impl CaseReader<'_> {
             let words: Vec<&str> = known.iter().map(|(word, _)| *word).collect();
             let help = match nearest(said.value, words.iter().copied()) {
                 Some(near) => format!("did you mean `{near}`?"),
-                None => format!("known here: {}", words.join(", ")),
+                None => format!("allowed here: {}", words.join(", ")),
             };
-            self.complain(said.place, format!("nothing here is called `{}`", said.value), Some(help));
+            self.complain(said.place, format!("unknown name `{}`", said.value), Some(help));
         }
         found
     }
@@ -145,7 +145,7 @@ impl CaseReader<'_> {
         let method = self.word_in(&hop.method, &known)??;
         let by_ntlm = hop.client_auth.text() == Some("ntlm");
         if let (Mechanism::ForwardedTgt, true, Some(place)) = (method, by_ntlm, hop.method.place()) {
-            self.complain(place, "a client that came by NTLM has no TGT to forward".to_owned(), None);
+            self.complain(place, "a client that logged on with NTLM has no TGT to forward".to_owned(), None);
         }
         Some(method)
     }
@@ -163,7 +163,7 @@ impl CaseReader<'_> {
                 None => notes.push(Complaint {
                     code: "SYN006",
                     place: kdc.place,
-                    message: format!("`{}` is no KDC that is known here: not compared", kdc.value),
+                    message: format!("the unknown KDC `{}` is not compared", kdc.value),
                     help: None,
                     times: 1,
                 }),

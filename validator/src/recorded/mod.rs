@@ -1,4 +1,5 @@
-//! Recorded delegation cases: a table is read, each case is played, and what comes is compared with what was recorded.
+//! Recorded delegation cases: a table is read, each case is simulated, and what comes is compared with what was
+//! recorded.
 
 mod base;
 mod judge;

@@ -10,7 +10,7 @@ use crate::source::text::{self, Undecodable};
 use crate::syntax::decode::decode;
 use crate::syntax::{Complaint, json};
 
-/// More complaints about one file are nobody's to read.
+/// The maximum number of complaints about one file.
 const MOST_COMPLAINTS: usize = 50;
 
 /// Reads a table. Whatever is wrong with it is a complaint with a place.

@@ -78,12 +78,9 @@ impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ReadError::Unreadable(why) => f.write_str(why),
-            ReadError::TooLarge(format) => write!(
-                f,
-                "it is larger than {} MiB, the most that is read of {}",
-                format.limit() / MIB,
-                format.name()
-            ),
+            ReadError::TooLarge(format) => {
+                write!(f, "it is larger than {} MiB, the limit for {}", format.limit() / MIB, format.name())
+            }
         }
     }
 }
@@ -107,7 +104,7 @@ fn open<'a>(files: &'a dyn Files, name: &str, origin: Origin) -> Result<(Vec<u8>
 /// All bytes of a file.
 pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, ReadError> {
     let (mut bytes, file) = open(files, name, origin)?;
-    // The content decides: a name alone makes nobody read a gigabyte.
+    // The content decides: a file name alone never causes a gigabyte to be read.
     let format = FileFormat::of("", &text::start(&bytes));
     let size = usize::try_from(file.size.unwrap_or_default()).unwrap_or(usize::MAX);
     // A terminal that has ended its input would wait for more.

@@ -90,7 +90,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
 fn no_text(bytes: &[u8]) -> Option<&'static str> {
     match bytes {
         [b'r', b'e', b'g', b'f', _, _, _, 0, ..] => {
-            Some("a registry hive, as `reg save` writes it, where `reg export` is needed")
+            Some("a registry hive from `reg save` (use `reg export` instead)")
         }
         [b'P', b'K', 3, 4, ..] => Some("a ZIP archive or an Office document"),
         [0x1f, 0x8b, ..] => Some("a gzip archive"),

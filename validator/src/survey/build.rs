@@ -72,11 +72,13 @@ impl Survey {
         if let Some(beyond) = self.ssis.get(NodeSet::CAPACITY) {
             let name = self.resources[*beyond].name.clone();
             let message = format!(
-                "{} resources run the SSIS service, at most {} are judged",
+                "{} resources run the SSIS service; the limit is {}",
                 self.ssis.len(),
                 NodeSet::CAPACITY
             );
-            reader.report("SYN008", name.value, name.place, message).help("one SSIS service serves a node");
+            reader
+                .report("SYN008", name.value, name.place, message)
+                .help("a node can run only one SSIS service per release");
             self.ssis.truncate(NodeSet::CAPACITY);
         }
     }
@@ -99,9 +101,9 @@ impl Survey {
             None => self.sql.map(profile_of),
         };
         if document.windows_server.0.is_none() {
-            let help = "state the release, for example `windows-server = \"2012 R2\"`: detection, quorum and defaults follow it";
+            let help = "add the release, for example `windows-server = \"2012 R2\"`; heartbeats, quorum and defaults depend on it";
             reader
-                .report("SYN005", "windows-server", self.place, "the estate states no `windows-server`")
+                .report("SYN005", "windows-server", self.place, "the estate has no `windows-server`")
                 .help(help);
         }
     }
@@ -137,7 +139,8 @@ impl Survey {
         }
         if document.node.len() > NodeSet::CAPACITY {
             let place = document.node[NodeSet::CAPACITY].place;
-            let message = format!("the estate has {} nodes, a cluster has at most 64", document.node.len());
+            let message =
+                format!("the estate has {} nodes, but a cluster can have at most 64", document.node.len());
             reader.report("SYN003", "node", place, message).help("describe one cluster per estate");
         }
         let mut numbers = BTreeSet::new();
@@ -194,7 +197,7 @@ impl Survey {
             let Some(name) = service.value.name.located() else {
                 reader
                     .report("SYN005", "service", service.place, "a service has no `name`")
-                    .help("give its short name");
+                    .help("set `name` to the service name, not the display name");
                 known.push(ServiceFacts { name: Located::new(String::new(), service.place) });
                 continue;
             };
@@ -308,14 +311,14 @@ impl Survey {
         reader: &mut Reader<'_>,
     ) -> Option<usize> {
         let Some(written) = group.located() else {
-            let message = format!("the resource `{}` states no `group`", resource.value);
-            let help = "a resource belongs to exactly one group";
+            let message = format!("the resource `{}` has no `group`", resource.value);
+            let help = "set `group` to the name of its role";
             reader.report("SYN005", &resource.value, resource.place, message).help(help);
             return None;
         };
         let known = self.group(written.value);
         if known.is_none() {
-            unknown_name(reader, "group", written, self.groups.iter().map(|group| group.name.value.as_str()));
+            unknown_name(reader, "role", written, self.groups.iter().map(|group| group.name.value.as_str()));
         }
         known
     }
@@ -327,7 +330,7 @@ impl Survey {
         reader: &mut Reader<'_>,
     ) -> ResourceType {
         let Some(written) = kind.located() else {
-            let message = format!("the resource `{}` states no `type`", resource.value);
+            let message = format!("the resource `{}` has no `type`", resource.value);
             let help = "use the display name, for example \"Generic Service\"";
             reader.report("SYN005", &resource.value, resource.place, message).help(help);
             return ResourceType::Other;
@@ -336,7 +339,7 @@ impl Survey {
         if known == ResourceType::Other
             && let Some(near) = nearest(written.value, ResourceType::NAMED.iter().map(|(_, name)| *name))
         {
-            let message = format!("`{}` is no resource type that has behaviour here", written.value);
+            let message = format!("`{}` is not a resource type that callboard simulates", written.value);
             let finding = reader.report("SYN006", &resource.value, written.place, message);
             finding.severity(crate::finding::Severity::Warning).help(format!("did you mean `{near}`?"));
         }
@@ -349,7 +352,7 @@ impl Survey {
                 (checkpoint.value.resource.located(), checkpoint.value.key.located())
             else {
                 let message = "a checkpoint needs a `resource` and a `key`";
-                reader.report("SYN005", "checkpoint", checkpoint.place, message).help("name both");
+                reader.report("SYN005", "checkpoint", checkpoint.place, message).help("add both keys");
                 continue;
             };
             let known = self.resource(resource.value);
@@ -398,7 +401,7 @@ impl Survey {
         let words = Placement::NAMED.map(|(word, _)| word);
         choice(reader, &document.ssis.placement, Placement::named, &words);
         if let Some(group) = document.ssis.group.located().filter(|group| self.group(group.value).is_none()) {
-            unknown_name(reader, "group", group, self.groups.iter().map(|group| group.name.value.as_str()));
+            unknown_name(reader, "role", group, self.groups.iter().map(|group| group.name.value.as_str()));
         }
         let resource = document.ssis.resource.located();
         if let Some(resource) = resource.filter(|resource| self.resource(resource.value).is_none()) {
@@ -420,7 +423,7 @@ impl Survey {
             let group = promise.value.group.located();
             if let Some(group) = group.filter(|group| self.group(group.value).is_none()) {
                 let names = self.groups.iter().map(|group| group.name.value.as_str());
-                unknown_name(reader, "group", group, names);
+                unknown_name(reader, "role", group, names);
             }
             let resource = promise.value.resource.located();
             if let Some(resource) = resource.filter(|resource| self.resource(resource.value).is_none()) {

@@ -1,4 +1,4 @@
-//! What nodes have to give and what resources need, in the owner's units.
+//! The capacity of nodes and the load of resources, in units of the user's choice.
 
 pub use callboard_sim::model::capacity::{UnitOf, Units};
 

@@ -15,7 +15,7 @@ use crate::words::lists;
 pub struct Expression {
     /// The parts.
     pub parts: Vec<Vec<Provider>>,
-    /// Why the text is no expression.
+    /// Why the text is not an expression.
     pub error: Option<Located<String>>,
 }
 
@@ -97,9 +97,7 @@ fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
                     alternatives.push(expect_name(tokens.next())?);
                 }
                 if alternatives.len() > 1 && (tokens.peek().is_some() || !parts.is_empty()) {
-                    return Err(
-                        "an `or` list that is only a part of the expression stands in parentheses".to_owned()
-                    );
+                    return Err("an `or` list inside a longer expression needs parentheses".to_owned());
                 }
                 parts.push(alternatives);
             }
@@ -161,7 +159,7 @@ fn tokens(text: &str) -> Result<Vec<Token>, String> {
                 match word.to_lowercase().as_str() {
                     "and" => (Token::And, word.len()),
                     "or" => (Token::Or, word.len()),
-                    _ => return Err(format!("names stand in square brackets; found `{}`", shortened(rest))),
+                    _ => return Err(format!("names need square brackets; found `{}`", shortened(rest))),
                 }
             }
         };
@@ -178,7 +176,7 @@ fn shortened(text: &str) -> String {
 /// Something Windows clustering would refuse.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DependencyProblem {
-    /// The text is no expression.
+    /// The text is not an expression.
     Malformed {
         /// Whose.
         resource: usize,

@@ -19,7 +19,7 @@ pub(crate) enum Judgement {
     Unrelated,
     /// It is meant to be the key, and the entry is not there.
     LocatesNothing,
-    /// It is no key that can be registered.
+    /// The key is not valid for a checkpoint.
     Wrong(&'static str),
 }
 
@@ -46,15 +46,13 @@ pub(crate) fn refused(key: &str) -> Option<&'static str> {
     if relative_to_hklm(trimmed.trim_start_matches('\\')).is_some()
         || trimmed.to_lowercase().starts_with("hklm:")
     {
-        return Some("begins with the hive: the dialog takes it relative to HKEY_LOCAL_MACHINE");
+        return Some("begins with the hive, but must be relative to HKEY_LOCAL_MACHINE");
     }
     let first = trimmed.split(['\\', ':']).next().unwrap_or_default().to_lowercase();
     if OTHER_HIVES.contains(&first.as_str()) || first == "registry" && trimmed.contains("::") {
-        return Some(
-            "begins with a hive: only keys below HKEY_LOCAL_MACHINE can be replicated, and without the hive",
-        );
+        return Some("begins with a hive, but must be below HKEY_LOCAL_MACHINE and relative to it");
     }
-    trimmed.starts_with('\\').then_some("begins with a backslash: the call fails")
+    trimmed.starts_with('\\').then_some("begins with a backslash, which Windows rejects")
 }
 
 /// Whether two texts name one key.

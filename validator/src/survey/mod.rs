@@ -257,7 +257,7 @@ pub struct ResourceFacts {
     pub group: Option<usize>,
     /// Possible owners that are nodes; every node when no list is set.
     pub owners: Owners,
-    /// Possible owners that are no node of the estate.
+    /// Possible owners that are not nodes of the estate.
     pub unknown_owners: Vec<Located<String>>,
     /// What it depends on.
     pub depends_on: Expression,
@@ -272,7 +272,7 @@ pub use ResourceType as Kind;
 pub struct ClientFacts {
     /// Its name.
     pub name: Located<String>,
-    /// The computer it sits at.
+    /// The client computer.
     pub computer: String,
     /// That computer, when it is a node.
     pub node: Option<usize>,
@@ -280,7 +280,7 @@ pub struct ClientFacts {
     pub user: String,
     /// The user and the user's groups.
     pub principals: Vec<String>,
-    /// What the user types in the connect box, when stated.
+    /// The server name typed in Management Studio, when stated.
     pub connects_to: Option<Located<String>>,
 }
 
@@ -328,11 +328,11 @@ impl Survey {
         self.clients.iter().zip(&self.document.client).filter(stated).map(|(client, _)| client)
     }
 
-    /// The clients that are no node, in words.
+    /// The clients that are not nodes, in words.
     pub fn third_computers(&self) -> String {
         let third = self.clients.iter().filter(|client| client.node.is_none());
         let names: Vec<&str> = third.map(|client| client.name.value.as_str()).collect();
-        if names.is_empty() { "any third computer".to_owned() } else { names.join(", ") }
+        if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
     }
 
     /// The client of a name.
@@ -372,9 +372,9 @@ impl Survey {
         let owners = self.resources[resource].owners.iter().map(|node| self.nodes[*node].name.value.as_str());
         let owners: Vec<&str> = owners.collect();
         if owners.is_empty() {
-            "may run on no node".to_owned()
+            "has no possible owner".to_owned()
         } else {
-            format!("may run on {} only", owners.join(", "))
+            format!("can run only on {}", owners.join(", "))
         }
     }
 

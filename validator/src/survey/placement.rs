@@ -39,7 +39,7 @@ impl Survey {
 
     /// The name of a resource's group.
     pub fn group_name(&self, resource: usize) -> &str {
-        self.resources[resource].group.map_or("no group", |group| &self.groups[group].name.value)
+        self.resources[resource].group.map_or("no role", |group| &self.groups[group].name.value)
     }
 
     /// Where the file says which group a resource is in.

@@ -16,7 +16,7 @@ pub struct CheckpointFacts {
     pub resource: Option<usize>,
     /// The key as written.
     pub key: Located<String>,
-    /// The saved copy, when the estate has one.
+    /// The saved values, when the estate has them.
     pub copy: Option<RegistryValues>,
 }
 

@@ -42,10 +42,10 @@ impl Rights {
     /// What is missing of it, in words.
     pub fn lacking(self) -> &'static str {
         match (self.list, self.write) {
-            (false, false) => "holds neither List Folders nor Write",
-            (false, true) => "does not hold List Folders",
-            (true, false) => "holds List Folders and not Write",
-            (true, true) => "holds List Folders and Write",
+            (false, false) => "has neither List Folders nor Write",
+            (false, true) => "does not have List Folders",
+            (true, false) => "has List Folders but not Write",
+            (true, true) => "has List Folders and Write",
         }
     }
 

@@ -31,7 +31,7 @@ impl Survey {
         self.document.resource[resource].value.service_name.located()
     }
 
-    /// The resources that run the SSIS service, or are meant to: named by `[ssis] resource`, or told from their
+    /// The resources that run the SSIS service, or are meant to: named by `[ssis] resource`, or derived from their
     /// service name or command line.
     pub fn ssis_resources(&self) -> Vec<usize> {
         self.ssis.clone()
@@ -73,7 +73,7 @@ impl Survey {
             })
     }
 
-    /// The release whose SSIS service a resource runs: told from its service name, else the estate's.
+    /// The release whose SSIS service a resource runs: derived from its service name, else the estate's.
     pub fn ssis_version(&self, resource: usize) -> Option<SqlVersion> {
         let by_name = self.service_name(resource).and_then(|name| {
             let mut versions = ssis_versions_of_service(name.value);
@@ -198,7 +198,7 @@ impl Survey {
     pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
         const OF_32_BIT: &str = "only in the 32-bit registry, which the 64-bit service does not read";
         const OF_ANOTHER_RELEASE: &str = "the entry of another release";
-        const NAMED: &str = "a value of that name: the entry is the default value of the key";
+        const NAMED: &str = "a value with that name, but the entry must be the key's default value";
         let of_32_bit = key.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let label = |value: &RegistryValue| {
             let is_other = |row: &Literals| value.key.eq_ignore_ascii_case(row.configuration_key);
@@ -235,8 +235,8 @@ impl Survey {
         LITERALS.iter().find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
     }
 
-    /// The configuration files an SSIS resource is meant to read from shared storage: those its nodes' values and
-    /// its saved copy name on a clustered disk or a share; where none does, those on the disks of its group.
+    /// The configuration files an SSIS resource is meant to read from shared storage: those its nodes' values and its
+    /// checkpoint name on a clustered disk or a share; where none does, those on the disks of its group.
     pub fn shared_configuration_files(&self, ssis: usize) -> Vec<&FileFacts> {
         let named: Vec<&FileFacts> = self
             .configured_paths(ssis)
@@ -258,7 +258,7 @@ impl Survey {
         own_disk && file.path.value.to_lowercase().ends_with(".ini.xml")
     }
 
-    /// Every path that some node's value or a saved copy names, with the node on which it is meant.
+    /// Every path that some node's value or a checkpoint names, with the node on which it is meant.
     pub fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
         let Some(version) = self.intended_version(ssis) else { return Vec::new() };
         let mut paths: Vec<(usize, String)> = self
@@ -277,14 +277,14 @@ impl Survey {
         paths
     }
 
-    /// What the saved copy of an SSIS resource holds for its entry, when the estate has one.
+    /// What the checkpoint of an SSIS resource holds for its entry, when the estate has one.
     pub fn saved_copy(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
         let entries = Self::configuration_entries(version);
         let copies = self.checkpoints_of(ssis).filter_map(|checkpoint| checkpoint.copy.as_ref());
         copies.flatten().find(|value| entries.iter().any(|(key, name)| value.is(key, name)))
     }
 
-    /// A checkpoint that covers the entry and whose saved copy does not hold it.
+    /// A checkpoint that covers the entry but does not hold it.
     pub fn copy_without_entry(&self, ssis: usize, version: SqlVersion) -> Option<&CheckpointFacts> {
         let key = version.literals().configuration_key;
         let covering = |checkpoint: &&CheckpointFacts| {

@@ -46,6 +46,15 @@ impl de::Error for DecodeError {
     fn custom<M: fmt::Display>(message: M) -> Self {
         DecodeError { message: message.to_string(), reported: false }
     }
+
+    fn invalid_length(length: usize, expected: &dyn de::Expected) -> Self {
+        let entries = if length == 1 { "entry" } else { "entries" };
+        Self::invalid_value(de::Unexpected::Other(&format!("{length} {entries}")), expected)
+    }
+
+    fn unknown_field(key: &str, known: &'static [&'static str]) -> Self {
+        Self::custom(format!("expected one of the keys {}, found `{key}`", known.join(", ")))
+    }
 }
 
 struct TreeDeserializer<'a> {
@@ -53,7 +62,7 @@ struct TreeDeserializer<'a> {
     complaints: &'a RefCell<Complaints>,
 }
 
-/// Where an error that nobody has complained about is complained about.
+/// Where to report an error that is not reported yet.
 #[derive(Clone, Copy)]
 struct At<'a> {
     place: Place,
@@ -105,7 +114,7 @@ impl At<'_> {
                 Some(format!("write it in quotes: `\"{number}\"`"))
             }
             (_, Some(Number::Float(number)))
-                if message.ends_with("or text") || message.contains("length of time") =>
+                if message.ends_with("or text") || message.contains("a duration") =>
             {
                 Some(format!(
                     "a fraction needs a unit and quotes, such as `\"{number}s\"` or `\"{number}h\"`"
@@ -120,9 +129,9 @@ impl At<'_> {
             self.complaints.borrow_mut().push("SYN002", key.place, || {
                 let help = match nearest(&keywords::key(&key.value), known.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
-                    None => format!("known here: {}", known.join(", ")),
+                    None => format!("allowed here: {}", known.join(", ")),
                 };
-                (format!("no key is named `{}` here", key.value), Some(help))
+                (format!("unknown key `{}`", key.value), Some(help))
             });
         }
     }
@@ -187,7 +196,8 @@ impl<'a> TreeDeserializer<'a> {
 
 /// serde's wording in the words of TOML: what was expected, then what was found.
 fn plain(message: &str) -> String {
-    const WORDS: [(&str, &str); 11] = [
+    const WORDS: [(&str, &str); 12] = [
+        ("a tuple of size 2", "an array of two values"),
         ("i64", "a whole number"),
         ("a sequence", "an array"),
         ("sequence", "an array"),

@@ -6,7 +6,7 @@ use super::Complaint;
 use super::tree::{Node, Tree};
 use crate::source::{Located, Place, SourceId};
 
-/// Deeper nesting is nobody's.
+/// The maximum depth of nesting.
 const DEEPEST: usize = 64;
 
 /// Reads a whole file. `None` when it is not JSON; the complaint says where.
@@ -15,7 +15,7 @@ pub fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
     let tree = reading.value(0).and_then(|tree| {
         reading.skip_space();
         if reading.at < text.len() {
-            return Err(reading.fault("the file goes on after its value"));
+            return Err(reading.fault("unexpected text after the JSON value"));
         }
         tree.ok_or_else(|| reading.fault("expected a value"))
     });
@@ -115,7 +115,7 @@ impl JsonParser<'_> {
             }
             let value = self.value(depth + 1)?;
             if !known.insert(key.value.clone()) {
-                let (place, message) = (key.place, format!("the key `{}` is there twice", key.value));
+                let (place, message) = (key.place, format!("duplicate key `{}`", key.value));
                 self.complaints.push(Complaint { code: "SYN003", place, message, help: None, times: 1 });
             } else if let Some(value) = value {
                 entries.push((key, value));
@@ -155,14 +155,14 @@ impl JsonParser<'_> {
             escaped = *character == '\\' && !escaped;
             closes
         });
-        let Some((end, _)) = end else { return Err(self.fault("this string has no end")) };
+        let Some((end, _)) = end else { return Err(self.fault("this string has no closing quote")) };
         let text = &self.text[from..=from + end];
         match serde_json::from_str(text) {
             Ok(value) => {
                 self.at = from + end + 1;
                 Ok(value)
             }
-            Err(error) => Err(self.fault(&format!("not a string of JSON: {}", plain(&error)))),
+            Err(error) => Err(self.fault(&format!("invalid JSON string: {}", plain(&error)))),
         }
     }
 
@@ -173,7 +173,7 @@ impl JsonParser<'_> {
         let node = match (digits.parse(), serde_json::from_str(digits)) {
             (Ok(whole), Ok(_)) => Node::Integer(whole),
             (_, Ok(number)) => Node::Float(number),
-            (_, Err(error)) => return Err(self.fault(&format!("not a number of JSON: {}", plain(&error)))),
+            (_, Err(error)) => return Err(self.fault(&format!("invalid JSON number: {}", plain(&error)))),
         };
         self.at += length;
         Ok(node)
@@ -219,16 +219,16 @@ mod tests {
             ("{\"a\" 1}", 5, "expected `:` after the key"),
             ("{\"a\": 1,}", 8, "expected a key in quotes"),
             ("[1 2]", 3, "expected `,` and a value, or `]`"),
-            ("[01]", 1, "not a number of JSON: invalid number"),
-            ("\"a", 0, "this string has no end"),
-            ("{} x", 3, "the file goes on after its value"),
+            ("[01]", 1, "invalid JSON number: invalid number"),
+            ("\"a", 0, "this string has no closing quote"),
+            ("{} x", 3, "unexpected text after the JSON value"),
         ] {
             let (tree, complaints) = read(text);
             assert_eq!(tree, None, "{text}");
             assert_eq!((complaints[0].place.start, complaints[0].message.as_str()), (at, message), "{text}");
         }
         assert_eq!(read(&"[".repeat(2_000_000)).1[0].message, "nested too deeply");
-        assert_eq!(read("{\"a\":1,\"a\":2}").1[0].message, "the key `a` is there twice");
+        assert_eq!(read("{\"a\":1,\"a\":2}").1[0].message, "duplicate key `a`");
     }
 
     proptest! {

@@ -1,4 +1,4 @@
-//! Why a text is no TOML, in the terms of the one who wrote it.
+//! Explains TOML syntax errors in the user's terms.
 
 use crate::words::keywords::yes_or_no;
 use crate::words::names::{is_invisible, is_unusual_blank};
@@ -13,7 +13,7 @@ pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
         let kind = if is_invisible(found) {
             "an invisible character"
         } else {
-            "a no-break space or a similar blank"
+            "a no-break space or a similar character"
         };
         both(
             &format!("this line has {kind}, U+{:04X}", u32::from(found)),
@@ -24,11 +24,11 @@ pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
     } else if outside.contains(|c| matches!(c, '\u{2010}'..='\u{2015}')) {
         both("this line has a typographic dash", "type a plain hyphen: -")
     } else if ["<<<<<<<", "=======", ">>>>>>>"].iter().any(|mark| line.starts_with(mark)) {
-        both("this line marks a merge conflict", "keep one side, and delete the marks")
+        both("this line marks a merge conflict", "keep one side, and delete the markers")
     } else if ["//", ";", "--"].iter().any(|mark| line.starts_with(mark)) {
-        both("this is no comment in TOML", "begin a comment with `#`")
+        both("this is not a TOML comment", "begin a comment with `#`")
     } else if said.contains("duplicate") {
-        both(said, "state it once; a table that comes several times has double brackets, such as `[[node]]`")
+        both(said, "keep only one; a table that repeats needs double brackets, such as `[[node]]`")
     } else if said.contains("carriage return") {
         both(
             "lines end with a carriage return alone",
@@ -43,11 +43,11 @@ pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
             r"put paths and accounts in single quotes: 'S:\SSIS'",
         )
     } else if let Some(help) = unquoted(key, value) {
-        both("this value is no number, and has no quotes", &help)
+        both("this value is not a number, so it needs quotes", &help)
     } else if key.contains(' ') && !key.contains(['"', '\'', '{', '[']) {
-        both("this key has a blank", "join its words with hyphens; if it is a name, put it in quotes")
+        both("this key contains a space", "join its words with hyphens; if it is a name, put it in quotes")
     } else {
-        both(said, "correct this first: the rest of the file is checked once it is TOML")
+        both(said, "fix this first; callboard checks the rest once the file is valid TOML")
     }
 }
 

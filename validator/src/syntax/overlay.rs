@@ -75,8 +75,8 @@ fn lay_things(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints
                 lay(things[position].as_mut().expect("it has not been removed"), thing, complaints);
             }
             None if removed => complaints.push("SYN006", thing.place, || {
-                let help = "name it as the estate does";
-                ("there is no such thing to remove".to_owned(), Some(help.to_owned()))
+                let help = "use the same name as in the estate";
+                ("the estate has no such entry to remove".to_owned(), Some(help.to_owned()))
             }),
             None => {
                 note(&mut named, &thing, things.len());

@@ -106,7 +106,7 @@ fn is_bare_key(raw: &str) -> bool {
 }
 
 impl<'t> PieceParser<'t, '_> {
-    /// Every step of reading is `None` when this is no regular file.
+    /// Every step of reading is `None` when this is not a regular file.
     fn read_piece(&mut self, piece: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
         self.begin = piece.start;
         self.source = Source::new(&text[piece]);

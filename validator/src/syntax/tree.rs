@@ -115,7 +115,7 @@ pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
     (Tree { place, node: Node::Table(table) }, values.complaints.into_list())
 }
 
-/// Reads one value that stands for itself, as on a command line; `None` when the text is no TOML value.
+/// Reads one value that stands for itself, as on a command line; `None` when the text is not a TOML value.
 pub fn parse_value(text: &str, place: Place) -> Option<Tree> {
     let mut values = Values { start: place.start as usize, ..Values::new(place.source) };
     let read = DeValue::parse(text).ok()?;
@@ -191,8 +191,7 @@ impl Values {
     /// A text, cut where it is longer than any that means something.
     pub(super) fn text(&mut self, mut text: String, place: Place) -> String {
         if text.len() > LONGEST_TEXT {
-            let message =
-                format!("a text of {} bytes: the longest that is taken has {LONGEST_TEXT}", text.len());
+            let message = format!("this text has {} bytes; the limit is {LONGEST_TEXT}", text.len());
             self.complaints.push("SYN003", place, || (message, None));
             cut_to(&mut text, LONGEST_TEXT);
             text.shrink_to_fit();
@@ -202,7 +201,7 @@ impl Values {
 
     pub(super) fn integer(&mut self, digits: &str, radix: u32, place: Place) -> Node {
         Node::Integer(i64::from_str_radix(digits, radix).unwrap_or_else(|_| {
-            let message = || format!("`{digits}` is larger than any number this format needs");
+            let message = || format!("the number `{digits}` is too large");
             self.complaints.push("SYN003", place, || (message(), None));
             0
         }))

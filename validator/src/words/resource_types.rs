@@ -45,7 +45,7 @@ impl ResourceType {
         (ResourceType::DistributedNetworkName, "Distributed Network Name"),
     ];
 
-    /// Whether it is played with a behaviour of its own, rather than as something that comes online and goes offline.
+    /// Whether it is simulated with a behavior of its own, rather than as something that comes online and goes offline.
     pub fn is_modelled(self) -> bool {
         !matches!(
             self,

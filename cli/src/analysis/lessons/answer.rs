@@ -69,9 +69,9 @@ pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, Disagree
     let told = chosen.and_then(|choice| Some((choice, question.choices[choice].because.clone()?)));
     match told {
         Some((choice, because)) => Ok(Answer { choice, result, because, played, title, stage, timeline }),
-        None => {
-            Err(Disagreement(format!("`{played}` came to `{result}`, which the question does not explain")))
-        }
+        None => Err(Disagreement(format!(
+            "the result of `{played}` is `{result}`, which the question does not explain"
+        ))),
     }
 }
 
@@ -88,7 +88,7 @@ fn course(
 ) -> Result<SimulatedScenario, Disagreement> {
     let (_, rehearsal) = check::scenario(files, path);
     let Some(rehearsal) = rehearsal else {
-        return Err(Disagreement(format!("`{path}` cannot be played")));
+        return Err(Disagreement(format!("`{path}` cannot be simulated")));
     };
     let scenario = rehearsal.scenario;
     let mut look = look;
@@ -131,7 +131,7 @@ fn of_client(
         _ => None,
     });
     let Some(verdict) = verdict else {
-        return Err(Disagreement(format!("no client `{client}` asks for anything in `{path}`")));
+        return Err(Disagreement(format!("`{path}` has no request from client `{client}`")));
     };
     Ok(course.outcome(verdict.name().to_owned(), path, question))
 }
@@ -173,7 +173,7 @@ fn of_case(files: &dyn Files, table: &str, id: &str) -> Result<SimulatedQuestion
     let Some(mut case) = read.cases.into_iter().find(|case| case.id == id) else {
         return Err(missing(&format!("it has no case `{id}`")));
     };
-    // A recorded case ends with its exchanges; Windows goes on with NTLM (`delegation:D-41`).
+    // A recorded case ends with its exchanges; Windows falls back to NTLM (`delegation:D-41`).
     case.hop.negotiates = true;
     let played = play(&case.directory, Mode::Windows, &case.hop);
     Ok(SimulatedQuestion {
@@ -188,10 +188,12 @@ fn of_case(files: &dyn Files, table: &str, id: &str) -> Result<SimulatedQuestion
 /// Who arrives, in words that do not depend on the names of accounts.
 fn arrival(case: &Case, played: &Played) -> String {
     let arrives = match &played.arrival {
-        Arrival::As(account) if account.eq_ignore_ascii_case(&case.hop.client.user) => "the user arrives",
-        Arrival::As(_) => "the service arrives",
-        Arrival::Anonymous => "nobody in particular arrives",
-        Arrival::TicketToItself | Arrival::Never => "nobody arrives",
+        Arrival::As(account) if account.eq_ignore_ascii_case(&case.hop.client.user) => {
+            "SQL Server sees the user"
+        }
+        Arrival::As(_) => "SQL Server sees the service account",
+        Arrival::Anonymous => "SQL Server sees an anonymous logon",
+        Arrival::TicketToItself | Arrival::Never => "no logon reaches SQL Server",
     };
     arrives.to_owned()
 }
@@ -199,8 +201,8 @@ fn arrival(case: &Case, played: &Played) -> String {
 fn exchange(step: &callboard_sim::delegation::step::HopStep) -> Fact {
     let came = match (step.refusal(), step.ticket()) {
         (Some(refusal), _) => format!("refused: {refusal}"),
-        (None, Some(ticket)) if ticket.flags.names().is_empty() => "a ticket".to_owned(),
-        (None, Some(ticket)) => format!("a ticket, {}", ticket.flags.names().join(", ")),
+        (None, Some(ticket)) if ticket.flags.names().is_empty() => "ticket issued".to_owned(),
+        (None, Some(ticket)) => format!("ticket issued, {}", ticket.flags.names().join(", ")),
         (None, None) => "accepted".to_owned(),
     };
     let (from, to, who) = (&step.from, &step.to, &step.acting_as);
@@ -208,7 +210,7 @@ fn exchange(step: &callboard_sim::delegation::step::HopStep) -> Fact {
         at_ms: 0,
         at: step.kind.name().to_owned(),
         node: String::new(),
-        text: format!("{from} to {to}, in the name of {who}: {came}"),
+        text: format!("{from} to {to}, as {who}: {came}"),
         rules: step.rules.clone(),
     }
 }

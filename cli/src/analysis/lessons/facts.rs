@@ -1,4 +1,4 @@
-//! What a run shows of the things a question watches: who is where before, what is done, and what comes of it.
+//! The part of a run that a question shows: the setup, the actions and the result.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
@@ -28,7 +28,7 @@ impl Fact {
     pub(super) fn of(estate: &Estate, record: &Record) -> Fact {
         Fact {
             at_ms: record.at.0,
-            at: record.at.to_string(),
+            at: record.at.spoken(),
             node: record.node.map_or(String::new(), |node| estate.cluster.nodes[node].name.clone()),
             text: telling::sentence(estate, record),
             rules: record.rules().to_vec(),
@@ -52,7 +52,7 @@ pub(super) fn of_scenario(scenario: &Scenario, trace: &[Record], client: Option<
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| {
         let groups = estate.groups.ids().filter(|group| world.groups[*group].owner == id);
         let holds: Vec<String> = groups.map(|group| group_text(estate, group)).collect();
-        let holds = if holds.is_empty() { "no group".to_owned() } else { holds.join(", ") };
+        let holds = if holds.is_empty() { "no role".to_owned() } else { holds.join(", ") };
         format!("{}: {holds}", node.name)
     });
     let asking = estate.clients.iter().filter(|seat| client == Some(seat.name.as_str()));
@@ -74,8 +74,10 @@ fn deed(estate: &Estate, record: &Record) -> Option<Fact> {
     let text = match record.what {
         RecordKind::Injected { .. } => telling::sentence(estate, record),
         RecordKind::RegistryEdited { .. } => format!("registry value set to {to}"),
-        RecordKind::CheckpointChanged { added: true, .. } => format!("key registered: {object}"),
-        RecordKind::CheckpointChanged { added: false, .. } => format!("key no longer registered: {object}"),
+        RecordKind::CheckpointChanged { added: true, .. } => format!("registry checkpoint added: {object}"),
+        RecordKind::CheckpointChanged { added: false, .. } => {
+            format!("registry checkpoint removed: {object}")
+        }
         RecordKind::PropertySet { .. } => format!("{object}: {to}"),
         _ => return None,
     };
@@ -92,20 +94,20 @@ pub(super) fn of_case(case: &Case) -> Situation {
     let account = |name: &str| case.directory.account(name);
     let front = account(&hop.front.account).map(|account| {
         format!(
-            "{}: the account of SSIS; its list holds {}",
+            "{}: the SSIS service account; msDS-AllowedToDelegateTo lists {}",
             account.name,
             listed(&account.allowed_to_delegate_to, "nothing")
         )
     });
     let back = account(&hop.back.account).map(|account| {
         format!(
-            "{}: the account of SQL Server, known as {}; its own list, of those who may come to it, holds {}",
+            "{}: the SQL Server service account, registered as {}; msDS-AllowedToActOnBehalfOfOtherIdentity lists {}",
             account.name,
             listed(&account.spns, "nothing"),
             listed(&account.allowed_to_act, "nothing")
         )
     });
-    let user = format!("{}: the person", hop.client.user);
+    let user = format!("{}: the user", hop.client.user);
     Situation { parts: std::iter::once(user).chain(front).chain(back).collect(), done: Vec::new() }
 }
 
@@ -117,8 +119,8 @@ fn group_text(estate: &Estate, group: GroupId) -> String {
     });
     let names: Vec<&str> = told.map(|resource| resource.name.as_str()).collect();
     match names.is_empty() {
-        true => format!("group {}", estate.groups[group].name),
-        false => format!("group {} with {}", estate.groups[group].name, names.join(" and ")),
+        true => format!("role {}", estate.groups[group].name),
+        false => format!("role {} with {}", estate.groups[group].name, names.join(" and ")),
     }
 }
 

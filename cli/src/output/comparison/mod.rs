@@ -20,7 +20,7 @@ pub struct ComparisonV1 {
     pub not_modelled: Vec<&'static str>,
 }
 
-/// Something for each column.
+/// One value per column.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ColumnsV1<T> {
     /// The first estate.
@@ -39,7 +39,7 @@ pub struct EstateV1 {
     pub path: String,
     /// Its name.
     pub name: String,
-    /// What was read from it: `same-group`, `different-group` or `stand-alone`.
+    /// Its layout: `same-group`, `different-group` or `stand-alone`.
     pub placement: &'static str,
     /// Which SSIS and which SQL Server were measured, and where they are.
     pub measured: String,
@@ -55,7 +55,7 @@ pub struct RowV1 {
     /// The cells.
     #[serde(flatten)]
     pub cells: ColumnsV1<CellV1>,
-    /// What the cells depend on, with the column it is said of.
+    /// The conditions of all cells, each with the name of its column.
     pub conditions: Vec<String>,
 }
 
@@ -66,13 +66,13 @@ pub struct CellV1 {
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
     pub unit: &'static str,
-    /// Whether the value was made with figures that the estate does not state.
+    /// Whether the value depends on assumed figures.
     pub assumed: bool,
-    /// Why it is so, in words.
+    /// The explanation.
     pub detail: String,
-    /// What it depends on: when it stops being true, and which conditions are met or missing.
+    /// When the value applies, and which conditions are met or missing.
     pub conditions: Vec<String>,
-    /// What went in.
+    /// The inputs of the measurement.
     pub inputs: Vec<InputV1>,
     /// Every single measurement.
     pub parts: Vec<PartV1>,
@@ -88,10 +88,10 @@ pub enum ValueV1 {
     Word(String),
 }
 
-/// Something a figure was made with.
+/// An input of a measurement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct InputV1 {
-    /// What.
+    /// Its name.
     pub name: String,
     /// Its value, with its unit.
     pub value: String,
@@ -102,17 +102,17 @@ pub struct InputV1 {
 /// A single measurement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PartV1 {
-    /// In which run: `before`, or after what.
+    /// In which run: `before`, or the fault or action.
     pub when: String,
-    /// Of what.
+    /// What was measured.
     pub what: String,
     /// The measurement.
     pub value: ValueV1,
     /// Its unit.
     pub unit: &'static str,
-    /// What there is of it, where that is limited and known.
+    /// The capacity, if it is known.
     pub of: Option<u64>,
-    /// What belongs to it, in words.
+    /// The explanation.
     pub detail: String,
 }
 

@@ -7,7 +7,7 @@ use crate::model::ids::*;
 pub(crate) enum News {
     /// The last resource that was going down is offline.
     GroupDown(GroupId),
-    /// A resource has used up its restarts here.
+    /// A resource has reached its restart threshold here.
     RestartsUsedUp(ResourceId),
     /// The witness can vote, or no longer.
     WitnessChanged,

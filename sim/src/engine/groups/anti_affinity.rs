@@ -20,7 +20,7 @@ pub(crate) fn block_here(cx: &mut StepContext<'_>, group: GroupId) {
     block(cx, group, Blocked::Everywhere);
 }
 
-/// Its owner is lost, and every survivor is taken: one of them owns it.
+/// Its owner is lost, and every remaining node has a conflict: one of them owns it.
 pub(super) fn block_on_survivor(cx: &mut StepContext<'_>, group: GroupId) {
     start_order::forget(cx, group);
     let survivor = placement::eligible(cx.estate, cx.world, group).iter().next();

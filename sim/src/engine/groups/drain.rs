@@ -93,7 +93,7 @@ fn owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
     ownership::in_start_order(cx, owned)
 }
 
-/// Goes on with every drain under way. Whether something moved.
+/// Continues every drain under way. Whether something moved.
 pub(super) fn advance_all(cx: &mut StepContext<'_>) -> bool {
     let nodes: Vec<NodeId> = cx.world.drains.ids().collect();
     let mut advanced = false;
@@ -193,7 +193,7 @@ pub(super) fn reason(cx: &StepContext<'_>, node: NodeId) -> Reason {
     }
 }
 
-/// Whether a node is emptied whatever becomes of its groups.
+/// Whether a node is emptied whatever happens to its groups.
 pub(super) fn is_forced(cx: &StepContext<'_>, node: NodeId) -> bool {
     cx.world.drains.get(node).is_some_and(|drain| drain.stuck == UndrainableGroup::Forced)
 }

@@ -57,7 +57,7 @@ pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Start = end is no time at all, unless the hour of the end belongs to the window (`wsfc:W-FB-05`).
+/// Start = end is an empty window, unless the hour of the end belongs to the window (`wsfc:W-FB-05`).
 fn opens_at_all(cx: &StepContext<'_>, group: GroupId) -> bool {
     let inclusive = cx.estate.assumptions.is(Assumption::FailbackEndInclusive, "true");
     match policy(cx, group) {

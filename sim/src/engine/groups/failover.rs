@@ -1,4 +1,4 @@
-//! Failover: the owner is lost, or a resource used up its restarts (`wsfc:W-FO-01` to `W-FO-11`).
+//! Failover: the owner is lost, or a resource reached its restart threshold (`wsfc:W-FO-01` to `W-FO-11`).
 
 use super::{anti_affinity, moves, ownership, start_order};
 use crate::decisions::placement;
@@ -60,7 +60,7 @@ fn needs_help(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     !covered
 }
 
-/// No survivor may run it: a survivor owns it, and it stays offline (`wsfc:W-PLC-07`).
+/// No remaining node may run it: one of them owns it, and it stays offline (`wsfc:W-PLC-07`).
 pub(super) fn assign_offline_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.assume(Assumption::DeadOwnerGroup);
     start_order::forget(cx, group);
@@ -97,7 +97,7 @@ fn is_stranded(cx: &StepContext<'_>, group: GroupId) -> bool {
         && members().any(|resource| resource.wanted && !resource.held && !resource.parked)
 }
 
-/// A resource used up its restarts and asks for another node (`wsfc:W-FO-04` to `W-FO-07`).
+/// A resource reached its restart threshold and asks for another node (`wsfc:W-FO-04` to `W-FO-07`).
 pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let owner = cx.world.groups[group].owner;
@@ -127,7 +127,8 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// Failovers that count against the budget now. The assumptions are named only where they change the verdict.
+/// Failovers that count toward the failover threshold now. The assumptions are named only where they change the
+/// verdict.
 fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> u32 {
     cx.look_back(cx.world.failovers.has(group));
     let period = cx.estate.groups[group].failover_period;

@@ -20,7 +20,7 @@ pub(crate) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
     failback::on_node_up(cx, node);
 }
 
-/// What other changes of this step have made possible: waiting groups start, drains go on, failbacks begin. Whether
+/// What other changes of this step have made possible: waiting groups start, drains continue, failbacks begin. Whether
 /// anything did.
 pub(crate) fn follow_up(cx: &mut StepContext<'_>) -> bool {
     group_sets::observe(cx);

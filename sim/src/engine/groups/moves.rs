@@ -77,7 +77,7 @@ fn fail_move(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     attempts::come_online(cx, group, Reason::TargetGone);
 }
 
-/// A new owner: restart counts start afresh, everything that is meant to be online comes online.
+/// A new owner: restart counts are reset, everything that is meant to be online comes online.
 pub(super) fn take_over(
     cx: &mut StepContext<'_>,
     group: GroupId,

@@ -1,5 +1,5 @@
-//! Groups: what the other protocols ask of them, and what follows of itself after every step
-//! (`wsfc.md` section 9). Each kind of change has a room of its own.
+//! Groups: what the other protocols ask of them, and what follows automatically after every step (`wsfc.md` section 9).
+//! Each kind of change has its own module.
 
 use crate::decisions::placement;
 use crate::engine::context::StepContext;

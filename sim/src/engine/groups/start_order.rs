@@ -49,7 +49,7 @@ pub(crate) fn on_group_wait_over(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Groups whose wait is over go on. Whether one did.
+/// Groups whose wait is over start. Whether one did.
 pub(super) fn release(cx: &mut StepContext<'_>) -> bool {
     if cx.world.waiting.is_empty() {
         return false;
@@ -113,7 +113,7 @@ fn pass(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
     }
 }
 
-/// The wait is told once, and has its longest time.
+/// The wait is recorded once, with its maximum length.
 fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
     let owner = cx.world.groups[group].owner;
     let cluster = &cx.estate.cluster;

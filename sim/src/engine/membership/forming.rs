@@ -25,7 +25,7 @@ fn witness_has_database(cx: &StepContext<'_>) -> bool {
     disk && cx.world.witness_reachable
 }
 
-/// A node that waits in vain says how many votes there are and how many it needs (`wsfc:W-Q-19`).
+/// A node that cannot form the cluster records how many votes there are and how many it needs (`wsfc:W-Q-19`).
 pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster != ClusterService::Waiting || !cx.world.view.is_empty() {
         return;

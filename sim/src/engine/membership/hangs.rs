@@ -10,7 +10,7 @@ use crate::world::ClusterService;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// The service stops answering the kernel and its peers; heartbeats, which the kernel sends, go on.
+/// The service stops answering the kernel and its peers; heartbeats, which the kernel sends, continue.
 pub(crate) fn hang(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster != ClusterService::Member || cx.world.nodes[node].hung {
         let what = RecordKind::Refused { verb: Verb::ServiceHang, object: Object::Node(node) };

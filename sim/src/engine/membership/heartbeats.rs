@@ -106,7 +106,7 @@ pub(crate) fn on_heartbeats_missed(cx: &mut StepContext<'_>, one: NodeId, other:
     }
 }
 
-/// Two members that live by one view and between which nothing passes.
+/// Two members of the same view that cannot reach each other.
 fn notice_each_other(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
     let together = cx.world.partition_of(one).is_some_and(|partition| partition.nodes.contains(other));
     if !together || cx.world.links.connect(&cx.estate.cluster, one, other) {
@@ -142,7 +142,7 @@ pub(super) fn notice(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, r
     regroup::begin(cx, observer);
 }
 
-/// A living member is missed by its peer; the first of those who still reach each other says so.
+/// A running member misses its peer's heartbeat threshold; the first node that is still connected records it.
 fn notice_parting(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, with: NodeSet) {
     let first = with.iter().all(|member| !cx.world.missed(member).contains(node));
     cx.world.miss(NodeSet::of(observer), node);
@@ -165,7 +165,7 @@ pub(super) fn hearing(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     cx.world.links.reached(&cx.estate.cluster, node, others)
 }
 
-/// A node that joins hears everybody afresh; a member that is silent already it will miss like the others.
+/// A node that joins starts with fresh heartbeats; it detects an already silent member as the others do.
 pub(super) fn listen(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.missed.take(node);
     cx.world.hear(partition.nodes, NodeSet::of(node));

@@ -45,7 +45,7 @@ pub(crate) fn heal(cx: &mut StepContext<'_>, reach: &Reach) {
     forming::try_to_form(cx);
 }
 
-/// Pairs of nodes that live by the same view and for which something holds.
+/// Pairs of nodes that share the same view and for which something holds.
 fn pairs(
     cx: &StepContext<'_>,
     holds: impl Fn(&Links, &Cluster, NodeId, NodeId) -> bool,
@@ -88,7 +88,7 @@ fn failing(cx: &StepContext<'_>, network: NetworkId) -> NodeSet {
     cx.world.links.failed_interfaces(&cx.estate.cluster, network, cx.world.view)
 }
 
-/// Addresses lose their interfaces, or have them back before a poll sees it (`wsfc:W-IP-02`).
+/// Addresses lose their interfaces, or have them back before a health check sees it (`wsfc:W-IP-02`).
 fn set_failed(cx: &mut StepContext<'_>, network: NetworkId, failed: NodeSet) {
     if std::mem::replace(&mut cx.world.networks[network].failed, failed) == failed {
         return;
@@ -101,7 +101,7 @@ fn set_failed(cx: &mut StepContext<'_>, network: NetworkId, failed: NodeSet) {
     }
 }
 
-/// A regroup under way starts again when its members hear each other anew.
+/// A regroup under way starts again when its members reach each other again.
 fn restart_regroups(cx: &mut StepContext<'_>) {
     let under_way = |node: &NodeId| cx.world.queue.has(|event| event == Event::RegroupSettled(*node));
     let leaders: Vec<NodeId> = cx.world.nodes.ids().filter(under_way).collect();

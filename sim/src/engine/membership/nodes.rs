@@ -1,4 +1,4 @@
-//! A node's life: power, the operating system, the Cluster service (`wsfc.md` section 1).
+//! The states of a node: power, the operating system, the Cluster service (`wsfc.md` section 1).
 
 use super::{forced, hangs, heartbeats, isolation, joining, quarantine, votes};
 use crate::decisions::quorum;

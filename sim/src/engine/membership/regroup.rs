@@ -1,4 +1,4 @@
-//! Members that reach each other agree on a new view, then count their votes, then re-home what the others owned
+//! Members that reach each other agree on a new view, then count their votes, then fail over what the others owned
 //! (`wsfc.md` section 3).
 
 use super::{hangs, isolation, network, quarantine, votes};
@@ -81,7 +81,7 @@ pub(crate) fn on_regroup_settled(cx: &mut StepContext<'_>, leader: NodeId) {
     settle(cx, members, Reason::RemovedFromView);
 }
 
-/// Members that miss others agree anew, whatever has become of the regroup they were in.
+/// Members that miss others agree again, whatever has become of the regroup they were in.
 pub(crate) fn keep_going(cx: &mut StepContext<'_>) {
     if cx.world.missed.is_empty() {
         return;
@@ -130,7 +130,7 @@ pub(super) fn stop_member(cx: &mut StepContext<'_>, node: NodeId, reason: Reason
     services::end_clustered(cx, node, reason);
 }
 
-/// The remaining members count their votes, then re-home what the dropped ones owned (`wsfc:W-RG-01`).
+/// The remaining members count their votes, then fail over what the removed nodes owned (`wsfc:W-RG-01`).
 pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     let answering = members.intersection(cx.world.alive());
     let Some(leader) = answering.iter().next() else { return };
@@ -148,7 +148,7 @@ pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
     }
 }
 
-/// How long a challenger waits for the witness; of a disk witness it is an assumption.
+/// How long arbitration for the witness takes; for a disk witness it is an assumption.
 fn challenge_wait(cx: &mut StepContext<'_>) -> Millis {
     let Some(witness) = cx.estate.cluster.witness else { return Millis::ZERO };
     if witness.kind == WitnessKind::Disk {
@@ -157,8 +157,8 @@ fn challenge_wait(cx: &mut StepContext<'_>) -> Millis {
     witness.challenge
 }
 
-/// The challenge is lost to the side that holds the witness and runs, and is won from a dead owner unless it takes
-/// longer than QuorumArbitrationTimeMax (`wsfc:W-RG-07`, `W-Q-15`, `W-Q-16`).
+/// Arbitration is lost to the side that holds the witness and runs, and is won from a dead owner unless it takes longer
+/// than QuorumArbitrationTimeMax (`wsfc:W-RG-07`, `W-Q-15`, `W-Q-16`).
 pub(crate) fn on_witness_arbitrated(cx: &mut StepContext<'_>, leader: NodeId) {
     let members = component(cx, leader);
     let Some(partition) = cx.world.partition_of(leader) else { return };

@@ -1,4 +1,4 @@
-//! Weights are given anew, quorum is lost (`wsfc.md` section 4).
+//! Reassigning votes, and losing quorum (`wsfc.md` section 4).
 
 use super::{forced, isolation, joining, regroup};
 use crate::decisions::quorum::{self, VoteResult};
@@ -135,7 +135,7 @@ pub(super) fn cluster_went_down(cx: &mut StepContext<'_>) {
     forced::after_the_cluster(cx, last_view);
 }
 
-/// What ran on a node is Offline on the survivors' view; virtual machines may stay (`wsfc:W-NODE-09`).
+/// What ran on a node is Offline on the remaining nodes' view; virtual machines may stay (`wsfc:W-NODE-09`).
 pub(super) fn lose_resources(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     for group in cx.world.groups_of(NodeSet::of(node)) {
         let stays = !cx.world.view.is_empty() && isolation::keeps(cx, group);

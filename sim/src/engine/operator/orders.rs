@@ -159,7 +159,7 @@ pub(crate) fn offline_group(cx: &mut StepContext<'_>, group: GroupId) {
     attempts::go_offline(cx, group, Reason::OperatorOffline);
 }
 
-/// Offline, then online again: how a clustered service is made to read its configuration anew.
+/// Offline, then online again: how a clustered service is made to read its configuration again.
 pub(crate) fn restart(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     if let Some(reason) = closed(cx, group) {

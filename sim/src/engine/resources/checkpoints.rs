@@ -11,8 +11,8 @@ use crate::world::ResourceState;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// The saved copy of every key of a resource is written to the node (`wsfc:W-CHK-04`). Only differences are
-/// recorded: writing what is there already changes nothing.
+/// The checkpoint of every key of a resource is written to the node (`wsfc:W-CHK-04`). Only differences are recorded:
+/// writing what is there already changes nothing.
 pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
     for checkpoint in registered(cx, resource) {
         let Some(saved) = cx.world.checkpoints[checkpoint].clone() else { continue };
@@ -111,7 +111,7 @@ fn capture(cx: &mut StepContext<'_>, checkpoint: CheckpointId, node: NodeId) {
     cx.world.checkpoints[checkpoint] = Some(values);
 }
 
-/// Registers a key; the owner's values are the first saved copy (`wsfc:W-CHK-01`, `W-CHK-06`).
+/// Registers a key; the owner's values are saved first (`wsfc:W-CHK-01`, `W-CHK-06`).
 pub(crate) fn add(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let resource = cx.estate.checkpoints[checkpoint].resource;
     let owner = cx.world.owner_of(cx.estate, resource);

@@ -26,7 +26,7 @@ fn become_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason)
     cx.set_resource_state(resource, ResourceState::Failed, reason);
 }
 
-/// A failed resource that was going offline anyway goes on; any other is for its restart policy.
+/// A failed resource that was going offline anyway continues to; any other follows its restart policy.
 fn after_failure(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.resources[resource].going_down {
         return offline::go_down(cx, cx.estate.resources[resource].group, Reason::OfflineWithGroup);

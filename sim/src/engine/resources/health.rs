@@ -43,7 +43,7 @@ pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
     let from = std::mem::replace(&mut cx.world.resources[resource].maintenance, info.maintenance_mode);
     if from != info.maintenance_mode {
-        // A DLL that nobody called while it was out of service hangs from the next poll on.
+        // A DLL that nobody called while it was out of service hangs from the next health check on.
         let hangs = &mut cx.world.resources[resource].faults.dll_hangs;
         if from >= MaintenanceMode::OfflineInside && hangs.is_some() {
             *hangs = Some(now);
@@ -81,7 +81,7 @@ pub(crate) fn break_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     arm(cx.estate, cx.world, resource);
 }
 
-/// It runs again before a poll saw that it had ended.
+/// It runs again before a health check saw that it had ended.
 pub(crate) fn mend_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = false;
     arm(cx.estate, cx.world, resource);

@@ -1,4 +1,4 @@
-//! What becomes of single resources: their states, restarts, health checks, services and checkpoints.
+//! What happens to single resources: their states, restarts, health checks, services and checkpoints.
 
 pub(crate) mod checkpoints;
 pub(crate) mod failure;

@@ -9,7 +9,7 @@ use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// A pending call has not returned. (That a poll has not is found by `health`.)
+/// A pending call has not returned. (That a health check has not is found by `health`.)
 pub(crate) fn on_call_deadlocked(cx: &mut StepContext<'_>, resource: ResourceId) {
     let limit = cx.estate.resources[resource].deadlock_timeout;
     cx.world.resources[resource].timer = None;

@@ -173,7 +173,7 @@ pub(super) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
 }
 
-/// The challenge wait of a disk taken from a dead owner, and the type's own time.
+/// The arbitration time of a disk taken from a dead owner, and the type's own time.
 fn online_time(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Millis) {
     let info = &cx.estate.resources[resource];
     let challenge = match cx.world.resources[resource].seized && !is_witness(cx, resource) {

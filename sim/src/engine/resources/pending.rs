@@ -81,7 +81,7 @@ pub(crate) fn on_pending_expired(cx: &mut StepContext<'_>, resource: ResourceId)
     }
 }
 
-/// An offline was ended by force; a move goes on as if it were Offline (`wsfc:W-RES-07`).
+/// An offline was ended by force; a move continues as if it were Offline (`wsfc:W-RES-07`).
 pub(crate) fn end_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let state = match cx.assumed(Assumption::OfflineTimeoutResult, "offline") {
         true => ResourceState::Offline,

@@ -95,7 +95,7 @@ pub(crate) fn end_clustered(cx: &mut StepContext<'_>, node: NodeId, reason: Reas
     }
 }
 
-/// The process ends by itself. The SCM knows at once, the cluster at its next poll (`wsfc:W-GS-04`).
+/// The process ends by itself. The SCM knows at once, the cluster at its next health check (`wsfc:W-GS-04`).
 pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     let (service, resource) = resolve(cx, target);
     let object = service.map_or_else(|| resource.map_or(Object::Cluster, Object::Resource), Object::Service);
@@ -142,7 +142,7 @@ fn schedule_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
     }
 }
 
-/// The SCM restarts the service; restarted before the poll, the cluster sees nothing (`wsfc:W-GS-08`).
+/// The SCM restarts the service; restarted before the health check, the cluster sees nothing (`wsfc:W-GS-08`).
 pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: ServiceId) {
     let node = cx.estate.services[service].node;
     if cx.world.services[service].is_some() || cx.world.nodes[node].machine != Machine::On {

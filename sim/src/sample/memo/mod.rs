@@ -1,9 +1,9 @@
 //! What followed of what, remembered: the same fault in the same state has the same result.
 //!
 //! A run spends nearly all of its time at rest, in few states: what differs is when something happens, not what. So a
-//! state at rest is kept without its times ([`form`]), and what followed of a blow as a tree over what chance decided
-//! ([`tree`]). A run that finds its way in the tree takes the end from there; one that does not plays the engine and
-//! adds what it saw ([`recorder`]). Both draw the same numbers in the same order, so runs are the same with and
+//! state at rest is kept without its times ([`form`]), and what followed a failure or repair as a tree over what chance
+//! decided ([`tree`]). A run that finds its way in the tree takes the end from there; one that does not runs the engine
+//! and adds what it saw ([`recorder`]). Both draw the same numbers in the same order, so runs are the same with and
 //! without this.
 
 pub(super) mod form;
@@ -18,7 +18,7 @@ use crate::world::World;
 use crate::world::event::Event;
 use tree::Tree;
 
-/// What would take more memory than this, in bytes, is played and not kept.
+/// What would take more memory than this, in bytes, is simulated and not kept.
 const MOST_KEPT: usize = 64 << 20;
 
 /// A state at rest, by its number.
@@ -28,7 +28,7 @@ pub(super) struct StateId(u32);
 /// What ends a rest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Trigger {
-    /// A line of the script is played.
+    /// A line of the script is simulated.
     Line(u16),
     /// Something comes whose moment was drawn.
     Open(Event),

@@ -1,4 +1,4 @@
-//! Watches what follows of a trigger while the engine plays it, and tells whether it may stand for all that follow it.
+//! Records what follows a trigger, and decides whether the result can be reused.
 
 use std::ops::RangeInclusive;
 
@@ -53,9 +53,8 @@ impl Recorder {
         self.opened.iter().map(|(_, open)| *open)
     }
 
-    /// Plays the next step. `None` when it cannot stand for others: something that was drawn widely does more than
-    /// say when one thing comes, or a health check is to find something, and when it looks depends on since when it
-    /// does.
+    /// Simulates the next step. `None` when the result cannot be reused: a wide draw affects more than the time of one
+    /// event, or the outcome depends on the phase of a health check.
     pub(in crate::sample) fn step(
         mut self,
         scenario: &Scenario,
@@ -114,8 +113,8 @@ impl Recorder {
     }
 }
 
-/// Plays a step again with the least and the greatest that a wide draw can bring: when the same is due afterwards but
-/// for one event, and that comes as much later, the draw says nothing else.
+/// Repeats a step with the smallest and largest value of a wide draw. If only one event moves, and by the same amount,
+/// the draw affects nothing else.
 fn only_says_when(scenario: &Scenario, before: &World, noted: &[Choice], wide: usize) -> Option<Event> {
     let draw = &noted[wide].draw;
     let (low, high) = draw.ends();

@@ -1,4 +1,4 @@
-//! What followed of a trigger, by what chance decided.
+//! The effects of a trigger, by random outcome.
 
 use rand::RngExt;
 use rand_chacha::ChaCha12Rng;
@@ -12,10 +12,10 @@ use crate::world::MoveCause;
 use crate::world::choices::{QUANTILES, exponential};
 use crate::world::event::Event;
 
-/// A range of more values than this is wide: it is no fork of the tree, its value only says when something comes.
+/// A range of more values than this is wide: it does not fork the tree, its value only says when something comes.
 pub(super) const WIDE: u64 = 4096;
 
-/// A draw, and what came of it.
+/// A draw and its outcome.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::sample) struct Choice {
     pub(in crate::sample) draw: Draw,
@@ -167,7 +167,7 @@ impl Default for Tree {
 }
 
 impl Tree {
-    /// Draws the way to an end; the wide draws on it are noted. `None` where nobody has been.
+    /// Draws a path to a leaf and notes the wide draws on it. `None` if the path is not cached.
     pub(in crate::sample) fn find(&self, random: &mut ChaCha12Rng, wide: &mut Vec<Millis>) -> Option<&End> {
         let mut place = &self.0[0];
         loop {

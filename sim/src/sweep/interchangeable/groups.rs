@@ -11,7 +11,7 @@ use crate::model::storage::Volume;
 use crate::world::event::Event;
 use crate::world::{ResourceWorld, World};
 
-/// For each group the first of the twins it belongs to.
+/// For each group the first that is interchangeable with it.
 pub(super) fn twins(estate: &Estate) -> Vec<GroupId> {
     let keeps_to_itself: IdVec<GroupId, bool> =
         estate.groups.ids().map(|group| keeps_to_itself(estate, group)).collect();
@@ -88,7 +88,7 @@ fn told(resource: &Resource, group: &Group) -> Resource {
     told
 }
 
-/// Of the twins, the first that is in the same condition as each.
+/// Of the interchangeable groups, the first that is in the same condition as each.
 pub(super) fn in_the_same_condition(estate: &Estate, twins: &[GroupId], world: &World) -> Vec<GroupId> {
     super::first_of_each(twins.len(), |one: GroupId, other: GroupId| {
         twins[one.index()] == twins[other.index()] && are_in_the_same_condition(estate, world, one, other)

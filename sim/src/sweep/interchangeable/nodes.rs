@@ -10,7 +10,7 @@ use crate::model::storage::{StoreKind, Volume};
 use crate::world::World;
 use crate::world::event::Event;
 
-/// For each node the first of the twins it belongs to.
+/// For each node the first that is interchangeable with it.
 pub(super) fn twins(estate: &Estate) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for node in estate.cluster.nodes.ids() {
@@ -71,7 +71,7 @@ fn are_alike(estate: &Estate, one: NodeId, other: NodeId) -> bool {
         && estate.contents.iter().all(|content| means_the_same(content, one, other))
 }
 
-/// What is installed on a node, told without naming it.
+/// What is installed on a node, described without naming it.
 fn services(estate: &Estate, node: NodeId) -> Vec<String> {
     let of_node = estate.services.pairs().filter(|(_, service)| service.node == node);
     of_node
@@ -96,7 +96,8 @@ fn means_the_same(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
     })
 }
 
-/// Of the twins, the first that is in the same condition as each, with none in another condition between them.
+/// Of the interchangeable nodes, the first that is in the same condition as each, with none in another condition
+/// between them.
 pub(super) fn in_the_same_condition(twins: &[NodeId], world: &World) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for (index, twin) in twins.iter().enumerate() {

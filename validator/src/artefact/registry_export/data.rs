@@ -49,7 +49,7 @@ impl ExportParser<'_> {
         if self.ends_at(&rest) {
             return Some(());
         }
-        let message = format_args!("`{}` follows the string", Excerpt(&self.text[rest.clone()]));
+        let message = format_args!("unexpected `{}` after the string", Excerpt(&self.text[rest.clone()]));
         self.malformed(rest, message, "a quote in a string is written `\\\"`");
         None
     }
@@ -96,7 +96,7 @@ impl ExportParser<'_> {
                 let comma = from - 1;
                 if bytes.byte_may_follow {
                     bytes.sound = false;
-                    self.malformed(comma..comma + 1, format_args!("no byte stands before the `,`"), HEX);
+                    self.malformed(comma..comma + 1, format_args!("a byte is missing before the `,`"), HEX);
                 }
                 bytes.byte_may_follow = true;
             }
@@ -111,7 +111,7 @@ impl ExportParser<'_> {
                 Some(byte) if bytes.byte_may_follow => bytes.bytes.push(byte),
                 Some(_) => {
                     bytes.sound = false;
-                    self.malformed(span, format_args!("no `,` stands before `{token}`"), HEX);
+                    self.malformed(span, format_args!("a `,` is missing before `{token}`"), HEX);
                 }
                 None => {
                     bytes.sound = false;
@@ -182,7 +182,7 @@ impl ExportParser<'_> {
         };
         if text.contains(char::REPLACEMENT_CHARACTER) {
             let message = format_args!("some bytes are not readable characters");
-            let help = format_args!("export the key again with `reg export`");
+            let help = format_args!("export the key again: `reg export \"KEY\" FILE.reg`");
             self.problems.report(ProblemClass::Suspicious, span, message, help);
         }
         Some(text.trim_end_matches('\0').to_owned())

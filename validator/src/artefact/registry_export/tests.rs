@@ -112,8 +112,8 @@ fn each_wrong_line_is_reported_at_its_place_and_reading_goes_on() {
         ("@=hex:00,012\n", "012", "`012` is not a byte"),
         ("@=hex:00,\\\n 0g\n", "0g", "`0g` is not a byte"),
         ("@=hex:00 01\n", "00 01", "`00 01` is not a byte"),
-        ("@=hex:00\\\n 01\n", "01", "no `,` stands before `01`"),
-        ("@=hex:00,,01\n", ",", "no byte stands before the `,`"),
+        ("@=hex:00\\\n 01\n", "01", "a `,` is missing before `01`"),
+        ("@=hex:00,,01\n", ",", "a byte is missing before the `,`"),
         ("@=hex:00,\\\n", "\\", "the `\\` is not followed by more bytes"),
         ("@=hex:00,\\\n\n", "\\", "the `\\` is not followed by more bytes"),
         ("@=hex:+1\n", "+1", "`+1` is not a byte"),
@@ -123,13 +123,13 @@ fn each_wrong_line_is_reported_at_its_place_and_reading_goes_on() {
         ("@=\"abc\n", "\"abc", "`\"abc` has no closing `\"`"),
         ("@=\"S:\\\\SSIS\\\"\n", "\"S:\\\\SSIS\\\"", "`\"S:\\\\SSIS\\\"` has no closing `\"`"),
         ("\"abc\n", "\"abc", "`\"abc` has no closing `\"`"),
-        ("@=\"a\"b\n", "b", "`b` follows the string"),
+        ("@=\"a\"b\n", "b", "unexpected `b` after the string"),
         ("\"a\" x\n", "\"a\" x", "`\"a\" x` has no `=`"),
         ("@=\n", "@=", "`@=` has no data"),
         ("what\r\n", "what", "`what` is neither a key nor a value"),
         ("[]\n[L]\n", "[]", "the key has no name"),
         ("[L\n[L]\n", "[L", "`[L` has no closing `]`"),
-        ("[L] x\n", "x", "`x` follows the key"),
+        ("[L] x\n", "x", "unexpected `x` after the key"),
     ] {
         assert_eq!(problems_in(line), [(place.to_owned(), message.to_owned())], "{line}");
         let text = format!("REGEDIT4\n[K]\n{line}\"after\"=\"x\"\n");
@@ -152,7 +152,7 @@ fn values_without_a_readable_key_are_dropped() {
     assert_eq!(
         problems_of(text),
         [
-            ("@=", "a value stands before the first key".to_owned()),
+            ("@=", "a value comes before the first key".to_owned()),
             ("[K", "`[K` has no closing `]`".to_owned())
         ]
     );

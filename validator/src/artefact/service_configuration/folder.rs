@@ -78,12 +78,12 @@ impl OpenFolder {
         let help = format_args!("did you mean `<{near}>`?");
         if lacks {
             let message = format_args!(
-                "the unknown element `<{}>` is skipped silently: the folder has no `<{near}>`",
+                "the service ignores the unknown element `<{}>`, so the folder has no `<{near}>`",
                 Excerpt(name)
             );
             problems.report(class, at.clone(), message, help);
         } else {
-            let message = format_args!("the unknown element `<{}>` is skipped silently", Excerpt(name));
+            let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(name));
             problems.report(class, at.clone(), message, help);
         }
         // It has been said that it is missing.
@@ -106,7 +106,7 @@ impl ConfigurationParser {
         let kind = FolderKind::ALL.into_iter().find(|kind| kind.type_name() == written.value);
         if kind.is_none() {
             let known = FolderKind::ALL.map(FolderKind::type_name);
-            let message = format_args!("`{}` is not a type of folder", Excerpt(&written.value));
+            let message = format_args!("`{}` is not a folder type", Excerpt(&written.value));
             match nearest(&written.value, &known) {
                 Some(near) => self.invalid(&written.at, message, format_args!("did you mean `{near}`?")),
                 None => {
@@ -141,7 +141,7 @@ impl ConfigurationParser {
     /// The location of the other kind of folder.
     fn other_location(&mut self, element: &Element<'_>, kind: FolderKind) -> Context {
         let (name, of, takes) = (element.local, kind.type_name(), kind.location_element());
-        let message = format_args!("`<{name}>` is unknown in a `{of}` and skipped silently");
+        let message = format_args!("the service ignores `<{name}>` in a `{of}`");
         self.suspicious(&element.at, message, format_args!("write `<{takes}>`, or change the `xsi:type`"));
         Context::Skipped
     }
@@ -149,8 +149,8 @@ impl ConfigurationParser {
     pub(super) fn folder_name(&mut self, name: String, span: Range<usize>) {
         if let Some(bad) = name.chars().find(|character| is_invalid_in_file_name(*character)) {
             let bad = bad.to_string();
-            let message = format_args!("the folder name has the character `{}`", Excerpt(&bad));
-            let help = format_args!("use a name that would do for a file: none of `\" < > | : * ? \\ /`");
+            let message = format_args!("the folder name contains `{}`", Excerpt(&bad));
+            let help = format_args!("use a valid file name, without `\" < > | : * ? \\ /`");
             self.suspicious(&span, message, help);
         }
         let name = Located::new(name, self.problems.place(span));

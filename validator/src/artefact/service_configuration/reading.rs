@@ -110,8 +110,8 @@ impl ConfigurationParser {
             Some(Context::Folders) => self.unknown(element, &[FOLDER]),
             Some(Context::Folder) => self.folder_field(element),
             Some(Context::Value(_)) => {
-                let message = format_args!("`<{}>` stands inside a value", Excerpt(element.name));
-                self.invalid(&element.at, message, format_args!("a value is plain text"));
+                let message = format_args!("unexpected `<{}>` inside a value", Excerpt(element.name));
+                self.invalid(&element.at, message, format_args!("write the value as plain text"));
                 Context::Skipped
             }
             Some(Context::Skipped) => Context::Skipped,
@@ -175,8 +175,9 @@ impl ConfigurationParser {
             Some(FOLDERS) => {
                 if self.folders_seen {
                     let message = format_args!("a second `<{FOLDERS}>`");
-                    let help =
-                        format_args!("put all folders into one; which of the two counts is not documented");
+                    let help = format_args!(
+                        "put all folders in one; Microsoft does not document which of the two the service uses"
+                    );
                     self.suspicious(&element.at, message, help);
                 }
                 self.folders_seen = true;
@@ -249,7 +250,7 @@ impl ConfigurationParser {
             return;
         }
         self.stray_reported = true;
-        let message = format_args!("the text `{}` is skipped silently", Excerpt(trimmed));
+        let message = format_args!("the service ignores the text `{}`", Excerpt(trimmed));
         // A reference may be shorter in `content` than in the file; then the place is the whole of it.
         let lead = content.len() - content.trim_start_matches(BLANKS).len();
         let exact = content.len() == at.len();
@@ -263,7 +264,7 @@ impl ConfigurationParser {
 
     /// An element that the serializer does not look for at this place.
     pub(super) fn unknown(&mut self, element: &Element<'_>, known: &[&'static str]) -> Context {
-        let message = format_args!("the unknown element `<{}>` is skipped silently", Excerpt(element.name));
+        let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(element.name));
         match nearest(element.local, known) {
             Some(near) if near == element.local => {
                 self.suspicious(&element.at, message, format_args!("write `<{near}>` without a namespace"));
@@ -279,7 +280,7 @@ impl ConfigurationParser {
                 }
             }
             None => {
-                let help = format_args!("known here: `<{}>`", known.join(">`, `<"));
+                let help = format_args!("allowed here: `<{}>`", known.join(">`, `<"));
                 self.suspicious(&element.at, message, help);
             }
         }
@@ -288,7 +289,7 @@ impl ConfigurationParser {
 
     /// An element that the serializer has read already.
     pub(super) fn repeated(&mut self, element: &Element<'_>) -> Context {
-        let message = format_args!("a second `<{}>` is skipped silently", Excerpt(element.name));
+        let message = format_args!("the service ignores a second `<{}>`", Excerpt(element.name));
         self.suspicious(&element.at, message, format_args!("delete one of them"));
         Context::Skipped
     }

@@ -113,7 +113,7 @@ fn the_escaped_example_is_recognised() {
         assert!(problem.help.as_ref().unwrap().contains("Markdown escapes"));
     }
     assert_eq!(problems[0].place.span(), 0..1);
-    assert_eq!(problems[0].message, "`\\` stands before the root element");
+    assert_eq!(problems[0].message, "unexpected `\\` before the root element");
 }
 
 #[test]
@@ -130,16 +130,16 @@ fn what_the_serializer_rejects_is_invalid() {
             "<DtsServiceConfiguration xmlns='u'/>",
             "the root element is `<DtsServiceConfiguration>` in a namespace",
         ),
-        (folder("SqlFolder", ""), "xsi:type=\"SqlFolder\"", "`SqlFolder` is not a type of folder"),
+        (folder("SqlFolder", ""), "xsi:type=\"SqlFolder\"", "`SqlFolder` is not a folder type"),
         (
             folder("sqlServerFolder", "<Name>a</Name>"),
             "xsi:type=\"sqlServerFolder\"",
-            "`sqlServerFolder` is not a type of folder",
+            "`sqlServerFolder` is not a folder type",
         ),
         (
             folder(" SqlServerFolder", "<Name>a</Name>"),
             "xsi:type=\" SqlServerFolder\"",
-            "` SqlServerFolder` is not a type of folder",
+            "` SqlServerFolder` is not a folder type",
         ),
         (
             with("<TopLevelFolders><Folder type='SqlServerFolder'/></TopLevelFolders>"),
@@ -159,7 +159,7 @@ fn what_the_serializer_rejects_is_invalid() {
         (
             folder("SqlServerFolder", "<Name>a<b>c</b></Name><ServerName>.</ServerName>"),
             "<b>",
-            "`<b>` stands inside a value",
+            "unexpected `<b>` inside a value",
         ),
     ] {
         let found = problems(&text);
@@ -199,12 +199,12 @@ fn a_folder_without_its_location_is_incomplete_wherever_it_went() {
         (
             sql("<Name>a</Name><servername>b</servername>"),
             "<servername>",
-            "the unknown element `<servername>` is skipped silently: the folder has no `<ServerName>`",
+            "the service ignores the unknown element `<servername>`, so the folder has no `<ServerName>`",
         ),
         (
             folder("FileSystemFolder", "<Storepath>b</Storepath><Name>a</Name>"),
             "<Storepath>",
-            "the unknown element `<Storepath>` is skipped silently: the folder has no `<StorePath>`",
+            "the service ignores the unknown element `<Storepath>`, so the folder has no `<StorePath>`",
         ),
     ] {
         assert_eq!(only_problem(&text), (ProblemClass::Incomplete, place, message.into()), "{text}");
@@ -220,47 +220,47 @@ fn what_is_skipped_silently_is_suspicious() {
         (
             sql(&format!("{good}<Servername>b</Servername>")),
             "<Servername>",
-            "the unknown element `<Servername>` is skipped silently",
+            "the service ignores the unknown element `<Servername>`",
         ),
         (
             sql(&format!("{good}<StorePath>c</StorePath>")),
             "<StorePath>",
-            "`<StorePath>` is unknown in a `SqlServerFolder` and skipped silently",
+            "the service ignores `<StorePath>` in a `SqlServerFolder`",
         ),
-        (sql(&format!("{good}<Name><x>y</x></Name>")), "<Name>", "a second `<Name>` is skipped silently"),
+        (sql(&format!("{good}<Name><x>y</x></Name>")), "<Name>", "the service ignores a second `<Name>`"),
         (
             sql(&format!("{good}<other a='b'>x<Name/></other>")),
             "<other a='b'>",
-            "the unknown element `<other>` is skipped silently",
+            "the service ignores the unknown element `<other>`",
         ),
-        (sql(&format!("{good} x &amp; y")), "x", "the text `x` is skipped silently"),
+        (sql(&format!("{good} x &amp; y")), "x", "the service ignores the text `x`"),
         (
             sql(&format!("<x:Name xmlns:x='u'/>{good}")),
             "<x:Name xmlns:x='u'/>",
-            "the unknown element `<x:Name>` is skipped silently",
+            "the service ignores the unknown element `<x:Name>`",
         ),
         (
             sql("<ServerName>a</ServerName>"),
             "<Folder xsi:type=\"SqlServerFolder\">",
             "a folder has no `<Name>`",
         ),
-        (sql("<Name>a:&lt;</Name><ServerName/>"), "a:&lt;", "the folder name has the character `:`"),
+        (sql("<Name>a:&lt;</Name><ServerName/>"), "a:&lt;", "the folder name contains `:`"),
         (root("<TopLevelFolders/><TopLevelFolders/>"), "<TopLevelFolders/>", "a second `<TopLevelFolders>`"),
         (
             root("<TopLevelFolder/>"),
             "<TopLevelFolder/>",
-            "the unknown element `<TopLevelFolder>` is skipped silently",
+            "the service ignores the unknown element `<TopLevelFolder>`",
         ),
         (
             root("<TopLevelFolders><folder/></TopLevelFolders>"),
             "<folder/>",
-            "the unknown element `<folder>` is skipped silently",
+            "the service ignores the unknown element `<folder>`",
         ),
     ] {
         assert_eq!(only_problem(&text), (ProblemClass::Suspicious, place, message.into()), "{text}");
     }
     assert_eq!(help(&sql("<Name>a</Name><Servername/>")), "did you mean `<ServerName>`?");
-    assert_eq!(help(&sql(&format!("{good}<what/>"))), "known here: `<Name>`, `<ServerName>`");
+    assert_eq!(help(&sql(&format!("{good}<what/>"))), "allowed here: `<Name>`, `<ServerName>`");
     assert_eq!(help(&sql(&format!("{good}<x:Name xmlns:x='u'/>"))), "write `<Name>` without a namespace");
     assert_eq!(problems(&folder("FileSystemFolder", "<Name>a</Name><ServerName>b</ServerName>")).len(), 2);
 }
@@ -288,9 +288,9 @@ fn malformed_files_are_none_and_report_what_was_seen() {
     );
     assert_eq!(only_problem("").0, ProblemClass::Malformed);
     assert_eq!(only_problem(&"[".repeat(100_000)).0, ProblemClass::Malformed);
-    assert_eq!(only_problem(&(root("") + "<!---->x")).2, "`x` stands after the root element");
+    assert_eq!(only_problem(&(root("") + "<!---->x")).2, "unexpected `x` after the root element");
     let text = "<!DOCTYPE x SYSTEM \"file:///etc/passwd\">".to_owned() + &root("");
-    assert_eq!(only_problem(&text).2, "a document type is refused");
+    assert_eq!(only_problem(&text).2, "a document type is not supported");
     let text = root(&"<a>".repeat(10_000));
     let last = problems(&text).pop().unwrap();
     assert_eq!(last, (ProblemClass::Malformed, "<a>", "elements are nested deeper than 64 levels".into()));

@@ -47,7 +47,7 @@ pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> 
         let plain = digits.bytes().all(|digit| digit.is_ascii_hexdigit());
         let code = plain.then(|| u32::from_str_radix(digits, radix).ok()).flatten();
         return code.and_then(char::from_u32).filter(|character| is_allowed(*character)).ok_or_else(|| {
-            let message = format!("`{}` names no character that XML allows", Excerpt(text));
+            let message = format!("`{}` is not a character that XML allows", Excerpt(text));
             XmlError::new(at, message, "write the number of a character, such as `&#38;` for `&`")
         });
     }
@@ -58,7 +58,7 @@ pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> 
         "quot" => Ok('"'),
         "apos" => Ok('\''),
         _ if is_name(name) => {
-            let message = format!("the entity `{}` is refused", Excerpt(text));
+            let message = format!("the entity `{}` is not supported", Excerpt(text));
             let help =
                 "only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known";
             Err(XmlError::new(at, message, help))
@@ -68,7 +68,7 @@ pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> 
 }
 
 pub(super) fn stray_ampersand(at: usize) -> XmlError {
-    XmlError::new(at..at + 1, "`&` starts no reference", "write the character itself as `&amp;`")
+    XmlError::new(at..at + 1, "`&` does not start a valid reference", "write the character itself as `&amp;`")
 }
 
 /// An attribute value with its references replaced; `start` is where `raw` begins.

@@ -16,17 +16,13 @@ pub(super) fn declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> 
         Some(first) if first.name == "version" && first.value == "1.0" && known => Ok(()),
         _ => {
             let help = "write `<?xml version=\"1.0\" encoding=\"utf-8\"?>`";
-            Err(XmlError::new(at, "the XML declaration is not one of XML 1.0", help).recoverable())
+            Err(XmlError::new(at, "the XML declaration is not valid XML 1.0", help).recoverable())
         }
     }
 }
 
 pub(super) fn document_type(at: Range<usize>) -> XmlError {
-    XmlError::new(
-        at,
-        "a document type is refused",
-        "delete the `<!DOCTYPE`: the file needs none, and no entity is expanded",
-    )
+    XmlError::new(at, "a document type is not supported", "delete the `<!DOCTYPE`; the file does not need it")
 }
 
 pub(super) fn comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
@@ -34,11 +30,7 @@ pub(super) fn comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
     match dashes {
         Some(dashes) if dashes < text.len() - "-->".len() => {
             let dashes = at.start + dashes..at.start + dashes + 2;
-            Err(XmlError::new(
-                dashes,
-                "`--` stands inside a comment",
-                "write something else between `<!--` and `-->`",
-            ))
+            Err(XmlError::new(dashes, "a comment contains `--`", "remove the `--` between `<!--` and `-->`"))
         }
         _ => Ok(()),
     }
@@ -76,7 +68,7 @@ pub(super) fn explained(error: &Error, text: &str, start: usize) -> XmlError {
         _ if rest.get(..9).is_some_and(|word| word.eq_ignore_ascii_case("<!DOCTYPE")) => {
             return document_type(line);
         }
-        _ => ("this is not markup that XML knows", "write a `<` in text as `&lt;`"),
+        _ => ("this is not valid XML markup", "write a `<` in text as `&lt;`"),
     };
     XmlError::new(line, message, help)
 }

@@ -61,8 +61,8 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
         }
         let attribute = attribute(text, start..span.end)?;
         if start == from {
-            let message = format!("no blank stands before `{}`", Excerpt(attribute.name));
-            return Err(XmlError::new(attribute.at, message, "put a blank between two attributes"));
+            let message = format!("a space is missing before `{}`", Excerpt(attribute.name));
+            return Err(XmlError::new(attribute.at, message, "put a space between attributes"));
         }
         if !names.insert(attribute.name) {
             return Err(repeated(&attribute));
@@ -111,7 +111,7 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
     let raw = text[open + 1..span.end].split_once(quote).ok_or_else(valueless)?.0;
     let value = open + 1..open + 1 + raw.len();
     if let Some(bracket) = raw.find('<').map(|bracket| value.start + bracket) {
-        let message = format!("`<` stands in the value of `{}`", Excerpt(name));
+        let message = format!("the value of `{}` contains `<`", Excerpt(name));
         let help = "close the quote before it, or write the character itself as `&lt;`";
         return Err(XmlError::new(bracket..bracket + 1, message, help));
     }

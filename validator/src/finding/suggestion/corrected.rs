@@ -17,7 +17,7 @@ pub struct Corrected {
     pub encoding: Encoding,
     /// Its text.
     pub before: String,
-    /// What becomes of it.
+    /// What happens to it.
     pub after: String,
 }
 

@@ -5,7 +5,7 @@ use toml_edit::{Array, DocumentMut, InlineTable, Item, TableLike, value};
 use super::edit::{EstateEdit, EstateTable, EstateValue};
 use crate::words::lists;
 
-/// The text with the edits made. An edit whose table is not there is left out; `None` when the text is no TOML.
+/// The text with the edits made. An edit whose table is not there is left out; `None` when the text is not TOML.
 pub(super) fn edited(text: &str, edits: &[&EstateEdit]) -> Option<String> {
     let mut document: DocumentMut = text.parse().ok()?;
     for edit in edits {

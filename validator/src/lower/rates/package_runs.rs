@@ -16,7 +16,7 @@ use crate::source::{Located, Place};
 use crate::survey::script;
 use crate::syntax::field::Field;
 
-/// More packages than this nobody schedules on one service.
+/// The maximum number of packages.
 const MOST_PACKAGES: usize = 1000;
 /// A run keeps each package that is under way.
 const MOST_AT_ONCE: u64 = 3_000_000;
@@ -28,7 +28,7 @@ struct Schedule {
     limits_in_words: &'static str,
 }
 
-/// Packages that start more often are no schedule but a load.
+/// The shortest interval between starts of a package.
 const EVERY: Schedule = Schedule {
     key: "every",
     limits: Millis(1000)..=LONGEST,
@@ -49,15 +49,15 @@ impl RatesLowering<'_, '_> {
         let (place, message) = match runs.get(MOST_PACKAGES) {
             Some(beyond) => (
                 beyond.place,
-                format!("there are {} package runs, the most that is sampled is {MOST_PACKAGES}", runs.len()),
+                format!("too many package runs to sample ({}); the limit is {MOST_PACKAGES}", runs.len()),
             ),
             None if at_once > MOST_AT_ONCE => (
                 runs[0].place,
-                format!("{at_once} packages would run at once, the most that is sampled is {MOST_AT_ONCE}"),
+                format!("{at_once} packages would run at the same time; the limit is {MOST_AT_ONCE}"),
             ),
             None => return lowered,
         };
-        self.reader.report("SYN008", "package-run", place, message).help("leave out what cannot matter");
+        self.reader.report("SYN008", "package-run", place, message).help("remove those that matter least");
         Vec::new()
     }
 
@@ -87,8 +87,8 @@ impl RatesLowering<'_, '_> {
 
     fn schedule(&mut self, of: &Schedule, line: Place, field: &Field<Spread>) -> Option<Timing> {
         let Some(written) = field.located() else {
-            let message = format!("a package that runs again and again needs `{}`", of.key);
-            let help = "state how often it starts (`every`), and how long it runs (`lasts`)";
+            let message = format!("a recurring package needs `{}`", of.key);
+            let help = "set how often it starts (`every`) and how long it runs (`lasts`)";
             self.reader.report("SYN005", "package-run", line, message).help(help);
             return None;
         };
@@ -99,10 +99,10 @@ impl RatesLowering<'_, '_> {
         let schedule = written.value.schedule().filter(fits);
         if schedule.is_none() {
             let help = format!(
-                "a length such as \"1h\", or {{ uniform = [\"20min\", \"2h\"] }}, {{ exponential = \"1h\" }}, {}",
+                "a duration such as \"1h\", or {{ uniform = [\"20min\", \"2h\"] }}, {{ exponential = \"1h\" }}, {}",
                 of.limits_in_words
             );
-            let message = format!("this is no length for `{}`", of.key);
+            let message = format!("this is not a valid duration for `{}`", of.key);
             self.reader.report("SYN003", "package-run", written.place, message).help(help);
         }
         schedule

@@ -38,7 +38,7 @@ impl Survey {
                     reader.configuration(&name, Some(from.place))
                 }
                 None => {
-                    let message = format!("the file `{}` does not say where its copy is", path.value);
+                    let message = format!("the file `{}` has no local copy to read", path.value);
                     let help = "add `from = \"...\"`, relative to this file";
                     reader.report("SYN005", &path.value, path.place, message).help(help);
                     None
@@ -106,14 +106,14 @@ impl Survey {
             ),
             FileLocation::Local(node) => (
                 format!(
-                    "`{written}` is listed under the node `{}`, and lies on no drive of its own",
+                    "`{written}` is listed under the node `{}`, but is not on one of its local drives",
                     self.nodes[node].name.value
                 ),
-                "list a file of a clustered disk under its resource, one of a share under `[[share]]`",
+                "list a file on a clustered disk under the disk resource, and a file on a share under `[[share]]`",
             ),
             FileLocation::Share => (
-                format!("`{written}` is listed under a share, and is no network path"),
-                "begin with `\\\\`, or with C:\\ClusterStorage",
+                format!("`{written}` is listed under a share, but is not a network path"),
+                "start the path with `\\\\` or C:\\ClusterStorage",
             ),
         };
         reader.report("SYN003", written, path.place, message).help(help);
@@ -131,7 +131,7 @@ impl Survey {
 fn required_path(reader: &mut Reader<'_>, path: &Field<String>, whole: Place) -> Option<Located<String>> {
     let written = path.located().map(|path| path.map(Clone::clone));
     if written.is_none() {
-        reader.report("SYN005", "path", whole, "a file or folder has no `path`").help("give its full path");
+        reader.report("SYN005", "path", whole, "a file or folder has no `path`").help("add its full path");
     }
     written
 }

@@ -141,9 +141,7 @@ impl<'a> ActionWords<'a> {
     fn documents(&self, reader: &mut Reader<'_>) -> Vec<Located<ScriptDocument>> {
         if self.keys.first().is_none_or(|(key, _)| key.value != "do") {
             let help = "for example `node-power-off N1`";
-            reader
-                .report("SYN005", "verb", self.place, "a verb says what happens, and none is given")
-                .help(help);
+            reader.report("SYN005", "verb", self.place, "the verb is missing").help(help);
             return Vec::new();
         }
         if let Some(twice) = self.stated_twice() {

@@ -24,17 +24,17 @@ impl LineReader<'_, '_> {
             (PathKind::Unc | PathKind::ClusterStorage, None) => FileLocation::Share,
             (PathKind::Local, Some(node)) => FileLocation::Local(self.node(node)?),
             (PathKind::Local, None) => {
-                self.missing("node", "a local path is a different file on each node: say on which");
+                self.missing("node", "add the node, because a local path is a different file on each node");
                 return None;
             }
             (PathKind::Disk(_) | PathKind::Unc | PathKind::ClusterStorage, Some(node)) => {
-                let message = "a file on shared storage is on no node in particular".to_owned();
-                self.wrong(node.place, message).help("leave `node` out");
+                let message = "a file on shared storage does not belong to a node".to_owned();
+                self.wrong(node.place, message).help("remove `node`");
                 return None;
             }
             (PathKind::Empty | PathKind::Relative, _) => {
                 let message = format!("`{}` is not the full path of a file", target.value);
-                self.wrong(target.place, message).help("write it from the drive letter on");
+                self.wrong(target.place, message).help("start with the drive letter");
                 return None;
             }
         };

@@ -1,4 +1,4 @@
-//! Edits of the registry entry that a script loses, found by playing the order of its steps on paper.
+//! Edits of the registry entry that a script loses, found by following its steps without a simulation.
 
 use callboard_sim::model::version::SqlVersion;
 
@@ -7,8 +7,8 @@ use crate::source::Place;
 use crate::survey::paths::canonical;
 use crate::survey::{Survey, keys, same_name};
 
-/// Where the script edits the entry of an SSIS resource in vain: below a registered key while the resource is
-/// offline, so that coming online writes the saved copy over it (`wsfc:W-CHK-03`).
+/// Where the script edits the entry of an SSIS resource without effect: below a registered key while the resource is
+/// offline, so that coming online writes the checkpoint over it (`wsfc:W-CHK-03`).
 pub(crate) fn lost_edits(survey: &Survey, script: &Script, ssis: usize) -> Vec<Place> {
     let Some(version) = survey.intended_version(ssis) else { return Vec::new() };
     let mut order = Order::new(survey, ssis, version);
@@ -22,7 +22,7 @@ struct Order<'a> {
     version: SqlVersion,
     online: bool,
     owner: Option<usize>,
-    /// The saved copy of the entry, while a checkpoint covers it.
+    /// The saved value of the entry, while a checkpoint covers it.
     copy: Option<Option<String>>,
     /// Edits not saved so far.
     unsaved: Vec<(Place, Option<String>)>,
@@ -68,7 +68,7 @@ impl<'a> Order<'a> {
             .map(|found| found.value.data.clone())
     }
 
-    /// Plays a line; the place of an edit that it turns out to lose.
+    /// Simulates a line; the place of an edit that it turns out to lose.
     fn play(&mut self, line: &Line) -> Option<Place> {
         self.survey.apply(&line.step);
         let group = self.original.resources[self.ssis].group;

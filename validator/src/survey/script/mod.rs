@@ -34,7 +34,7 @@ pub(crate) use lost_edits::lost_edits;
 /// The short name of the Cluster service.
 const CLUSTER_SERVICE: &str = "ClusSvc";
 
-/// The lines, in the order in which they are played.
+/// The lines, in the order in which they are simulated.
 #[derive(Debug, Clone, Default)]
 pub struct Script {
     /// The lines.
@@ -217,12 +217,12 @@ impl<'a> LineReader<'a, '_> {
         match (verb.info().target, line.value.target.located()) {
             (TargetKind::None, Some(target)) => {
                 let message = format!("`{}` takes no `target`", verb.info().name);
-                self.reader.report("SYN002", verb.info().name, target.place, message).help("leave it out");
+                self.reader.report("SYN002", verb.info().name, target.place, message).help("remove it");
                 Some(None)
             }
             (TargetKind::None | TargetKind::Network, target) => Some(target),
             (_, None) => {
-                self.missing("target", "say what it is done to");
+                self.missing("target", "add the name of the object that it applies to");
                 None
             }
             (_, target) => Some(target),
@@ -233,9 +233,8 @@ impl<'a> LineReader<'a, '_> {
         let online = verb == Verb::Online;
         match (self.survey.resource(target.value), self.survey.group(target.value)) {
             (Some(_), Some(_)) => {
-                let message = format!("`{}` is the name of a group and of a resource", target.value);
-                self.wrong(target.place, message)
-                    .help("rename one of them: a reader cannot tell them apart either");
+                let message = format!("`{}` is the name of both a role and a resource", target.value);
+                self.wrong(target.place, message).help("rename one of them");
                 None
             }
             (None, Some(group)) if online => Some(Step::OnlineGroup(group)),
@@ -280,7 +279,7 @@ pub(crate) fn store_name(reader: &mut Reader<'_>, written: Located<&String>) -> 
                 None => "one of: msdb, file-system".to_owned(),
             };
             reader
-                .report("SYN003", other, written.place, format!("`{other}` is no package store"))
+                .report("SYN003", other, written.place, format!("`{other}` is not a package store"))
                 .help(help);
             None
         }
@@ -292,7 +291,7 @@ pub(crate) fn moment(reader: &mut Reader<'_>, field: &Field<Quantity>) -> Option
     let written = field.located()?;
     let time = written.value.time(Unit::Milliseconds);
     if time.is_none() {
-        let message = format!("`{}` is no length of time", written.value);
+        let message = format!("`{}` is not a duration", written.value);
         reader
             .report("SYN003", "time", written.place, message)
             .help("for example \"60s\", \"1.5s\", \"15min\"");

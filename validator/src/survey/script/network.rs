@@ -34,7 +34,7 @@ impl LineReader<'_, '_> {
     /// A line that cuts.
     pub(super) fn network_cut(&mut self) -> Option<Step> {
         if self.line.value.target.0.is_none() && self.line.value.between.0.is_none() {
-            self.missing("target", "say what is cut: a network, a node, or what lies `between` two sides");
+            self.missing("target", "name a network, a node, or the two sides in `between`");
             return None;
         }
         self.cut().map(Step::NetworkCut)

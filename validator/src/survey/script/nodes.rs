@@ -14,7 +14,7 @@ impl LineReader<'_, '_> {
         let Some(how) = self.line.value.how.located() else { return Some(StartKind::Normal) };
         let known = ways.iter().find(|(name, _)| name == how.value);
         if known.is_none() {
-            self.wrong(how.place, format!("`{}` is no way to start a node", how.value))
+            self.wrong(how.place, format!("`{}` is not a way to start a node", how.value))
                 .help("one of: normal, force-quorum, prevent-quorum, clear-quarantine");
         }
         known.map(|(_, kind)| *kind)
@@ -27,7 +27,7 @@ impl LineReader<'_, '_> {
                 "cluster-service" => Some(StopKind::ClusterService),
                 "shutdown" => Some(StopKind::Shutdown),
                 other => {
-                    self.wrong(how.place, format!("`{other}` is no way to stop a node"))
+                    self.wrong(how.place, format!("`{other}` is not a way to stop a node"))
                         .help("one of: cluster-service, shutdown");
                     None
                 }
@@ -39,7 +39,7 @@ impl LineReader<'_, '_> {
         let Some(written) = self.line.value.failback.located() else { return Some(None) };
         let known = ResumeFailback::NAMED.iter().find(|(word, _)| word == written.value);
         if known.is_none() {
-            self.wrong(written.place, format!("`{}` is no way to fail back", written.value))
+            self.wrong(written.place, format!("`{}` is not a failback option", written.value))
                 .help("one of: no, immediate, policy");
         }
         known.map(|(_, failback)| Some(*failback))
@@ -48,8 +48,8 @@ impl LineReader<'_, '_> {
     /// Draining came with 2012; before that the run refuses it.
     pub(super) fn drain(&mut self, target: Located<&String>) -> Option<Step> {
         if let Some(windows) = self.survey.windows.filter(|windows| !windows.has_priorities()) {
-            let message = format!("Windows Server {windows} has no `drain`: it does nothing");
-            let help = "it came with Windows Server 2012: move the groups, then pause the node";
+            let message = format!("`drain` has no effect on Windows Server {windows}");
+            let help = "it needs Windows Server 2012 or later; move the roles, then pause the node";
             self.reader.report("SYN011", "drain", self.line.place, message).help(help);
         }
         let to = match self.line.value.to.located() {
@@ -65,8 +65,8 @@ impl LineReader<'_, '_> {
         let written = self.line.value.time_of_day.located()?;
         let time = times::time_of_day(written.value);
         if time.is_none() {
-            self.wrong(written.place, format!("`{}` is no time of day", written.value))
-                .help("from \"00:00\" to \"23:59\", with seconds where they matter: \"21:59:59.999\"");
+            self.wrong(written.place, format!("`{}` is not a time of day", written.value))
+                .help("use \"00:00\" to \"23:59\", or add seconds as in \"21:59:59.999\"");
         }
         time
     }

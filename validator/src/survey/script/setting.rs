@@ -29,24 +29,24 @@ pub enum Settable {
     Resource(usize),
 }
 
-/// Keys of an estate that are no properties of a running cluster: names, what a thing is made of, how it starts.
+/// Keys of an estate that are not properties of a running cluster: names, what a thing is made of, how it starts.
 const NO_SETTINGS: [(&str, &str); 17] = [
-    ("name", "names stay as they are while a scenario is played"),
-    ("type", "a resource keeps its type"),
-    ("group", "a resource stays in its group"),
-    ("node-id", "a node keeps its NodeID"),
-    ("state", "it says how the scenario starts; use `online`, `offline`, `node-start` or `node-stop`"),
-    ("owner-node", "it says how the scenario starts; use `move`"),
+    ("name", "names cannot change during a simulation"),
+    ("type", "the type of a resource cannot change"),
+    ("group", "a resource cannot change its role during a simulation"),
+    ("node-id", "a NodeID cannot change during a simulation"),
+    ("state", "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`"),
+    ("owner-node", "it sets only the initial owner; use `move`"),
     ("registry", "use `registry-edit`"),
     ("file", "use `file-edit`"),
-    ("folder", "folders stay as they are while a scenario is played"),
+    ("folder", "folders cannot change during a simulation"),
     ("packages", "use `client-save`"),
-    ("service", "nothing is installed or removed while a scenario is played"),
-    ("service-name", "a resource keeps its service"),
-    ("volumes", "a disk keeps its volumes"),
-    ("dns-name", "names stay as they are while a scenario is played"),
-    ("virtual-server-name", "names stay as they are while a scenario is played"),
-    ("instance-name", "names stay as they are while a scenario is played"),
+    ("service", "services cannot be installed or removed during a simulation"),
+    ("service-name", "the service of a resource cannot change during a simulation"),
+    ("volumes", "the volumes of a disk cannot change during a simulation"),
+    ("dns-name", "names cannot change during a simulation"),
+    ("virtual-server-name", "names cannot change during a simulation"),
+    ("instance-name", "names cannot change during a simulation"),
     ("checkpoint", "use `checkpoint-add` or `checkpoint-remove`"),
 ];
 
@@ -85,7 +85,7 @@ impl LineReader<'_, '_> {
         let property = *self.line.value.property.0.clone()?;
         let value = *self.line.value.value.0.clone()?;
         if let Some((_, help)) = NO_SETTINGS.iter().find(|(key, _)| *key == property.value) {
-            let message = format!("`{}` is no setting of a running cluster", property.value);
+            let message = format!("`set` cannot change `{}`", property.value);
             self.wrong(property.place, message).help(*help);
             return None;
         }
@@ -114,13 +114,12 @@ impl LineReader<'_, '_> {
                 let groups = self.survey.groups.iter().map(|group| group.name.value.as_str());
                 let resources = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
                 let names = nodes.chain(groups).chain(resources).chain(own_name).chain(["cluster"]);
-                unknown_name(self.reader, "node, group or resource", target, names);
+                unknown_name(self.reader, "node, role or resource", target, names);
                 None
             }
             _ => {
-                let message = format!("`{}` is the name of more than one thing", target.value);
-                self.wrong(target.place, message)
-                    .help("rename one of them: a reader cannot tell them apart either");
+                let message = format!("more than one object is named `{}`", target.value);
+                self.wrong(target.place, message).help("rename one of them");
                 None
             }
         }

@@ -31,7 +31,7 @@ impl Spelling {
             }
         };
         let help = match list.is_empty() {
-            true => format!("it takes {beside} only"),
+            true => format!("it takes only {beside}"),
             false => format!("besides {beside} it takes: {list}"),
         };
         let message = match self {
@@ -55,8 +55,8 @@ impl Spelling {
     /// Two sides of a cut, for example.
     pub(super) fn two_sides(self) -> &'static str {
         match self {
-            Spelling::File => "two: `between = [\"N1\", [\"N2\", \"N3\"]]`",
-            Spelling::CommandLine => "two: `between=N1,N2+N3`",
+            Spelling::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
+            Spelling::CommandLine => "name two sides: `'between=N1,N2+N3'`",
         }
     }
 }
@@ -77,7 +77,7 @@ impl LineReader<'_, '_> {
         };
         let time = at.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.wrong(at.place, format!("`{}` is no length of time", at.value))
+            self.wrong(at.place, format!("`{}` is not a duration", at.value))
                 .help("for example \"60s\", \"1.5s\", \"15min\"");
         }
         time.map(|time| SimTime(time.0))
@@ -97,7 +97,7 @@ impl LineReader<'_, '_> {
     pub(super) fn length(&mut self, written: Located<&Quantity>) -> Option<Millis> {
         let time = written.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.wrong(written.place, format!("`{}` is no length of time", written.value))
+            self.wrong(written.place, format!("`{}` is not a duration", written.value))
                 .help("for example \"10min\"");
         }
         time
@@ -169,7 +169,7 @@ impl LineReader<'_, '_> {
         if known.is_none() {
             unknown_name(
                 self.reader,
-                "group",
+                "role",
                 name,
                 self.survey.groups.iter().map(|group| group.name.value.as_str()),
             );
@@ -185,7 +185,7 @@ impl LineReader<'_, '_> {
                 None if self.is_service_somewhere(target.value) => {
                     self.missing(
                         "node",
-                        "a service is on a node: say on which, or name the resource that runs it",
+                        "add the node that runs the service, or name its cluster resource instead",
                     );
                     None
                 }

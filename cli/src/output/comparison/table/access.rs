@@ -12,7 +12,7 @@ use callboard_sim::trade_off::subject::Ssis;
 use super::{assumptions_of_runs, when, when_it_turned};
 use crate::output::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// The verdict for third computers, then for every client computer.
+/// The verdict for clients outside the cluster, then for every client.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
     let before = &measured.access[0];
@@ -77,26 +77,23 @@ fn conditions(measured: &Measured) -> Vec<String> {
     let before = verdicts(&measured.access[0]);
     let mut conditions = Vec::new();
     for (course, seats) in measured.courses.iter().zip(&measured.access).skip(1) {
-        let after = verdicts(seats);
-        if after != before {
-            conditions.push(format!("stops being true {}: {after}", when_it_turned(estate, course)));
+        if verdicts(seats) != before {
+            let after = joined(&third(seats).map(|access| access.answer.verdict.spoken()).collect());
+            conditions.push(format!("changes {}: {after}", when_it_turned(estate, course)));
         }
     }
     let has = |verdict| third(&measured.access[0]).any(|access| access.answer.verdict == verdict);
     if has(Verdict::Allowed) {
-        conditions.push(
-            "holds while both are in one group and DCOM lets the user in: its permissions are asked before any second hop"
-                .to_owned(),
-        );
+        conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
     if has(Verdict::DeniedDoubleHop) {
         conditions.push(
-            "does not hold for somebody who sits on the node of SSIS or of SQL Server; one node for both does not change it"
+            "does not apply to users on the SSIS or SQL Server node, but still applies when one node owns both roles"
                 .to_owned(),
         );
     }
     if conditions.is_empty() {
-        conditions.push("stays so after each single loss of a node".to_owned());
+        conditions.push("stays the same after the loss of any one node".to_owned());
     }
     conditions
 }
@@ -107,17 +104,20 @@ fn inputs(measured: &Measured) -> Vec<InputV1> {
         inputs.push(InputV1 { name: name.to_owned(), value, assumed: true });
     };
     if measured.seats.third_is_assumed {
-        assumed("third computer", "none of the estate's clients is one, so one was added".to_owned());
+        assumed(
+            "client computer",
+            "the estate has none outside the cluster, so callboard added one".to_owned(),
+        );
     }
     if let Some(name) = &measured.seats.assumed_name {
         let why = match measured.subject.ssis {
             Ssis::Clustered(_) => "the network name of SSIS",
             Ssis::StandAlone(_) => "the network name of SQL Server",
         };
-        assumed("name in the connect box", format!("{name}, {why}"));
+        assumed("server name in Management Studio", format!("{name}, {why}"));
     }
     if measured.access.iter().flatten().any(|access| access.answer.dcom_not_stated) {
-        assumed("DCOM permissions", "not stated, taken to let everybody in".to_owned());
+        assumed("DCOM permissions", "not stated, so callboard assumes that every user has access".to_owned());
     }
     inputs.extend(assumptions_of_runs(measured));
     inputs

@@ -54,7 +54,7 @@ fn detail(measured: &Measured) -> String {
     let (estate, contention) = (measured.estate(), &measured.contention[0]);
     let over = contention.wanted.iter().filter(|wanted| wanted.excess() > 0).map(|wanted| {
         format!(
-            "{} want {} {} of {}, which has {}",
+            "the load of {} is {} {} on {}, which has {}",
             who(estate, wanted),
             wanted.wanted,
             wanted.unit,
@@ -63,8 +63,7 @@ fn detail(measured: &Measured) -> String {
         )
     });
     let over: Vec<String> = over.collect();
-    let room =
-        if over.is_empty() { "nothing is wanted beyond what there is".to_owned() } else { over.join("; ") };
+    let room = if over.is_empty() { "no node is overloaded".to_owned() } else { over.join("; ") };
     format!("{}: {room}", together(measured, contention, 0))
 }
 
@@ -75,7 +74,7 @@ fn together(measured: &Measured, contention: &Contention, course: usize) -> Stri
     match contention.share_a_node {
         Some(true) => format!("SSIS and SQL Server share {sql}"),
         Some(false) => format!("SSIS is on {ssis}, SQL Server on {sql}"),
-        None => "one of the two works nowhere".to_owned(),
+        None => "SSIS or SQL Server is not running".to_owned(),
     }
 }
 
@@ -86,7 +85,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
         if (after.share_a_node, after.worst()) != (before.share_a_node, before.worst()) {
             conditions.push(format!(
-                "stops being true {}: {}, {} % beyond capacity",
+                "changes {}: {}, {} % above capacity",
                 when_it_turned(estate, &measured.courses[index]),
                 together(measured, after, index),
                 after.worst()
@@ -94,7 +93,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
         }
     }
     if conditions.is_empty() {
-        conditions.push("stays so after each single loss of a node".to_owned());
+        conditions.push("stays the same after the loss of any one node".to_owned());
     }
     conditions
 }
@@ -133,12 +132,12 @@ fn stated(measured: &Measured) -> Vec<InputV1> {
         inputs.push(InputV1 {
             name: format!("capacity of {}", node.name),
             assumed: value.is_none(),
-            value: value.unwrap_or("not stated, so never exceeded".to_owned()),
+            value: value.unwrap_or("not stated, so unlimited".to_owned()),
         });
     }
     let mut load = |name: &str, value: Option<String>| {
         let assumed = value.is_none();
-        let value = value.unwrap_or("not stated, so nothing".to_owned());
+        let value = value.unwrap_or("not stated, so 0".to_owned());
         inputs.push(InputV1 { name: format!("load of {name}"), value, assumed });
     };
     let of = |resource: ResourceId| amounts(&estate.resources[resource].load);

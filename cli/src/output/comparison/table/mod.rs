@@ -30,19 +30,19 @@ pub struct Column {
 
 /// What the table leaves out.
 const NOT_MODELLED: [&str; 4] = [
-    "what a client's own connection to SSIS carries",
-    "what SQL Server and SSIS do with a package once they have it",
-    "how much slower anything is on a node that is wanted more than it has",
-    "Kerberos exchanges: second hops are judged by the documented rule alone; `callboard hop` shows what the KDC does",
+    "network traffic between the client and SSIS",
+    "the time that SQL Server and SSIS need to process a package",
+    "how much an overloaded node slows down",
+    "Kerberos exchanges (double hops follow Microsoft's documented rule here; see `callboard hop`)",
 ];
 
 type Row = (&'static str, fn(&Measured) -> CellV1);
 
 const ROWS: [Row; 5] = [
-    ("msdb packages from a third computer", access::cell),
-    ("wanted beyond what nodes have", contention::cell),
-    ("on the wire for one package", traffic::cell),
-    ("SSIS up while SQL Server is down", overlap::cell),
+    ("msdb packages from a client computer", access::cell),
+    ("load above node capacity", contention::cell),
+    ("network traffic per package", traffic::cell),
+    ("SSIS online while SQL Server is offline", overlap::cell),
     ("time to move SSIS", moving::cell),
 ];
 
@@ -72,10 +72,10 @@ fn estate(column: &Column) -> EstateV1 {
     let estate = measured.estate();
     let group = |resource: ResourceId| &estate.groups[estate.resources[resource].group].name;
     let sql =
-        format!("{} in group {}", estate.resources[measured.subject.sql].name, group(measured.subject.sql));
+        format!("{} in role {}", estate.resources[measured.subject.sql].name, group(measured.subject.sql));
     let ssis = match &measured.subject.ssis {
         Ssis::Clustered(resource) => {
-            format!("{} in group {}", estate.resources[*resource].name, group(*resource))
+            format!("{} in role {}", estate.resources[*resource].name, group(*resource))
         }
         Ssis::StandAlone(services) => {
             let service = services.first().map_or("", |service| estate.services[*service].name.as_str());
@@ -107,7 +107,7 @@ fn notes(columns: &ColumnsV1<Column>) -> Vec<String> {
         let found = placement(measured);
         if found != wanted {
             notes.push(format!(
-                "{name}: the estate is not {wanted}, it is {found}; its cells are measured all the same"
+                "{name}: the layout of this estate is {found}, not {wanted}; the results are shown anyway"
             ));
         }
         notes.extend(left_aside(measured).into_iter().map(|note| format!("{name}: {note}")));
@@ -124,11 +124,11 @@ fn left_aside(measured: &Measured) -> Vec<String> {
     let sql = &estate.resources[subject.sql].name;
     let mut notes = Vec::new();
     if !subject.other_sql.is_empty() {
-        let why = if subject.is_served { "SSIS serves its msdb" } else { "it is the nearest" };
+        let why = if subject.is_served { "SSIS serves its msdb" } else { "it is the closest match" };
         notes.push(format!("measured with {sql} ({why}), not with {}", names(&subject.other_sql)));
     } else if !subject.is_served {
         notes.push(format!(
-            "nothing says that SSIS serves the msdb of {sql}; it is the only SQL Server there is"
+            "callboard assumes that SSIS serves the msdb of {sql}, the only SQL Server instance"
         ));
     }
     if !subject.other_ssis.is_empty() {
@@ -138,7 +138,9 @@ fn left_aside(measured: &Measured) -> Vec<String> {
         || measured.overlap.given_up
         || measured.reverse.as_ref().is_some_and(|reverse| reverse.given_up);
     if given_up {
-        notes.push("a run did not settle and was given up; what it shows is unknown".to_owned());
+        notes.push(
+            "a run was stopped because the cluster kept changing state, so its result is unknown".to_owned(),
+        );
     }
     notes
 }
@@ -167,7 +169,7 @@ fn when(estate: &Estate, course: &MeasuredRun) -> String {
 
 /// The same with the moment at which the two came to one node, or apart.
 fn when_it_turned(estate: &Estate, course: &MeasuredRun) -> String {
-    let turned = course.turned_at.map_or(String::new(), |at| format!(" (from {at} on)"));
+    let turned = course.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.spoken()));
     format!("{}{turned}", when(estate, course))
 }
 

@@ -18,11 +18,11 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
             let several = services.len() > 1;
             let value =
                 if several { ValueV1::Number(0) } else { ValueV1::Word("cannot be moved".to_owned()) };
-            let detail = format!("the service is no resource: it stays on {nodes}, and nothing is moved");
+            let detail = format!("the service is not a cluster resource, so it stays on {nodes}");
             (
                 value,
                 detail,
-                vec![format!("holds while the service runs on {nodes} with the same configuration")],
+                vec![format!("applies while the service runs on {nodes} with the same configuration")],
                 Vec::new(),
             )
         }
@@ -39,7 +39,7 @@ type Parts = (ValueV1, String, Vec<String>, Vec<PartV1>);
 fn of_moves(measured: &Measured, moves: &[Move]) -> Parts {
     let estate = measured.estate();
     let parts = moves.iter().map(|one| PartV1 {
-        when: "the operator moves the group of SSIS".to_owned(),
+        when: "an administrator moves the role of SSIS".to_owned(),
         what: format!("to {}", node_name(estate, one.to)),
         value: value(one),
         unit: "ms",
@@ -55,11 +55,11 @@ fn of_moves(measured: &Measured, moves: &[Move]) -> Parts {
     let unlike = moves
         .iter()
         .filter(|one| one.took != first.took)
-        .map(|one| format!("stops being true for {}: {}", node_name(estate, one.to), detail(measured, one)));
+        .map(|one| format!("differs for {}: {}", node_name(estate, one.to), detail(measured, one)));
     let mut conditions: Vec<String> = unlike.collect();
     conditions.push(match measured.subject.share_a_group(estate) {
-        true => "holds while both are in one group: a group moves as a whole, SSIS alone cannot".to_owned(),
-        false => "holds while SSIS has a group of its own".to_owned(),
+        true => "applies while both are in one role, because a role always moves as a whole".to_owned(),
+        false => "applies while SSIS has its own role".to_owned(),
     });
     (value(first), detail_of_first, conditions, parts)
 }
@@ -73,16 +73,16 @@ fn value(one: &Move) -> ValueV1 {
 
 fn detail(measured: &Measured, one: &Move) -> String {
     let took = match (one.took, &one.refused) {
-        (Some(took), _) => format!("SSIS works again after {took}"),
+        (Some(took), _) => format!("SSIS is back online after {}", took.spoken()),
         (None, Some(reason)) => format!("refused: {reason}"),
-        (None, None) => format!("SSIS does not work there within {PLAYED}"),
+        (None, None) => format!("SSIS does not come online there within {}", PLAYED.spoken()),
     };
     let sql = match (one.sql_moved, one.sql_down) {
-        (true, down) => format!("SQL Server goes along and is down for {down}"),
-        (false, Millis::ZERO) => "SQL Server is not touched".to_owned(),
-        (false, down) => format!("SQL Server stays and is down for {down}"),
+        (true, down) => format!("SQL Server moves too and is offline for {}", down.spoken()),
+        (false, Millis::ZERO) => "SQL Server is not affected".to_owned(),
+        (false, down) => format!("SQL Server does not move but is offline for {}", down.spoken()),
     };
     let same_group = measured.subject.share_a_group(measured.estate());
-    let whole = if same_group && one.took.is_some() { ", with the whole group" } else { "" };
+    let whole = if same_group && one.took.is_some() { ", with the whole role" } else { "" };
     format!("{took}{whole}; {sql}")
 }

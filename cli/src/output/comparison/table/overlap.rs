@@ -19,7 +19,7 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     };
     let detail = match overlap.both_worked {
         true => format!("{}; {}", why(measured), outcome(measured)),
-        false => "one of the two does not work before anything fails".to_owned(),
+        false => "SSIS or SQL Server is offline even without a fault".to_owned(),
     };
     let estate = measured.estate();
     let sets = std::iter::once(overlap).chain(&measured.reverse).map(|overlap| &overlap.knobs);
@@ -50,15 +50,13 @@ fn chain(measured: &Measured) -> Option<String> {
 fn why(measured: &Measured) -> String {
     let together = measured.subject.share_a_group(measured.estate());
     match (&measured.subject.ssis, chain(measured)) {
-        (Ssis::StandAlone(_), _) => "the cluster does not know the SSIS service, so nothing stops it".to_owned(),
+        (Ssis::StandAlone(_), _) => "SSIS keeps running because the cluster does not manage it".to_owned(),
         (_, Some(chain)) => format!("SSIS goes offline with SQL Server because it depends on it ({chain})"),
         (_, None) if together => {
-            "SSIS does not depend on SQL Server, so nothing takes it offline: one group alone does not tie them"
+            "SSIS stays online because it does not depend on SQL Server, although both are in one role"
                 .to_owned()
         }
-        (_, None) => {
-            "the two are in different groups, which no dependency can join, so nothing takes SSIS offline".to_owned()
-        }
+        (_, None) => "SSIS stays online because it cannot depend on SQL Server in another role".to_owned(),
     }
 }
 
@@ -66,18 +64,18 @@ fn outcome(measured: &Measured) -> String {
     let overlap = &measured.overlap;
     let down = overlap.ssis_alone + overlap.neither;
     let back = match (overlap.both_came_back, overlap.sql_went_to) {
-        (false, _) => format!("not both are back after {PLAYED}"),
-        (true, None) => "SQL Server is restarted in place".to_owned(),
-        (true, Some(node)) => format!("SQL Server goes to {}", node_name(measured.estate(), node)),
+        (false, _) => format!("SSIS or SQL Server is still offline after {}", PLAYED.spoken()),
+        (true, None) => "SQL Server restarts on the same node".to_owned(),
+        (true, Some(node)) => format!("SQL Server fails over to {}", node_name(measured.estate(), node)),
     };
     let meanwhile = overlap.meanwhile.as_ref().map_or(String::new(), |[msdb, folder]| {
         format!(
-            "; meanwhile msdb is {} and the package folder {}",
-            msdb.verdict.name(),
-            folder.verdict.name()
+            "; meanwhile, requests to msdb get \"{}\" and requests to the package folder get \"{}\"",
+            msdb.verdict.spoken(),
+            folder.verdict.spoken()
         )
     });
-    format!("{back}, {down} without it{meanwhile}")
+    format!("{back} (SQL Server downtime {}){meanwhile}", down.spoken())
 }
 
 fn parts(measured: &Measured) -> Vec<PartV1> {
@@ -107,7 +105,7 @@ fn times(when: &str, overlap: &Overlap) -> Vec<PartV1> {
 /// What has to be there for both to be online or offline together, met or missing.
 fn conditions(measured: &Measured) -> Vec<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else {
-        return vec!["missing: SSIS is no resource, so nothing can tie it to SQL Server".to_owned()];
+        return vec!["missing: SSIS is not a cluster resource, so it cannot depend on SQL Server".to_owned()];
     };
     let estate = measured.estate();
     let resource = &estate.resources[ssis];
@@ -117,27 +115,26 @@ fn conditions(measured: &Measured) -> Vec<String> {
     }];
     conditions.push(match resource.restart_action {
         RestartAction::RestartNotify => {
-            "missing: SSIS affects the group, so its own failures can take the group to another node"
-                .to_owned()
+            "missing: a failure of SSIS can make the whole role fail over (RestartAction 2)".to_owned()
         }
         RestartAction::RestartNoNotify | RestartAction::DontRestart => {
-            "met: SSIS does not affect the group, so its own failures leave the rest of the group alone"
-                .to_owned()
+            "met: a failure of SSIS does not make the role fail over".to_owned()
         }
     });
     if let Some(reverse) = measured.reverse.as_ref().filter(|reverse| reverse.sql_alone > Millis::ZERO) {
         let time = reverse.sql_alone;
         conditions.push(format!(
-            "does not hold the other way round: when SSIS fails once, SQL Server works {time} without it"
+            "does not apply in reverse: when SSIS fails once, SQL Server runs for {} without it",
+            time.spoken()
         ));
     }
     if let Some(node) = measured.overlap.sql_went_to {
         let node = node_name(estate, node);
         conditions.push(format!(
-            "holds for this failure, which moves SQL Server to {node}, not for a restart in place"
+            "applies when SQL Server fails over to {node}, not when it restarts on the same node"
         ));
     } else {
-        conditions.push("holds for a failure that a restart in place mends".to_owned());
+        conditions.push("applies when a restart on the same node fixes the failure".to_owned());
     }
     conditions
 }
@@ -150,7 +147,7 @@ pub(super) fn timings(measured: &Measured) -> Vec<InputV1> {
         let (online, offline) = (resource.online_time.nominal(), resource.offline_time.nominal());
         InputV1 {
             name: format!("times of {}", resource.name),
-            value: format!("online {online}, offline {offline}"),
+            value: format!("online {}, offline {}", online.spoken(), offline.spoken()),
             assumed: resource.times_are_assumed,
         }
     };

@@ -28,16 +28,17 @@ pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
         if first.cluster.windows != other.cluster.windows {
             let (here, there) = (first.cluster.windows, other.cluster.windows);
             found.push(format!(
-                "{name}: runs Windows Server {there}, same runs {here}; defaults follow the release"
+                "{name}: this estate runs Windows Server {there} and the first runs {here}, so their defaults can differ"
             ));
         }
         for (kind, (shown, online, offline)) in by_type(other) {
             let Some((_, own_online, own_offline)) = own.get(&kind) else { continue };
             if (online, offline) != (*own_online, *own_offline) {
-                let times =
-                    |online: Timing, offline: Timing| format!("{}/{}", online.nominal(), offline.nominal());
+                let times = |online: Timing, offline: Timing| {
+                    format!("{}/{}", online.nominal().spoken(), offline.nominal().spoken())
+                };
                 found.push(format!(
-                    "{name}: {shown} takes {} to come online/offline, in same {}; seconds cannot be compared as they are",
+                    "{name}: {shown} takes {} to come online/go offline, but {} in the first estate, so the times are not comparable",
                     times(online, offline),
                     times(*own_online, *own_offline)
                 ));

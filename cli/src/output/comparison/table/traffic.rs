@@ -2,7 +2,6 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::RequestAction;
-use callboard_sim::model::time::Millis;
 use callboard_sim::model::transfer::{Figure, Transfer};
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::traffic::Carried;
@@ -80,18 +79,27 @@ fn detail(estate: &Estate, carried: &[Carried]) -> String {
     match (worst(carried), carried.first()) {
         (Some(Carried { ssis, sql: Some(sql), time, bytes, .. }), _) if ssis != sql => {
             let (from, to) = (node_name(estate, *ssis), node_name(estate, *sql));
-            format!("load and save: {bytes} bytes in {time} each, between SSIS on {from} and msdb on {to}")
+            let size = size(*bytes);
+            format!(
+                "each load or save sends {size} in {} between SSIS on {from} and msdb on {to}",
+                time.spoken()
+            )
         }
         (Some(Carried { ssis, .. }), _) => {
             let node = node_name(estate, *ssis);
-            format!(
-                "load and save: nothing is on the wire, {} each: SSIS and msdb are on {node}",
-                Millis::ZERO
-            )
+            format!("no network traffic, because SSIS and msdb are both on {node}")
         }
         (None, Some(refused)) => refused.answer.detail.to_owned(),
-        (None, None) => "no SSIS service works".to_owned(),
+        (None, None) => "no SSIS service is running".to_owned(),
     }
+}
+
+/// A size in the largest unit that divides it.
+fn size(bytes: u64) -> String {
+    let units = [(1 << 30, "GB"), (1 << 20, "MB"), (1 << 10, "KB")];
+    let (unit, name) =
+        units.into_iter().find(|(unit, _)| bytes.is_multiple_of(*unit)).unwrap_or((1, "bytes"));
+    format!("{} {name}", bytes / unit)
 }
 
 fn conditions(measured: &Measured) -> Vec<String> {
@@ -102,18 +110,18 @@ fn conditions(measured: &Measured) -> Vec<String> {
         let after = value(carried);
         if after != before {
             let when = when_it_turned(estate, course);
-            conditions.push(format!("stops being true {when}: {}", detail(estate, carried)));
+            conditions.push(format!("changes {when}: {}", detail(estate, carried)));
         }
     }
     if conditions.is_empty() {
-        conditions.push("stays so after each single loss of a node".to_owned());
+        conditions.push("stays the same after the loss of any one node".to_owned());
     }
     let nodes: Vec<&Carried> = measured.traffic[0].iter().filter(|carried| carried.sql.is_some()).collect();
     let local =
         nodes.iter().find(|carried| carried.bytes == 0).map(|carried| node_name(estate, carried.ssis));
     if let (Some(local), true) = (local, nodes.iter().any(|carried| carried.bytes > 0)) {
         conditions.push(format!(
-            "does not hold for SSIS on {local}, which has SQL Server too: nothing is on the wire"
+            "does not apply to SSIS on {local}, which also runs SQL Server and causes no network traffic"
         ));
     }
     conditions
