@@ -76,7 +76,7 @@ fn fifty_megabytes_of_brackets_are_refused_at_once() {
     says(
         &validate(&folder.file("huge.toml", "[".repeat(50_000_000))),
         2,
-        "larger than 32 MiB, the most that is read",
+        "larger than 32 MiB, the limit for TOML",
     );
     says(&validate(&folder.file("large.toml", "[".repeat(20_000_000))), 1, "SYN001");
     says(&validate(&folder.file("large.xml", "[".repeat(20_000_000))), 1, "SSIS021");
@@ -140,12 +140,12 @@ fn whatever_needs_a_name_and_has_none_is_an_error() {
         ("[[node]]\nnode-id = 7", "a node has no name"),
         ("[[network]]\nrole = 3", "a network has no name"),
         ("[[group]]\npriority = 1000", "a group has no name"),
-        ("[[group-set]]\ngroups = [\"G\"]", "a group set has no `name`"),
+        ("[[group-set]]\ngroups = [\"G\"]", "this group set has no `name`"),
         ("[[resource]]\ntype = \"Physical Disk\"\ngroup = \"G\"", "a resource has no name"),
-        ("[[resource]]\nname = \"R\"\ngroup = \"G\"", "the resource `R` states no `type`"),
+        ("[[resource]]\nname = \"R\"\ngroup = \"G\"", "the resource `R` has no `type`"),
         ("[[client]]\ncomputer = \"X\"", "a client has no name"),
         ("[[checkpoint]]\nkey = \"SOFTWARE\"", "a checkpoint needs a `resource` and a `key`"),
-        ("[[acknowledge]]\nreason = \"x\"", "an acknowledgement names no `rule`"),
+        ("[[acknowledge]]\nreason = \"x\"", "an acknowledgment has no `rule`"),
         ("[[promise]]\nwithin = \"1s\"", "a promise needs `after`"),
     ] {
         says(&validate(&folder.file("nameless.toml", format!("{ESTATE}{nameless}\n"))), 1, what);
@@ -158,7 +158,7 @@ fn a_horizon_of_ten_thousand_years_is_refused() {
     folder.file("e.toml", ESTATE);
     let scenario = "title = \"far\"\nestate = \"e.toml\"\nhorizon = \"10000years\"\n";
     let said = callboard(&["run", &folder.file("far.toml", scenario)]);
-    says(&said, 2, "further away than 100 years");
+    says(&said, 2, "more than 100 years");
     assert!(said.err.contains("far.toml:3:11"), "{}", said.err);
 }
 

@@ -94,7 +94,7 @@ fn every_seat_is_asked_before_and_after_each_loss() {
     assert_eq!(
         seats("before"),
         told(&[
-            ("third computer C1", "denied-double-hop"),
+            ("client computer C1", "denied-double-hop"),
             ("SSIS node N2", "allowed"),
             ("SQL Server node N1", "allowed")
         ])
@@ -102,13 +102,13 @@ fn every_seat_is_asked_before_and_after_each_loss() {
     // One node for both takes nothing away from the rule: they are still two virtual servers (T10).
     assert_eq!(
         seats("after the loss of N1"),
-        told(&[("third computer C1", "denied-double-hop"), ("node of both N2", "allowed")])
+        told(&[("client computer C1", "denied-double-hop"), ("node of both N2", "allowed")])
     );
     let unlike = changed(K2, &[("dcom-access = ['CONTOSO\\OPS']", "dcom-access = ['CONTOSO\\OTHERS']")]);
     let table = self::table(&[&unlike, &read(K2D)]);
     assert_eq!(figure(&table, 1, "same").0, "denied-dcom", "the door of N1 comes first (T8)");
     let until = conditions(&table, 1, "same");
-    assert!(until.contains("stops being true after the loss of N1: allowed"), "N2 lets the user in: {until}");
+    assert!(until.contains("changes after the loss of N1: allowed"), "N2 lets the user in: {until}");
 }
 
 /// The loss of N1: 5.0 + 0.6 + challenge 6.0, disk 10, SQL Server 20 on N2 beside SSIS: 41.6 (T5).
@@ -117,17 +117,17 @@ fn different_nodes_last_until_the_first_loss() {
     let table = table(&[&read(K2), &read(K2D)]);
     let until = conditions(&table, 2, "different");
     assert!(
-        until.contains("after the loss of N1 (from 41.6s on): SSIS and SQL Server share N2, 13 %"),
+        until.contains("after the loss of N1 (from 41.6 s on): SSIS and SQL Server share N2, 13 %"),
         "{until}"
     );
     let wanted = parts(&table, 2, "different", "after the loss of N1");
     assert_eq!(wanted, [("N2".to_owned(), json!(18)), ("N2".to_owned(), json!(18))], "cpu and memory");
     let until = conditions(&table, 3, "different");
+    assert!(until.contains("after the loss of N1 (from 41.6 s on): no network traffic"), "{until}");
     assert!(
-        until.contains("after the loss of N1 (from 41.6s on): load and save: nothing is on the wire"),
-        "{until}"
+        conditions(&table, 2, "same").contains("stays the same"),
+        "one group is on one node whichever is lost"
     );
-    assert!(conditions(&table, 2, "same").contains("stays so"), "one group is on one node whichever is lost");
 }
 
 /// S28: what the estate states is used, and nothing is assumed beside it.
@@ -170,9 +170,12 @@ fn without_the_dependency_ssis_stays_up_and_the_table_says_why() {
     let table = table(&[&without, &read(K2D)]);
     assert_eq!(figure(&table, 4, "same").0, 20_500);
     let why = cell(&table, 4, "same")["detail"].as_str().unwrap();
-    assert!(why.contains("SSIS does not depend on SQL Server"), "{why}");
-    assert!(why.contains("one group alone does not tie them"), "{why}");
-    assert!(why.contains("msdb is unavailable and the package folder allowed"), "{why}");
+    assert!(why.contains("SSIS stays online because it does not depend on SQL Server"), "{why}");
+    assert!(why.contains("although both are in one role"), "{why}");
+    assert!(
+        why.contains("msdb get \"unavailable\" and requests to the package folder get \"allowed\""),
+        "{why}"
+    );
     assert!(conditions(&table, 4, "same").contains("missing: SSIS does not depend on SQL Server"));
     let through = changed(
         K2,
@@ -208,17 +211,17 @@ fn a_third_estate_is_a_third_column() {
     assert_eq!(of(2), 13);
     // The SSIS of the other node has msdb over the wire, that of SQL Server's node has it at hand.
     assert_eq!(of(3), 5_242_880);
-    assert!(conditions(&table, 3, "standalone").contains("does not hold for SSIS on N1"));
+    assert!(conditions(&table, 3, "standalone").contains("does not apply to SSIS on N1"));
     assert_eq!((of(4), of(5)), (json!(20_500), json!(0)));
     let why = cell(&table, 4, "standalone")["detail"].as_str().unwrap();
-    assert!(why.contains("the cluster does not know the SSIS service"), "{why}");
+    assert!(why.contains("the cluster does not manage it"), "{why}");
 }
 
 #[test]
 fn columns_are_read_from_the_estates_and_not_from_their_order() {
     let table = table(&[&read(K2D), &read(K2)]);
     let notes = table["notes"].to_string();
-    assert!(notes.contains("same: the estate is not same-group, it is different-group"), "{notes}");
+    assert!(notes.contains("same: the layout of this estate is different-group, not same-group"), "{notes}");
     assert_eq!((figure(&table, 4, "same").0, figure(&table, 4, "different").0), (json!(20_500), json!(0)));
 }
 
@@ -229,7 +232,7 @@ fn unlike_timings_are_said_beside_the_seconds() {
     assert_eq!(figure(&table, 4, "different").0, 25_500);
     let said = table["rows"][3]["conditions"].to_string();
     assert!(
-        said.contains("different: SQL Server takes 25s/10s to come online/offline, in same 20s/10s"),
+        said.contains("different: SQL Server takes 25 s/10 s to come online/go offline, but 20 s/10 s"),
         "{said}"
     );
 }
@@ -291,7 +294,7 @@ fn three_nodes_have_a_loss_and_a_move_each() {
     let third = head.rsplit_once("[[node]]\nname = \"N2\"").unwrap().1.replace("node-id = 2", "node-id = 3");
     let three = format!("{head}[[node]]\nname = \"N3\"{third}[[group]]{tail}");
     let table = table(&[&read("scenarios/estates/dr3.toml"), &three]);
-    let moves = parts(&table, 5, "different", "the operator moves the group of SSIS");
+    let moves = parts(&table, 5, "different", "an administrator moves the role of SSIS");
     assert_eq!(moves, [("to N1".to_owned(), json!(22_000)), ("to N3".to_owned(), json!(22_000))]);
     let seats = parts(&table, 1, "different", "before");
     assert!(seats.contains(&("other node N3".to_owned(), json!("denied-double-hop"))), "{seats:?}");
@@ -343,16 +346,16 @@ fn what_nobody_stated_beside_stated_figures_is_marked_too() {
     assert_eq!(cell(&table, 2, "same")["assumed"], true);
     let inputs = cell(&table, 2, "same")["inputs"].as_array().unwrap();
     let ssis = inputs.iter().find(|input| input["name"] == "load of SSIS").unwrap();
-    assert_eq!((&ssis["value"], &ssis["assumed"]), (&json!("not stated, so nothing"), &json!(true)));
+    assert_eq!((&ssis["value"], &ssis["assumed"]), (&json!("not stated, so 0"), &json!(true)));
 }
 
 #[test]
 fn amounts_that_are_none_are_refused_with_their_units() {
     for (wrong, why) in [
-        ("package-size = \"5 MiB\"", "`5 MiB` is no amount"),
+        ("package-size = \"5 MiB\"", "`5 MiB` is not a valid amount"),
         ("link-speed = 0", "`0` is outside the range of this key"),
         ("round-trips = 2000000", "`2000000` is outside the range of this property"),
-        ("round-trip-time = \"soon\"", "`soon` is no length of time"),
+        ("round-trip-time = \"soon\"", "`soon` is not a duration"),
     ] {
         let said = compare(&[&(read(K2) + &format!("\n[transfer]\n{wrong}\n")), &read(K2D)], &[]);
         assert_eq!((said.code, said.out.as_str()), (2, ""));
@@ -378,7 +381,7 @@ fn many_nodes_and_groups_are_measured() {
         callboard_on(big_estate::files(size), &["compare", "big.toml", "big.toml", "--format", "json"]);
     assert_eq!(said.code, 0, "{}", said.err);
     let table: Value = serde_json::from_str(&said.out).unwrap();
-    let moves = parts(&table, 5, "same", "the operator moves the group of SSIS");
+    let moves = parts(&table, 5, "same", "an administrator moves the role of SSIS");
     assert!(!moves.is_empty());
     assert!(!parts(&table, 2, "same", "before").is_empty());
 }
@@ -415,6 +418,6 @@ fn seconds_that_are_made_with_default_times_are_assumed() {
         let inputs = cell(&defaults, row, "same")["inputs"].as_array().unwrap().clone();
         let times = inputs.iter().find(|input| input["name"] == "times of SQL Server").unwrap();
         assert_eq!(times["assumed"], true, "row {row}");
-        assert_eq!(times["value"], "online 15s, offline 1s", "row {row}");
+        assert_eq!(times["value"], "online 15 s, offline 1 s", "row {row}");
     }
 }

@@ -184,30 +184,30 @@ fn a_state_names_what_keeps_it() {
         (
             "SSIS",
             &["--then", "service-kill", "SSIS", "--at", "1s"],
-            "its process has ended, and no health check has found it yet [wsfc:W-HP-01",
+            "its process has stopped, but no health check has detected that yet [wsfc:W-HP-01",
         ),
         (
             "SSIS",
             &["--then", "service-kill", "SSIS", "--at", "1s"],
-            "a health check of SSIS finds what is wrong",
+            "a health check detects the failure of SSIS",
         ),
         (
             "SSIS",
             &["--then", "offline", "SSIS"],
-            "it is not meant to be online (PersistentState 0) [wsfc:W-RES-11",
+            "it is set to stay offline (PersistentState 0) [wsfc:W-RES-11",
         ),
         (
             "SSIS",
             &["--then", "offline", "SQL Server"],
-            "it needs SQL Server, which is Offline [wsfc:W-DEP-03",
+            "it depends on SQL Server, which is Offline [wsfc:W-DEP-03",
         ),
         ("SQLG", &["--then", "offline", "SQL Server"], "SQL Server is Offline [wsfc:W-GRP-01"),
         (
             "N2",
             &["--then", "pause", "N2"],
-            "it is paused: it keeps its groups and takes no others [wsfc:W-NODE-06",
+            "it is paused, so it keeps its roles but accepts no others [wsfc:W-NODE-06",
         ),
-        ("N2", &["--then", "node-stop", "N2"], "its Cluster service does not run"),
+        ("N2", &["--then", "node-stop", "N2"], "its Cluster service is not running"),
         (
             "Disk S",
             &["--then", "disk-corrupt", "Disk S", "--at", "1s"],
@@ -216,7 +216,7 @@ fn a_state_names_what_keeps_it() {
         (
             "SSIS",
             &["--then", "node-power-off", "N1", "N2"],
-            "there is no cluster: too few votes [wsfc:W-Q-01",
+            "the cluster is down because it has no quorum [wsfc:W-Q-01",
         ),
         (
             "SSIS",
@@ -227,7 +227,7 @@ fn a_state_names_what_keeps_it() {
                 r"key=SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile",
                 r"data=C:\other.xml",
             ],
-            "a restart would read another configuration",
+            "a restart would load a different configuration",
         ),
     ];
     for (name, more, wanted) in cases {
@@ -243,7 +243,7 @@ fn unknown_names_and_moments_are_refused() {
         (&["placement", K2, "SQLGG"], "no group or resource is named `SQLGG`; did you mean `SQLG`?"),
         (&["placement", K2, "N1"], "no group or resource is named `N1`"),
         (&["state", K2, "N11"], "no node, group or resource is named `N11`; did you mean `N1`?"),
-        (&["state", K2, "N1", "--at", "noon"], "`noon` is no length of time; for example `--at 6h`"),
+        (&["state", K2, "N1", "--at", "noon"], "`noon` is not a duration; for example `--at 6h`"),
         (&["state", K2, "N1", "--then", "pause", "N3"], "no node is named `N3`; did you mean `N1`?"),
     ];
     for (arguments, wanted) in cases {

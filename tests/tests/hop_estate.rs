@@ -65,7 +65,7 @@ fn groups_that_happen_to_share_a_node_get_both_answers() {
         let together = matches!(placement, "ISG on N1, SQLG on N1" | "ISG on N2, SQLG on N2");
         assert_eq!(hop["verdict"], "denied-double-hop", "{placement}");
         assert_eq!(hop["vendor"], "not supported by Microsoft for this service", "{placement}");
-        assert_eq!(kdc(hop).starts_with("not asked"), together, "{placement}");
+        assert_eq!(kdc(hop).starts_with("not needed"), together, "{placement}");
         assert_eq!(hop["token_path"].is_string(), together, "{placement}");
         assert_eq!(kdc(hop).starts_with("refused at s4u2proxy"), !together, "{placement}");
         assert_eq!(hop["remedies"].as_array().unwrap().len(), 3, "{placement}");
@@ -96,7 +96,7 @@ fn a_locked_door_is_told_apart_from_the_hop_behind_it() {
     let hops = json(locked, &["--client", "C1", "--target", "msdb"]);
     let hops = hops["hops"].as_array().unwrap();
     assert_eq!((&hops[0]["placement"], &hops[0]["verdict"]), (&"SQLG on N1".into(), &"denied-dcom".into()));
-    assert!(kdc(&hops[0]).starts_with("if DCOM let the user in: not asked"), "{}", kdc(&hops[0]));
+    assert!(kdc(&hops[0]).starts_with("if DCOM let the user in: not needed"), "{}", kdc(&hops[0]));
     assert_eq!(hops[0]["steps"].as_array().unwrap().len(), 1);
     assert!(hops[0]["seen"].to_string().contains("Access is denied."), "{}", hops[0]);
     let changes: Vec<&str> = hops[0]["remedies"]
@@ -105,7 +105,10 @@ fn a_locked_door_is_told_apart_from_the_hop_behind_it() {
         .iter()
         .map(|remedy| remedy["change"].as_str().unwrap())
         .collect();
-    assert!(changes.len() == 2 && changes[0].contains("on `N1` (Component Services)"), "{changes:?}");
+    assert!(
+        changes.len() == 2 && changes[0].contains("on `N1`, add the user to Distributed COM Users"),
+        "{changes:?}"
+    );
     assert_eq!((&hops[1]["placement"], &hops[1]["verdict"]), (&"SQLG on N2".into(), &"allowed".into()));
 }
 
@@ -116,20 +119,20 @@ fn a_list_satisfies_the_kdc_and_changes_no_verdict() {
          ms-ds-allowed-to-delegate-to = [\"MSSQLSvc/SQLV1:1433\"]\n",
     );
     let hop = way(listed.clone());
-    assert_eq!(kdc(&hop), "allowed by s4u2proxy: `dba` arrives");
+    assert_eq!(kdc(&hop), "allowed by s4u2proxy: the server sees `dba`");
     assert_eq!(hop["verdict"], "denied-double-hop");
     assert_eq!(hop["vendor"], "not supported by Microsoft for this service");
     assert_eq!(hop["kdc_only"], Value::Array(Vec::new()));
     let by_ntlm = listed.replace("computer = \"WS1\"", "computer = \"WS1\"\nauthentication = \"ntlm\"");
     assert!(kdc(&way(by_ntlm.clone())).contains("STATUS_ACCOUNT_RESTRICTION"));
     let flagged = by_ntlm + "user-account-control = [\"TRUSTED_TO_AUTH_FOR_DELEGATION\"]\n";
-    assert_eq!(kdc(&way(flagged)), "allowed by s4u2self+s4u2proxy: `dba` arrives");
+    assert_eq!(kdc(&way(flagged)), "allowed by s4u2self+s4u2proxy: the server sees `dba`");
     let sensitive =
         listed + "\n[[directory.account]]\nname = \"dba\"\nuser-account-control = [\"NOT_DELEGATED\"]\n";
     let hop = way(sensitive);
     assert!(kdc(&hop).contains("KDC_ERR_BADOPTION with STATUS_ACCOUNT_RESTRICTION"), "{}", kdc(&hop));
     let change = hop["kdc_only"][0]["change"].as_str().unwrap();
-    assert_eq!(change, "take NOT_DELEGATED off `dba`");
+    assert_eq!(change, "clear NOT_DELEGATED on `dba`");
 }
 
 #[test]
@@ -145,18 +148,21 @@ fn names_decide_who_refuses_and_what_is_seen() {
             "packages = [\"LoadSales\"]\nservice-account = 'CONTOSO\\svc-sql'",
         )
     };
-    assert_eq!(kdc(&way(sql("\"MSSQLSvc/SQLV1:1433\""))), "allowed by s4u2proxy: `dba` arrives");
+    assert_eq!(kdc(&way(sql("\"MSSQLSvc/SQLV1:1433\""))), "allowed by s4u2proxy: the server sees `dba`");
     let missing = way(sql(""));
     assert!(kdc(&missing).contains("KDC_ERR_S_PRINCIPAL_UNKNOWN"), "{}", kdc(&missing));
     let change = missing["kdc_only"][0]["change"].as_str().unwrap();
-    assert_eq!(change, "register `MSSQLSvc/SQLV1:1433` for `svc-sql` and nobody else");
+    assert_eq!(
+        change,
+        "register `MSSQLSvc/SQLV1:1433` for `svc-sql`, after removing it from any other account"
+    );
     let other =
         "[[directory.account]]\nname = \"svc-other\"\nservice-principal-name = [\"MSSQLSvc/SQLV1:1433\"]\n";
     let wrong = way(sql("") + other);
     assert!(kdc(&wrong).starts_with("refused at back-accept: KRB_AP_ERR_MODIFIED"), "{}", kdc(&wrong));
     assert!(wrong["seen"].to_string().contains("Cannot generate SSPI context"));
     let twice = way(sql("\"MSSQLSvc/SQLV1:1433\"") + other);
-    assert!(twice["seen"].to_string().contains("KDC event 11"), "{twice}");
+    assert!(twice["seen"].to_string().contains("Kerberos-Key-Distribution-Center event 11"), "{twice}");
 }
 
 /// A node's account is the service's on that node only (D-37): what is right before the groups move is wrong after.
@@ -176,7 +182,7 @@ fn an_identity_that_changes_with_the_node_shows_when_the_group_moves() {
     let said = callboard_on(files, &["run", "scenarios/mine.toml", "--format", "json"]);
     let runs: Value = serde_json::from_str(&said.out).unwrap();
     let clients = runs["runs"][0]["clients"].as_array().unwrap().clone();
-    assert_eq!(kdc(&clients[0]), "allowed by s4u2self+s4u2proxy: `dba` arrives");
+    assert_eq!(kdc(&clients[0]), "allowed by s4u2self+s4u2proxy: the server sees `dba`");
     assert!(kdc(&clients[1]).starts_with("refused at s4u2proxy"), "{}", kdc(&clients[1]));
     assert_eq!(clients[0]["verdict"], "denied-double-hop");
     assert_eq!(clients[1]["verdict"], "denied-double-hop");
@@ -197,7 +203,7 @@ fn a_share_is_a_second_hop_to_a_file_server() {
     assert_eq!(hop["target"], r"share \\FS1\Packages");
     assert_eq!(hop["verdict"], "denied-double-hop");
     assert!(kdc(hop).starts_with("refused at s4u2proxy"), "{}", kdc(hop));
-    assert!(hop["kdc_only"].to_string().contains("list `cifs/FS1` in msDS-AllowedToDelegateTo"), "{hop}");
+    assert!(hop["kdc_only"].to_string().contains("add `cifs/FS1` to msDS-AllowedToDelegateTo"), "{hop}");
     assert_eq!(hop["seen"][0]["text"], "Access is denied.", "no login of SQL Server is refused");
 }
 
@@ -216,12 +222,12 @@ fn ntlm_ends_in_an_anonymous_logon() {
 #[test]
 fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
     let k2 = text("scenarios/estates/k2.toml");
-    assert!(kdc(&way(k2.clone())).starts_with("not asked"));
+    assert!(kdc(&way(k2.clone())).starts_with("not needed"));
     let identify = k2.replace("computer = \"WS1\"", "computer = \"WS1\"\nimpersonation-level = \"identify\"");
     let hop = way(identify);
     assert!(kdc(&hop).starts_with("refused at front-impersonate"), "{}", kdc(&hop));
     assert_eq!(hop["token_path"], Value::Null);
-    assert_eq!(hop["kdc_only"][0]["change"], "let the client ask for the impersonation level impersonate");
+    assert_eq!(hop["kdc_only"][0]["change"], "make the client request the impersonation level impersonate");
     let elsewhere = k2.clone()
         + "\n[[directory.account]]\nname = \"other\"\nservice-principal-name = [\"RPCSS/SQLV1\"]\n";
     let hop = way(elsewhere);
@@ -295,7 +301,7 @@ fn an_estate_without_clients_is_asked_from_its_nodes() {
     let seats: Vec<(&str, &str)> =
         hops.iter().map(|hop| (hop["client"].as_str().unwrap(), hop["user"].as_str().unwrap())).collect();
     assert_eq!(seats, [("N1", "somebody"), ("N2", "somebody")]);
-    assert_eq!(kdc(&hops[1]), "allowed by the user's own credentials: `somebody` arrives");
+    assert_eq!(kdc(&hops[1]), "allowed by the user's own credentials: the server sees `somebody`");
 }
 
 #[test]
@@ -309,7 +315,7 @@ fn no_set_of_changes_holds_a_smaller_one() {
         .map(|set| set["change"].as_str().unwrap().split("; ").collect())
         .collect();
     assert!(
-        sets.len() > 2 && sets.iter().all(|set| set.contains(&"take NOT_DELEGATED off `dba`")),
+        sets.len() > 2 && sets.iter().all(|set| set.contains(&"clear NOT_DELEGATED on `dba`")),
         "{sets:?}"
     );
     for (at, set) in sets.iter().enumerate() {
@@ -327,11 +333,11 @@ fn the_keys_of_a_client_decide_what_it_forwards() {
     let client = |key: &str| {
         way(text(K2D).replace("computer = \"WS1\"", &format!("computer = \"WS1\"\n{key}")) + trusted)
     };
-    assert_eq!(kdc(&client("")), "allowed by forwarded-tgt: `dba` arrives");
+    assert_eq!(kdc(&client("")), "allowed by forwarded-tgt: the server sees `dba`");
     for (key, change) in [
-        ("credential-guard = 1", "switch Credential Guard off on the client"),
-        ("forwardable = 0", "let the client ask for forwardable tickets"),
-        ("impersonation-level = \"impersonate\"", "let the client ask for the impersonation level delegate"),
+        ("credential-guard = 1", "turn off Credential Guard on the client"),
+        ("forwardable = 0", "make the client request forwardable tickets"),
+        ("impersonation-level = \"impersonate\"", "make the client request the impersonation level delegate"),
     ] {
         let hop = client(key);
         assert!(kdc(&hop).starts_with("refused at"), "{key}: {}", kdc(&hop));
@@ -436,7 +442,7 @@ fn what_is_wrong_in_the_directory_has_a_place() {
     let estate = |more: &str| text(K2D) + more;
     for (more, message) in [
         ("\n[[directory.account]]\nkind = \"user\"\n", "no `name`"),
-        ("\n[[directory.account]]\nname = \"a\"\n[[directory.account]]\nname = \"A\"\n", "stated twice"),
+        ("\n[[directory.account]]\nname = \"a\"\n[[directory.account]]\nname = \"A\"\n", "listed twice"),
         ("\n[[directory.account]]\nname = \"a\"\nkind = \"usr\"\n", "did you mean `user`?"),
         (
             "\n[[directory.account]]\nname = \"a\"\nuser-account-control = [\"TRUSTED_FOR_DELEGATIONS\"]\n",

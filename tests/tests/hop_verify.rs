@@ -126,7 +126,7 @@ fn what_is_absent_is_skipped_and_nothing_at_all_is_not_well() {
     table["cases"][0]["observed"] = json!({"samba-3.0": {"outcome": "ok"}});
     let said = verify(&table, &[]);
     assert_eq!(said.code, 4);
-    assert!(said.err.contains("`samba-3.0` is no KDC that is known here"), "{}", said.err);
+    assert!(said.err.contains("the unknown KDC `samba-3.0`"), "{}", said.err);
 }
 
 #[test]
@@ -145,10 +145,10 @@ fn any_bytes_are_answered_with_a_place_or_a_reason() {
     says(b"{\"cases\": [{\"hop\": {\"user\": 3}}]}", "t.json:1:29: expected a string, found the number `3`");
     let mut table = table();
     table["cases"][0]["hop"]["method"] = json!("s4uproxy\u{1b}[31m");
-    says(table.to_string().as_bytes(), "nothing here is called `s4uproxy\\u{1b}[31m`");
+    says(table.to_string().as_bytes(), "unknown name `s4uproxy\\u{1b}[31m`");
     table["cases"][0]["hop"]["method"] = json!("forwarded-tgt");
     table["cases"][0]["hop"]["client_auth"] = json!("ntlm");
-    says(table.to_string().as_bytes(), "a client that came by NTLM has no TGT to forward");
+    says(table.to_string().as_bytes(), "a client that logged on with NTLM has no TGT to forward");
     assert!(callboard(&["hop", "verify", "no/such.json"]).err.contains("there is no such file"));
     assert!(callboard(&["hop", "verify", "tests"]).err.contains("it is a folder"));
 }

@@ -105,8 +105,7 @@ fn the_four_seats_are_those_of_s03() {
     let expected =
         [("C1", "allowed"), ("C1", "denied-double-hop"), ("Seat-N2", "allowed"), ("Seat-N1", "allowed")];
     assert_eq!(seats, expected.map(|(client, result)| (client.to_owned(), result.to_owned())));
-    let words =
-        ["SQL Server", "SSIS service", "client", "group", "virtual server", "to delegate credentials"];
+    let words = ["SQL Server", "SSIS service", "client", "role", "virtual server", "to delegate credentials"];
     let terms: Vec<&str> = lesson.terms.iter().map(|(name, _)| name.as_str()).collect();
     assert!(words.iter().all(|word| terms.contains(word)), "{terms:?}");
 }
@@ -138,7 +137,7 @@ fn another_estate_changes_the_answer() {
     let text = std::fs::read_to_string(workspace().join(path)).unwrap().replace("k2d.toml", "k2.toml");
     let files = Overlay([(path.to_owned(), text.into_bytes())].into());
     let why = answer(&files, question).unwrap_err().to_string();
-    assert_eq!(why, format!("`{path}` came to `allowed`, which the question does not explain"));
+    assert_eq!(why, format!("the result of `{path}` is `allowed`, which the question does not explain"));
 }
 
 #[test]
@@ -253,11 +252,11 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
         .collect();
     let said = typed(right.as_bytes(), &["lesson", "double-hop"]);
     assert_eq!(said.code, 0);
-    assert!(said.out.ends_with("6 of 6 predicted.\n"), "{}", said.out);
-    assert!(!said.out.contains("Not so."));
+    assert!(said.out.ends_with("6 of 6 correct.\n"), "{}", said.out);
+    assert!(!said.out.contains("Not quite."));
     let said = typed(b"a\na\na\na\na\na\n", &["lesson", "double-hop"]);
-    assert_eq!(said.out.matches("Not so.").count(), 2);
-    assert!(said.out.ends_with("4 of 6 predicted.\n"), "{}", said.out);
+    assert_eq!(said.out.matches("Not quite.").count(), 2);
+    assert!(said.out.ends_with("4 of 6 correct.\n"), "{}", said.out);
 }
 
 #[test]
@@ -286,13 +285,13 @@ fn what_is_no_letter_is_asked_again_and_the_end_of_input_ends_the_lesson() {
     ] {
         let said = typed(input, &["lesson", "double-hop"]);
         assert_eq!(said.code, 0);
-        assert_eq!(said.out.matches("none of the letters").count(), hints, "{}", input.len());
-        assert!(said.out.ends_with("The lesson ends here: 1 of 1 predicted.\n"), "{}", said.out);
+        assert_eq!(said.out.matches("Type a letter").count(), hints, "{}", input.len());
+        assert!(said.out.ends_with("Lesson stopped. 1 of 1 correct.\n"), "{}", said.out);
     }
     for leaving in [&b""[..], b"q\n", b"Quit\n"] {
         let said = typed(leaving, &["lesson", "double-hop"]);
         assert_eq!(said.code, 0);
-        assert!(said.out.ends_with("The lesson ends here: 0 of 0 predicted.\n"), "{}", said.out);
+        assert!(said.out.ends_with("Lesson stopped. 0 of 0 correct.\n"), "{}", said.out);
     }
 }
 

@@ -287,7 +287,7 @@ fn shards_lose_together_what_one_process_loses() {
 fn one_life_tells_what_it_lost() {
     let arguments = ["--run", "2", "--years", "1"];
     let said = sampled(BUSY, &arguments);
-    let told = said.out.matches("package P lost: ").count();
+    let told = said.out.matches("package P interrupted: ").count();
     let last = said.out.lines().last().unwrap();
     assert!(told > 3 && last.contains(&format!(" {told} lost after ")), "{told}: {last}");
     let json: serde_json::Value =
@@ -308,9 +308,12 @@ fn schedules_that_make_no_sense_are_refused_where_they_stand() {
     for (rates, says) in [
         (run("SSIS", "every = \"1h\"\n"), "needs `lasts`"),
         (run("SSIS", "lasts = \"1h\"\n"), "needs `every`"),
-        (run("SSIS", "every = \"1ms\"\nlasts = \"1h\"\n"), "no length for `every`"),
-        (run("SSIS", "every = \"1h\"\nlasts = \"31d\"\n"), "no length for `lasts`"),
-        (run("SSIS", "every = { uniform = [\"0s\", \"2h\"] }\nlasts = \"1h\"\n"), "no length for `every`"),
+        (run("SSIS", "every = \"1ms\"\nlasts = \"1h\"\n"), "not a valid duration for `every`"),
+        (run("SSIS", "every = \"1h\"\nlasts = \"31d\"\n"), "not a valid duration for `lasts`"),
+        (
+            run("SSIS", "every = { uniform = [\"0s\", \"2h\"] }\nlasts = \"1h\"\n"),
+            "not a valid duration for `every`",
+        ),
         (run("SSIX", "every = \"1h\"\nlasts = \"1h\"\n"), "did you mean `SSIS`?"),
         (run("SSIS", "every = \"1h\"\nlast = \"1h\"\n"), "did you mean `lasts`?"),
         (

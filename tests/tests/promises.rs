@@ -70,7 +70,7 @@ fn a_script_that_no_promise_covers_shows_nothing() {
 fn a_broken_promise_says_when_and_what_was_there_instead() {
     let said = played(&format!("{BOTH}within = \"40s\"\n"), LOSS, "kept");
     let expected = "FAILED promise: SSIS is as-intended and C1 can list-msdb within 40s after any-one-loss \
-                    (broken at 100s: SSIS is ";
+                    (broken at 1 min 40 s: SSIS is ";
     assert!(said.out.contains(expected), "{}", said.out);
 }
 
@@ -107,7 +107,7 @@ fn what_a_promise_lacks_or_misspells_is_a_finding_with_the_nearest_word() {
         ("after = \"any-one-loss\"\n", "SYN005: a promise needs `client` and `can`, or"),
         ("resource = \"SSIZ\"\nis = \"Online\"\nafter = \"any-one-loss\"\n", "did you mean `SSIS`?"),
         ("resource = \"SSIS\"\nis = \"Onlin\"\nafter = \"any-one-loss\"\n", "did you mean `Online`?"),
-        ("resource = \"SSIS\"\nafter = \"any-one-loss\"\n", "`resource` or `group`, one of them, with `is`"),
+        ("resource = \"SSIS\"\nafter = \"any-one-loss\"\n", "`is` with either `resource` or `group`"),
         (
             "group = \"SQLG\"\nis = \"as-intended\"\nafter = \"any-one-loss\"\n",
             "SYN003: only a clustered SSIS",
@@ -115,7 +115,7 @@ fn what_a_promise_lacks_or_misspells_is_a_finding_with_the_nearest_word() {
         ("group = \"SQLG\"\nis = \"Online\"\nafter = \"any-one-lose\"\n", "did you mean `any-one-loss`?"),
         (
             "group = \"SQLG\"\nis = \"Online\"\nwithin = \"soon\"\nafter = \"any-one-loss\"\n",
-            "`soon` is no length of time",
+            "`soon` is not a duration",
         ),
     ];
     for (promise, expected) in cases {

@@ -92,7 +92,7 @@ fn one_life_is_told_as_it_was_lived_among_others() {
     assert!(text.contains("life 5 of seed 0"));
     let drawn = text.lines().filter(|line| line.contains("App OnlinePending -> Online")).collect::<Vec<_>>();
     assert!(
-        !drawn.is_empty() && drawn.iter().all(|line| line.contains("takes 28.775s on average")),
+        !drawn.is_empty() && drawn.iter().all(|line| line.contains("takes 28.775 s on average")),
         "{drawn:?}"
     );
 }
@@ -140,12 +140,12 @@ fn with_rates(rates: &str) -> Said {
 fn rates_that_make_no_sense_are_refused_where_they_stand() {
     for (rates, says) in [
         ("[rates]\nmttf = \"10h\"\n", "only one of `mttf` and `mttr`"),
-        ("[rates]\nmttf = \"10h\"\nmttr = 0\n", "this is no rate"),
+        ("[rates]\nmttf = \"10h\"\nmttr = 0\n", "this is not a valid rate"),
         ("[rates]\ncoverage = 1.5\n", "a number from 0 to 1"),
-        ("[rates]\ncrews = 0\n", "no crew mends nothing"),
-        ("[[rates.failure]]\ndo = \"move\"\ntarget = \"G\"\nmttf = 1\n", "nothing that fails by itself"),
+        ("[rates]\ncrews = 0\n", "repairs need at least one crew"),
+        ("[[rates.failure]]\ndo = \"move\"\ntarget = \"G\"\nmttf = 1\n", "is not a fault"),
         ("[[rates.failure]]\ndo = \"fail\"\ntarget = \"Apx\"\nmttf = 1\n", "did you mean `App`?"),
-        ("[[rates.failure]]\ndo = \"fail\"\ntarget = \"App\"\nmttf = 1\nmttr = 1\n", "nothing to mend"),
+        ("[[rates.failure]]\ndo = \"fail\"\ntarget = \"App\"\nmttf = 1\nmttr = 1\n", "needs no repair"),
         ("[[rates.failure]]\ndo = \"node-power-off\"\ntarget = \"N1\"\nmttf = 1\n", "only one of"),
         (
             "[[rates.failure]]\ndo = \"node-power-off\"\ntargets = [\"N1\"]\nmttf = 1\nmttr = 1\nrepair = \"all\"\n",

@@ -44,7 +44,7 @@ fn a_configuration_file_is_read_as_dotnet_reads_it() {
         ("utf-8", "Büro", Encoding::CodePage, "saved as ANSI"),
         ("utf-8", "Büro", Encoding::Utf16Le, "is saved as UTF-16"),
         ("utf-16", "Büro", Encoding::Utf8, "is not saved as UTF-16"),
-        ("UTF8", "Büro", Encoding::Utf8, "knows no encoding `UTF8`"),
+        ("UTF8", "Büro", Encoding::Utf8, "does not know the encoding `UTF8`"),
     ] {
         let text = text(XML).replace("utf-8", declared).replace("File System", name);
         let bytes = encode(&text, saved);

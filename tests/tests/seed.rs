@@ -106,17 +106,14 @@ fn seed_013_compare_prints_five_rows_and_both_columns() {
 #[test]
 fn seed_022_in_one_group_nothing_is_on_the_wire() {
     let (same, _) = cells(&compared(), "3");
-    assert!(same.contains("nothing is on the wire"), "{same}");
-    assert!(!same.contains("stops being true"), "{same}");
+    assert!(same.contains("no network traffic"), "{same}");
+    assert!(!same.contains("changes"), "{same}");
 }
 
 #[test]
 fn seed_023_in_different_groups_packages_go_over_the_wire_until_one_node_has_both() {
     let (_, different) = cells(&compared(), "3");
-    assert!(
-        different.contains("5242880 bytes in 0.052s each, between SSIS on N2 and msdb on N1"),
-        "{different}"
-    );
-    assert!(different.contains("stops being true after the loss of N1"), "{different}");
+    assert!(different.contains("5 MB in 0.052 s between SSIS on N2 and msdb on N1"), "{different}");
+    assert!(different.contains("changes after the loss of N1"), "{different}");
     assert!(different.contains("(assumed)"), "{different}");
 }

@@ -154,3 +154,18 @@ fn what_follows_from_a_setting_gives_way_to_what_is_stated() {
     assert_eq!(waited("count-node-down = true"), Some(10_000), "another assumption says nothing about it");
     assert_eq!(waited("disk-challenge-wait = 1000"), Some(1_000));
 }
+
+#[test]
+fn a_regroup_timeout_has_two_spellings_and_takes_one_at_a_time() {
+    for stage in ["opening", "stage", "pruning"] {
+        let key = |ending: &str| format!("clus-svc-regroup-{stage}-timeout{ending} = 9\n");
+        let cluster = |keys: &str| {
+            let (report, _) = on_k2(&format!("[change.cluster]\n{keys}"));
+            report.estate.map(|estate| format!("{:?}", estate.cluster))
+        };
+        let (plain, in_seconds) = (key(""), key("-in-seconds"));
+        assert_eq!(cluster(&plain), cluster(&in_seconds));
+        assert_ne!(cluster(&plain).unwrap(), cluster("").unwrap());
+        assert_eq!(cluster(&(plain + &in_seconds)), None);
+    }
+}

@@ -78,7 +78,7 @@ fn an_acknowledgement_without_a_reason_is_a_warning_and_one_without_a_date_that_
     let k2 = String::from_utf8(files.read("scenarios/estates/k2.toml").unwrap()).unwrap();
     files.0.insert("scenarios/estates/accepted.toml".to_owned(), format!("{k2}\n{no_date}").into_bytes());
     let report = check::check(&files, "scenarios/estates/accepted.toml");
-    assert!(report.findings.iter().any(|finding| finding.message == "`next summer` is no date"));
+    assert!(report.findings.iter().any(|finding| finding.message == "`next summer` is not a date"));
 }
 
 /// Only warnings can be accepted.

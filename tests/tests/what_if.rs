@@ -317,33 +317,36 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
     let cases = [
         ("node-powr-off N1", "no verb is named `node-powr-off`; did you mean `node-power-off`?"),
         ("node-power-off N3", "no node is named `N3`; did you mean `N1`?"),
-        ("move SQLGG", "no group is named `SQLGG`; did you mean `SQLG`?"),
+        ("move SQLGG", "no role is named `SQLGG`; did you mean `SQLG`?"),
         ("move SQLG to=N22", "no node is named `N22`; did you mean `N2`?"),
-        ("move SQLG too=N2", "no key is named `too` here; did you mean `to`?"),
+        ("move SQLG too=N2", "unknown key `too`; did you mean `to`?"),
         ("move SQLG lasts=3s", "`move` does not take `lasts=...`; besides its target it takes: `to=...`"),
-        ("move", "`move` needs a target; say what it is done to"),
-        ("witness-loss N1", "`witness-loss` takes no `target`; leave it out"),
+        ("move", "`move` needs a target; add the name of the object that it applies to"),
+        ("witness-loss N1", "`witness-loss` takes no `target`; remove it"),
         (
             "client-list C1",
             "`client-list` needs `store=...`; it needs `store=...`; values with spaces go in quotes",
         ),
-        ("client-list C1 store=msbd", "`msbd` is no package store; did you mean `msdb`?"),
-        ("ip-conflict lasts=3", "`ip-conflict` needs a target; say what it is done to"),
-        ("service-hang SSIS lasts=3", "`3` is no length of time; for example \"10min\""),
+        ("client-list C1 store=msbd", "`msbd` is not a package store; did you mean `msdb`?"),
+        (
+            "ip-conflict lasts=3",
+            "`ip-conflict` needs a target; add the name of the object that it applies to",
+        ),
+        ("service-hang SSIS lasts=3", "`3` is not a duration; for example \"10min\""),
         ("drain N1 force=maybe", "expected a boolean, found the text \"maybe\""),
-        ("network-cut between=N1", "`between` names 1 sides; two: `between=N1,N2+N3`"),
+        ("network-cut between=N1", "`between` names 1 sides; name two sides: `'between=N1,N2+N3'`"),
         ("move SQLG to=N1 to=N2", "`to=...` is given twice; give it once"),
         ("move SQLG target=SSIS", "`target=...` is given twice; give it once"),
-        ("move SQLG --at noon", "`noon` is no length of time; for example \"60s\", \"1.5s\", \"15min\""),
+        ("move SQLG --at noon", "`noon` is not a duration; for example \"60s\", \"1.5s\", \"15min\""),
         ("move SQLG --at 5s --at 6s", "`at=...` is given twice; give it once"),
-        ("move SQLG --horizon noon", "`noon` is no length of time; for example `--horizon 6h`"),
+        ("move SQLG --horizon noon", "`noon` is not a duration; for example `--horizon 6h`"),
         (
             "move SQLG --at 60s --horizon 5s",
-            "`--horizon 5s` leaves out the moment 60s; move it behind everything that is asked",
+            "`--horizon 5s` ends before the step at 60 s; use a time after the last step",
         ),
         (
             "move SQLG --at 60s --then fail SSIS --at 5s",
-            "the moment 5s comes after the moment 60s; verbs are played in the order in which they are given: give them in the order of time",
+            "the step at 5 s is listed after the step at 60 s; list the steps in order of time",
         ),
         (
             "node-power-off N1 --then node-start N1 --then fail SSIS --at 20s",
@@ -351,7 +354,7 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
         ),
         (
             "file-edit C:\\x.xml",
-            "`file-edit` needs `node=...`; a local path is a different file on each node: say on which",
+            "`file-edit` needs `node=...`; add the node, because a local path is a different file on each node",
         ),
         (
             "file-edit S:\\SSIS\\MsDtsSrvr.ini.xml from=nowhere.xml",
@@ -359,7 +362,7 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
         ),
         (
             "set SQLG property=name value=X",
-            "`name` is no setting of a running cluster; names stay as they are while a scenario is played",
+            "`set` cannot change `name`; names cannot change during a simulation",
         ),
         ("set SQLG property=failover-threshold value=often", ""),
     ];
@@ -413,7 +416,7 @@ fn standard_input_is_an_estate_whatever_is_wrong_with_it() {
     let k2 = std::fs::read_to_string(workspace().join(K2)).unwrap();
     assert_eq!(ask(&k2, &["what-if", "-", "node-power-off", "N1"]).out, what_if(K2, "node-power-off N1").out);
     let broken = ask(&k2.replace("[[group]]", "[[gruop]]"), &["what-if", "-", "node-power-off", "N1"]);
-    assert!(broken.err.contains("no key is named `gruop` here"), "{}", broken.err);
+    assert!(broken.err.contains("unknown key `gruop`"), "{}", broken.err);
     let same = ask(&k2, &["diff", "-", "-"]);
     assert!(same.out.ends_with("the same in 40 of 40 courses\n"), "{}{}", same.out, same.err);
 }
@@ -423,10 +426,7 @@ fn more_verbs_than_anybody_types_are_refused() {
     let many = "pause N1 --then resume N1 --then ".repeat(501) + "pause N1";
     let said = what_if(K2, &many);
     assert_eq!(said.code, 2);
-    assert_eq!(
-        said.err,
-        "callboard: 1003 verbs and targets, the most that is played is 1000; ask for fewer\n"
-    );
+    assert_eq!(said.err, "callboard: too many verbs and targets (1003); the limit is 1000; use fewer\n");
 }
 
 #[test]

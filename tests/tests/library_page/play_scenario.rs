@@ -5,7 +5,7 @@ use callboard_validator::check;
 fn main() {
     let name = "shipped:s02-different-group-failover";
     let (report, rehearsal) = check::scenario(&callboard::files(), name);
-    let Some(rehearsal) = rehearsal else { panic!("{name} cannot be played: {:?}", report.findings) };
+    let Some(rehearsal) = rehearsal else { panic!("{name} cannot be simulated: {:?}", report.findings) };
 
     let run = rehearsal.play();
     for record in &run.trace {
