@@ -69,7 +69,7 @@ pub enum Ends {
     AtHorizon,
 }
 
-/// What came of it.
+/// The result.
 #[derive(Debug, Clone)]
 pub struct ChainOutcome {
     /// The state just before the first line.
@@ -91,7 +91,7 @@ pub struct Overtaken {
     pub at: SimTime,
 }
 
-/// Plays a chain.
+/// Simulates a chain.
 pub fn play(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
     let mut world = World::new(&chain.scenario);
     let waits =

@@ -40,6 +40,7 @@ mod oracle;
 mod outputs;
 mod peers;
 mod placement;
+mod plain_english;
 mod printed_commands;
 mod promises;
 mod replay;

@@ -14,9 +14,9 @@ const ROWS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
-    ("SSIS is up without msdb, per SQL Server restart", "SSIS runs less without its msdb"),
+    ("SSIS is up without msdb, per SQL Server restart", "SSIS is less often online while its msdb is down"),
     ("SSIS is offline when it moves", "SSIS moves faster"),
-    ("SQL Server is offline when SSIS moves", "SQL Server is spared when SSIS moves"),
+    ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
 
 /// A cell in words, with its rank where it has one: less is better.

@@ -4,59 +4,63 @@ use std::io::{self, Write};
 
 use callboard_validator::rules::by_code;
 
+use super::layout::Layout;
 use crate::reference::ABOUT_COMMANDS;
 use crate::reference::messages::{Code, Entry, SECTIONS};
-use crate::text::prose::wrapped;
 use crate::text::{plural, printable};
+use clap::builder::styling::Style;
 
 /// The column at which everything beside a label begins.
 const MARGIN: usize = 10;
-/// Lines of prose end before this column.
-const WIDTH: usize = 100;
 
 /// Shows the entries that answer, the best first.
 pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
+    fitted(query, entries, &mut Layout::plain(out))
+}
+
+/// The same in the width of a terminal.
+pub(crate) fn fitted(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
     if entries.len() > 1 {
         let asked = query.lines().next().unwrap_or_default();
         let more = if asked.len() < query.trim_end().len() { " ..." } else { "" };
         let count = plural(entries.len(), "answer");
-        writeln!(out, "{count} to `{}{more}`, the most likely first\n", printable(asked))?;
+        writeln!(layout.out, "{count} to `{}{more}`, the most likely first\n", printable(asked))?;
     }
     for (position, entry) in entries.iter().enumerate() {
         if position > 0 {
-            writeln!(out)?;
+            writeln!(layout.out)?;
         }
-        entry_page(entry, out)?;
+        entry_page(entry, layout)?;
     }
     Ok(())
 }
 
-fn entry_page(entry: &Entry, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "{} · {}\n", entry.id, entry.title)?;
-    cause_and_fix(entry, out)?;
-    labeled("message", entry.texts.iter().map(|text| (*text).to_owned()), out)?;
+fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+    writeln!(layout.out, "{} · {}\n", entry.id, entry.title)?;
+    cause_and_fix(entry, layout)?;
+    labeled("message", entry.texts.iter().map(|text| (*text).to_owned()), layout)?;
     let codes: Vec<String> = entry.codes.iter().map(|code| spelled(*code)).collect();
-    labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), out)?;
+    labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
-    labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), out)?;
-    labeled("sources", [format!("{} ({})", entry.sources.join(", "), entry.grade.name())], out)
+    labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
+    labeled("sources", [format!("{} ({})", entry.sources.join(", "), entry.grade.name())], layout)
 }
 
 /// The answer, then its commands. These are never wrapped, so that they can be pasted.
-pub(super) fn cause_and_fix(entry: &Entry, out: &mut dyn Write) -> io::Result<()> {
-    labeled("cause", [entry.cause.to_owned()], out)?;
-    labeled("fix", [entry.fix.to_owned()], out)?;
+pub(super) fn cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
+    labeled("cause", [entry.cause.to_owned()], layout)?;
+    labeled("fix", [entry.fix.to_owned()], layout)?;
     for block in entry.powershell {
         let mut lines = block.lines();
-        writeln!(out)?;
-        labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), out)?;
+        writeln!(layout.out)?;
+        labeled("", lines.next().map(|caption| caption.trim_start_matches("# ").to_owned()), layout)?;
         for command in lines {
-            writeln!(out, "{:MARGIN$}    {command}", "")?;
+            writeln!(layout.out, "{:MARGIN$}    {command}", "")?;
         }
     }
     if !entry.powershell.is_empty() {
-        writeln!(out)?;
-        labeled("note", [ABOUT_COMMANDS.to_owned()], out)?;
+        writeln!(layout.out)?;
+        labeled("note", [ABOUT_COMMANDS.to_owned()], layout)?;
     }
     Ok(())
 }
@@ -74,12 +78,16 @@ fn spelled(code: Code) -> String {
     }
 }
 
-/// Paragraphs, wrapped beside a label on the first line.
-fn labeled(label: &str, paragraphs: impl IntoIterator<Item = String>, out: &mut dyn Write) -> io::Result<()> {
-    let lines = paragraphs.into_iter().flat_map(|paragraph| wrapped(&paragraph, WIDTH - MARGIN));
-    for (position, line) in lines.enumerate() {
-        let label = if position == 0 { label } else { "" };
-        writeln!(out, "{label:MARGIN$}{line}")?;
+/// Paragraphs beside a label on the first line.
+fn labeled(
+    mut label: &str,
+    paragraphs: impl IntoIterator<Item = String>,
+    layout: &mut Layout<'_>,
+) -> io::Result<()> {
+    for paragraph in paragraphs {
+        for line in paragraph.lines() {
+            layout.paragraph(&format!("{:MARGIN$}", std::mem::take(&mut label)), Style::new(), line)?;
+        }
     }
     Ok(())
 }

@@ -7,13 +7,12 @@ use callboard_sim::model::time::SimTime;
 use crate::answer::wording::states;
 use crate::output::graded::in_brackets;
 use crate::output::placement::{ConsideredV1, OtherwiseV1, PlacementV1};
-use crate::text::phrases::moment;
 use crate::text::printable;
 
 /// The nodes, what made their order, and what would be otherwise.
 pub fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
     let (group, state) = (printable(&answer.group), states(&printable(&answer.state)));
-    writeln!(out, "{group} at {}: {state}", moment(SimTime(answer.at_ms)))?;
+    writeln!(out, "{group} at {}: {state}", SimTime(answer.at_ms).spoken())?;
     writeln!(out, "\nnext owner when {}{}", answer.cause, in_brackets(&answer.order))?;
     answer.nodes.iter().try_for_each(|node| considered(node, out))?;
     ending(answer, out)?;
@@ -29,7 +28,7 @@ pub fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
         writeln!(
             out,
             "  {:>8}  {from} -> {to}: {} [{}]",
-            moment(SimTime(moved.t_ms)),
+            SimTime(moved.t_ms).spoken(),
             moved.reason,
             moved.rules.join(" ")
         )?;

@@ -6,7 +6,6 @@ use crate::analysis::outcome::{Course, Outcome};
 use crate::answer::wording;
 use crate::answer::wording::states;
 use crate::text::phrases::duration;
-use crate::text::phrases::moment;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -104,13 +103,13 @@ pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Re
         |resource: ResourceId| impact::services(estate, estate.resources[resource].group).contains(&resource);
     for outage in run.outages.iter().filter(|outage| of_service(outage.resource)) {
         let until = outage.to.map_or("the end".to_owned(), |to| {
-            format!("{}, for {}", moment(to), duration(to.since(outage.from)))
+            format!("{}, for {}", to.spoken(), duration(to.since(outage.from)))
         });
         writeln!(
             out,
             "  outage  {} from {} to {until}",
             printable(&estate.resources[outage.resource].name),
-            moment(outage.from)
+            outage.from.spoken()
         )?;
     }
     for (record, package, since) in run.lost_work() {
@@ -118,8 +117,8 @@ pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Re
         writeln!(
             out,
             "  lost    package {package}, started at {}, aborted at {}",
-            moment(since),
-            moment(record.at)
+            since.spoken(),
+            record.at.spoken()
         )?;
     }
     Ok(())

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::layout::Layout;
 use super::message::cause_and_fix;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
@@ -11,7 +12,7 @@ pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {
         writeln!(out)?;
-        cause_and_fix(entry, out)?;
+        cause_and_fix(entry, &mut Layout::plain(out))?;
     }
     if let Some(decided) = source.decided {
         writeln!(out, "\ndecided   {decided}")?;

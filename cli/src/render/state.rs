@@ -8,7 +8,6 @@ use super::in_brackets;
 use crate::answer::wording::states;
 use crate::output::graded;
 use crate::output::state::{StateV1, StatesV1};
-use crate::text::phrases::moment;
 use crate::text::printable;
 
 /// Everything of the name that was asked for.
@@ -20,7 +19,7 @@ pub fn render(told: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
             out,
             "{gap}{} {name} at {}: {is}",
             state.kind.replace("group", "role"),
-            moment(SimTime(told.at_ms))
+            SimTime(told.at_ms).spoken()
         )?;
         one(state, out)?;
     }
@@ -40,7 +39,7 @@ fn one(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
     }
     for due in &state.due {
         let rules = in_brackets(&due.rules);
-        writeln!(out, "  {:>8}  {}{rules}", moment(SimTime(due.at_ms)), printable(&due.text))?;
+        writeln!(out, "  {:>8}  {}{rules}", SimTime(due.at_ms).spoken(), printable(&due.text))?;
     }
     if !state.facts.is_empty() {
         writeln!(out, "\nhistory")?;
@@ -48,7 +47,7 @@ fn one(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
     for (fact, told) in state.facts.iter().zip(&state.told) {
         let rules = in_brackets(&fact.rules);
         let node = printable(fact.node.as_deref().unwrap_or_default());
-        writeln!(out, "  {:>8}  {node:4} {}{rules}", moment(SimTime(fact.t_ms)), printable(told))?;
+        writeln!(out, "  {:>8}  {node:4} {}{rules}", SimTime(fact.t_ms).spoken(), printable(told))?;
     }
     Ok(())
 }

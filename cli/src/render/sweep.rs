@@ -11,7 +11,6 @@ use crate::analysis::sweep::SweepResult;
 use crate::answer::wording;
 use crate::output::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
 use crate::text::phrases::duration;
-use crate::text::phrases::moment;
 use crate::text::{plural, printable};
 
 /// What `--show` can name.
@@ -111,7 +110,7 @@ fn counter_example(
 }
 
 fn line(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Result<()> {
-    writeln!(out, "    {:>9}  {} [{}]", moment(SimTime(at_ms)), printable(what), rules.join(" "))
+    writeln!(out, "    {:>9}  {} [{}]", SimTime(at_ms).spoken(), printable(what), rules.join(" "))
 }
 
 fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {

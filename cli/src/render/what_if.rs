@@ -18,7 +18,6 @@ use super::run::section_of_run;
 use crate::answer::wording::states;
 use crate::output::answer::RiskV1;
 use crate::output::what_if::AskedV1;
-use crate::text::phrases::moment;
 use crate::text::printable;
 
 /// What `--show` can name.
@@ -83,7 +82,7 @@ pub fn differences(
 fn request(asked: &[AskedV1], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nsteps")?;
     for asked in asked {
-        let at = asked.at_ms.map_or("skipped".to_owned(), |at| moment(SimTime(at)));
+        let at = asked.at_ms.map_or("skipped".to_owned(), |at| SimTime(at).spoken());
         let note = match (asked.once_settled, asked.at_ms) {
             (true, Some(_)) => " (when the cluster was stable)",
             (true, None) => " (the cluster was not stable yet)",
@@ -134,15 +133,15 @@ fn ending(chain: &Chain, played: &ChainOutcome, out: &mut dyn Write) -> io::Resu
     let due = due::all(estate, &run.last);
     match played.rest {
         _ if run.given_up => {
-            writeln!(out, "\nstopped at {}: the cluster keeps changing state", moment(run.last.now))?;
+            writeln!(out, "\nstopped at {}: the cluster keeps changing state", run.last.now.spoken())?;
         }
-        Quiescence::UnderWay => writeln!(out, "\nstill changing at {}", moment(chain.scenario.horizon))?,
-        Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", moment(run.last.now))?,
-        Quiescence::Settled => return writeln!(out, "\nstable after {}", moment(run.last.now)),
+        Quiescence::UnderWay => writeln!(out, "\nstill changing at {}", chain.scenario.horizon.spoken())?,
+        Quiescence::Waiting => writeln!(out, "\nstable after {}; next:", run.last.now.spoken())?,
+        Quiescence::Settled => return writeln!(out, "\nstable after {}", run.last.now.spoken()),
     }
     for due in &due {
         let rules = in_brackets(due::rules(due.event));
-        writeln!(out, "  {:>8}  {}{rules}", moment(due.at), printable(&due::text(estate, due)))?;
+        writeln!(out, "  {:>8}  {}{rules}", due.at.spoken(), printable(&due::text(estate, due)))?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Names, lists and lengths of time as they stand in a sentence.
 
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::time::Millis;
 
 use super::printable;
 
@@ -61,24 +61,6 @@ pub(crate) fn duration(Millis(ms): Millis) -> String {
         3_600_000..172_800_000 => two(60_000, 60, ["h", "min"]),
         _ => two(3_600_000, 24, ["days", "h"]),
     }
-}
-
-/// A moment, as the time since the start. It is exact, because a timeline tells moments apart by it.
-pub(crate) fn moment(SimTime(ms): SimTime) -> String {
-    if ms < 120_000 {
-        return format!("{} s", ms as f64 / 1e3);
-    }
-    let parts = [
-        ((ms / 3_600_000) as f64, "h"),
-        ((ms / 60_000 % 60) as f64, "min"),
-        ((ms % 60_000) as f64 / 1e3, "s"),
-    ];
-    parts
-        .iter()
-        .filter(|(count, _)| *count > 0.0)
-        .map(|(count, unit)| format!("{count} {unit}"))
-        .collect::<Vec<_>>()
-        .join(" ")
 }
 
 /// With a capital at its start and a period at its end.

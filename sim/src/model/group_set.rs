@@ -40,7 +40,7 @@ pub struct AffinityRule {
 
 /// What an affinity rule asks for. A fault domain is a site here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the variants are the vendor's words")]
+#[allow(missing_docs, reason = "the variants are Microsoft's words")]
 pub enum AffinityKind {
     SameNode,
     DifferentNode,
@@ -54,7 +54,7 @@ impl AffinityKind {
         matches!(self, AffinityKind::DifferentNode | AffinityKind::DifferentFaultDomain)
     }
 
-    /// Whether it speaks of fault domains rather than nodes.
+    /// Whether it applies to fault domains rather than nodes.
     pub fn is_about_fault_domains(self) -> bool {
         matches!(self, AffinityKind::SameFaultDomain | AffinityKind::DifferentFaultDomain)
     }

@@ -2,7 +2,7 @@
 
 /// Resource states (`wsfc:W-RES-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "the variants are the vendor's names")]
+#[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum ResourceState {
     Offline,
     OnlinePending,
@@ -17,7 +17,7 @@ impl ResourceState {
         matches!(self, ResourceState::OnlinePending | ResourceState::OfflinePending)
     }
 
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             ResourceState::Offline => "Offline",
@@ -31,7 +31,7 @@ impl ResourceState {
 
 /// Group states (`wsfc:W-GRP-01`), derived, never stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "the variants are the vendor's names")]
+#[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum GroupState {
     Online,
     Offline,
@@ -41,7 +41,7 @@ pub enum GroupState {
 }
 
 impl GroupState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             GroupState::Online => "Online",
@@ -73,7 +73,7 @@ impl GroupState {
 
 /// Node states (`wsfc:W-NODE-01`), derived, never stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "the variants are the vendor's names")]
+#[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum NodeState {
     Up,
     Down,
@@ -82,7 +82,7 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NodeState::Up => "Up",
@@ -95,7 +95,7 @@ impl NodeState {
 
 /// The status of a node (`wsfc:W-NODE-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
-#[allow(missing_docs, reason = "the variants are the vendor's names")]
+#[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum NodeStatus {
     #[default]
     Normal,
@@ -119,7 +119,7 @@ impl NodeStatus {
         NodeStatus::AvoidPlacement,
     ];
 
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NodeStatus::Normal => "Normal",

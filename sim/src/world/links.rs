@@ -140,7 +140,7 @@ impl Links {
 
 /// The state of a cluster network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "the variants are the vendor's names")]
+#[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum NetworkState {
     Up,
     Partitioned,
@@ -148,7 +148,7 @@ pub enum NetworkState {
 }
 
 impl NetworkState {
-    /// The vendor's name.
+    /// Microsoft's name.
     pub fn name(self) -> &'static str {
         match self {
             NetworkState::Up => "Up",

@@ -19,6 +19,7 @@ use crate::output::write_json;
 use crate::reference::coverage::Source;
 use crate::reference::messages::{entries, find::find};
 use crate::render;
+use crate::render::layout::Layout;
 
 /// What is to be explained.
 #[derive(Debug, clap::Args)]
@@ -89,7 +90,7 @@ fn messages(query: String, format: Format, io: &mut Io<'_>) -> Result<Exit, Erro
     let found = find(&query);
     match format {
         Format::Json => write_json(&ExplainV1::matches(&query, found.iter().copied()), io.out)?,
-        Format::Text => render::message::render(&query, &found, io.out)?,
+        Format::Text => render::message::fitted(&query, &found, &mut Layout::of(io))?,
     }
     if found.is_empty() { Err(Error::NothingKnown { asked: query }) } else { Ok(Exit::Ok) }
 }
