@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::containers::shared::Shared;
 use crate::engine::step::step_into;
+pub use crate::history::overlaps::Overlap;
+use crate::history::overlaps::OverlapLog;
 use crate::history::record::{Record, RecordKind, Step};
 use crate::judge::{Judge, Judgement};
 use crate::model::assumptions::{Assumption, AssumptionSet};
@@ -39,6 +41,8 @@ pub struct Run {
     pub last: World,
     /// Whether the run was given up at [`step_limit`]; its verdict is then unknown.
     pub given_up: bool,
+    /// When both sides of a split had a role, by start.
+    pub overlaps: Vec<Overlap>,
 }
 
 /// An interruption of a resource that had been serving.
@@ -128,6 +132,7 @@ pub(crate) struct Playing<'a> {
     pub(crate) world: World,
     judge: Judge<'a>,
     service: ServiceLog,
+    overlaps: OverlapLog,
     trace: Vec<Record>,
     told: Step,
     assumptions: AssumptionSet,
@@ -141,6 +146,7 @@ impl<'a> Playing<'a> {
             judge: Judge::new(scenario, &world),
             service: ServiceLog::new(scenario, &world),
             trace: Vec::new(),
+            overlaps: OverlapLog::default(),
             told: Step::default(),
             assumptions: AssumptionSet::default(),
             steps_left: step_limit(world.resources.len()),
@@ -158,6 +164,7 @@ impl<'a> Playing<'a> {
         self.assumptions.extend(told.assumptions);
         self.judge.observe(&self.world, &told.records);
         self.service.observe(self.scenario, &self.world);
+        self.overlaps.observe(&self.scenario.estate, &self.world);
         self.trace.append(&mut told.records);
         true
     }
@@ -167,6 +174,7 @@ impl<'a> Playing<'a> {
             judgements: self.judge.conclude(&self.world),
             outages: self.service.conclude(),
             trace: self.trace,
+            overlaps: self.overlaps.conclude(),
             assumptions: self.assumptions.iter().collect(),
             last: self.world,
             given_up: self.steps_left == 0,

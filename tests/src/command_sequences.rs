@@ -296,7 +296,7 @@ fn what_is_wrong(said: &Said, format: &str) -> Option<String> {
                 .any(|start| line.starts_with(start));
         line.contains(|c: char| c.is_control() && c != '\t' || "\u{202e}\u{200b}\u{2028}".contains(c))
             || ["##[", "##vso[", "##teamcity["].iter().any(|command| line.contains(command))
-            || line.trim_start().starts_with("::") && !is_ours
+            || line.trim_start().strip_prefix("::").is_some_and(|rest| !rest.starts_with(": ")) && !is_ours
     };
     said.out.lines().chain(err.lines()).find(commands).map(|line| format!("{line:?} is a command"))
 }

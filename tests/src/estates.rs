@@ -303,8 +303,18 @@ fn script(nodes: usize, groups: usize, names: &[String], genes: &mut Genes<'_>) 
             16 => format!("do = \"drain\"\ntarget = \"{node}\"\nforce = {}", genes.one_in(2)),
             17 => format!("do = \"clock\"\ntime-of-day = \"{:02}:59:59.999\"", genes.below(24)),
             10 => format!("do = \"registry-edit\"\ntarget = \"{node}\"\nkey = '{KEY}'\ndata = 'C:\\x.xml'"),
-            18 => format!("do = \"network-cut\"\nbetween = [\"{node}\", \"{other}\"]"),
-            19 => format!("do = \"network-cut\"\ntarget = \"{node}\""),
+            18 => format!(
+                "do = \"network-cut\"\nbetween = [\"{node}\", \"{other}\"]{}",
+                genes.of(&["", "\nhow = \"one-way\"", "\nlasts = \"8s\""])
+            ),
+            19 if genes.below(4) == 0 => {
+                format!("do = \"service-kill\"\ntarget = \"ClusSvc\"\nnode = \"{node}\"")
+            }
+            19 => format!(
+                "do = \"{}\"\ntarget = \"{node}\"{}",
+                genes.of(&["network-cut", "node-hang"]),
+                genes.of(&["", "\nlasts = \"1s\"", "\nlasts = \"30s\""])
+            ),
             20 => "do = \"network-heal\"".to_owned(),
             21 => format!(
                 "do = \"node-start\"\ntarget = \"{node}\"\nhow = \"{}\"",

@@ -143,6 +143,7 @@ fn it_is_never_yes_where_a_role_stays_offline() {
         let Ok(json) = serde_json::from_str::<Value>(&said.out) else { continue };
         for (role, before) in json["before"]["groups"].as_object().unwrap() {
             if role != "Cluster Group"
+                && case.estate().contains(&format!("group = \"{role}\""))
                 && before["state"] == "Online"
                 && json["after"]["groups"][role]["state"] == "Offline"
             {
@@ -168,6 +169,10 @@ fn everyday_words_do_what_the_verbs_do() {
         ("stop Archive then start Archive", "offline Archive --then online Archive"),
         ("lose N1 N3", "node-power-off N1 N3"),
         ("failover N2", "drain N2"),
+        (
+            "pause N1 then set SQLG property=priority value=1000",
+            "pause N1 --then set SQLG property=priority value=1000",
+        ),
     ] {
         let [one, other] =
             [everyday, verbs].map(|words| ask(&format!("what-if FIXED {words} --format lines")));

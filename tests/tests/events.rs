@@ -33,7 +33,7 @@ fn logged(run: &Run, ids: &[u16]) -> Vec<(u16, usize)> {
 fn a_silent_node_is_warned_of_before_it_is_removed_by_every_survivor() {
     let run = played("m3w", &line("0s", "node-power-off", "target = \"N3\""));
     let warned = run.trace.iter().find(|record| record.events.iter().any(|event| event.id == 1650)).unwrap();
-    assert_eq!(warned.at.0, 3_000, "the third of five is more than 40 %");
+    assert_eq!(warned.at.0, 2_000, "the second of five is 40 %");
     assert_eq!(logged(&run, &[1650, 1135]), [(1650, 1), (1135, 1), (1135, 2)]);
 }
 
@@ -53,7 +53,11 @@ fn a_partition_without_quorum_logs_it_on_each_of_its_nodes() {
     let mut seen = logged(&run, &[1177, 1135, 1129]);
     seen.sort();
     let removed = [1, 2, 3].into_iter().flat_map(|node| [(1135, node), (1135, node)]);
-    let mut all: Vec<_> = [(1129, 1), (1177, 4), (1177, 5)].into_iter().chain(removed).collect();
+    let mut all: Vec<_> = [(1129, 1), (1177, 4), (1177, 5)]
+        .into_iter()
+        .chain(removed)
+        .chain([(1135, 4), (1135, 5)].repeat(3))
+        .collect();
     all.sort();
     assert_eq!(seen, all);
 }

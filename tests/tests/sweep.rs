@@ -276,7 +276,7 @@ fn twins_are_folded_and_said_to_be() {
         &format!("windows-server = \"2019\"\n{nodes}{groups}"),
         &["--format", "json", "--only", "nodes,resources"],
     ));
-    assert_eq!(found["folded"], 2 + 3, "N4 and N5 are as N3, G2 to G4 as G1: {found}");
+    assert_eq!(found["folded"], 2 * 2 + 3, "N4 and N5 are as N3, G2 to G4 as G1: {found}");
     let points = found["points_of_failure"].as_array().unwrap();
     assert!(points.iter().any(|point| point["fault"] == "fail r1" && point["alike"] == 4), "{found}");
 }
@@ -363,10 +363,10 @@ group = "G3"
     json(&said)["folded"].as_u64().unwrap()
 }
 
-/// A twin of the nodes is one fault less, that of the groups two.
+/// A twin of the nodes is two faults less, a lasting and a short one; so is that of the groups.
 #[test]
 fn whatever_tells_twins_apart_keeps_them_from_being_folded() {
-    assert_eq!(folded("", ""), 1 + 2);
+    assert_eq!(folded("", ""), 2 + 2);
     let nodes = [
         ("name = \"N4\"\n", "name = \"N4\"\nnode-weight = 0\n"),
         ("name = \"N4\"\n", "name = \"N4\"\nsite = \"far\"\n"),
@@ -396,17 +396,17 @@ fn whatever_tells_twins_apart_keeps_them_from_being_folded() {
         "group-start-delay = 500",
         "failover-period = 1",
     ] {
-        assert_eq!(folded("name = \"G2\"\n", &format!("name = \"G2\"\n{line}\n")), 1, "{line}");
+        assert_eq!(folded("name = \"G2\"\n", &format!("name = \"G2\"\n{line}\n")), 2, "{line}");
     }
     for line in ["restart-action = 1", "restart-threshold = 3", "online-time = \"7s\"", "state = \"Offline\""]
     {
-        assert_eq!(folded("name = \"b2\"\n", &format!("name = \"b2\"\n{line}\n")), 1, "{line}");
+        assert_eq!(folded("name = \"b2\"\n", &format!("name = \"b2\"\n{line}\n")), 2, "{line}");
     }
     assert_eq!(folded("name = \"b2\"\n", "name = \"b2\"\npossible-owners = [\"N1\", \"N2\", \"N3\"]\n"), 0);
-    assert_eq!(folded("depends-on = [\"a2\"]\n", ""), 1, "what depends on what");
+    assert_eq!(folded("depends-on = [\"a2\"]\n", ""), 2, "what depends on what");
     assert_eq!(
         folded("name = \"b2\"\ntype = \"Print Spooler\"", "name = \"b2\"\ntype = \"DHCP Service\""),
-        1
+        2
     );
-    assert_eq!(folded("group = \"G2\"\ndepends-on", "group = \"G2\"\nlocked = 1\ndepends-on"), 1);
+    assert_eq!(folded("group = \"G2\"\ndepends-on", "group = \"G2\"\nlocked = 1\ndepends-on"), 2);
 }

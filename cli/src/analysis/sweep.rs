@@ -57,7 +57,7 @@ pub(crate) fn under_assumptions(
         let text = patch(changed);
         let files = WithNewFile { files, name: PATCH, text: &text };
         let estate = check::check_patched(&files, path, PATCH).estate?;
-        let vocabulary = vocabulary::scenario(&estate, classes).ok()?;
+        let vocabulary = vocabulary::with_interruptions(&estate, classes).ok()?;
         let found = explore(&vocabulary, settings, stop);
         let knobs = found.knobs.iter().collect();
         Some(verdicts(&found, knobs)).filter(|_| !found.interrupted)

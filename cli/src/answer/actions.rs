@@ -2,6 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::network::Reach;
+use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::{
     Action, Fault, Request, RequestAction, ServiceTarget, Settable, StartKind, StopKind,
 };
@@ -27,6 +28,9 @@ pub(super) fn phrase(estate: &Estate, action: &Action) -> String {
         Action::NodeReboot(of) => format!("you restart {}", node(of)),
         Action::NetworkCut(cut) => format!("{} fails", connection(estate, cut)),
         Action::NetworkHeal(cut) => format!("{} is back", connection(estate, cut)),
+        Action::OneWayCut(cut) => format!("{} fails in one direction", connection(estate, cut)),
+        Action::ClusterServiceKill(of) => format!("the Cluster service crashes on {}", node(of)),
+        Action::Interruption { fault, lasts } => format!("{} for {}", phrase(estate, fault), lasts.spoken()),
         Action::Pause(of) => format!("you pause {}", node(of)),
         Action::Resume { node: of, .. } => format!("you resume {}", node(of)),
         Action::Drain { node: of, .. } => format!("you drain {}", node(of)),
@@ -68,6 +72,22 @@ pub(super) fn phrase(estate: &Estate, action: &Action) -> String {
         }
         _ => format!("you run `{}`", action.verb().info().name),
     }
+}
+
+/// The steps, where a fault and its end make one interruption.
+pub(super) fn paired(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
+    let mut actions = Vec::new();
+    while let [(from, first), rest @ ..] = steps {
+        steps = rest;
+        actions.push(match rest {
+            [(to, second), rest @ ..] if first.end().as_ref() == Some(second) => {
+                steps = rest;
+                Action::Interruption { fault: Box::new((*first).clone()), lasts: to.since(*from) }
+            }
+            _ => (*first).clone(),
+        });
+    }
+    actions
 }
 
 /// Several in a row. A drain, a restart and a resume of one node are a patch.
@@ -154,6 +174,7 @@ fn fault(estate: &Estate, fault: Fault) -> String {
         Fault::DiskPathLoss { disk, node: None } => format!("all nodes lose {}", resource(disk)),
         Fault::DiskCorrupt(disk) => format!("{} is damaged", resource(disk)),
         Fault::IpConflict(address) => format!("{} has an address conflict", resource(address)),
+        Fault::NodeHang(node) => format!("{} stands still", wording::node(estate, node)),
         Fault::DnsLoss => "DNS fails".to_owned(),
         Fault::AdLoss => "no domain controller answers".to_owned(),
     }

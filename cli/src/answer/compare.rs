@@ -14,7 +14,10 @@ const ROWS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
-    ("SSIS is up without msdb, per SQL Server restart", "SSIS is less often online while its msdb is down"),
+    (
+        "SSIS is up without msdb, per SQL Server restart",
+        "users spend less time with an SSIS that has lost its msdb",
+    ),
     ("SSIS is offline when it moves", "SSIS moves faster"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::clients::{self, Answer as ClientAnswer};
 use callboard_sim::due::{self, Due};
 use callboard_sim::event::Event;
-use callboard_sim::impact::{self, Aftermath, RoleImpact};
+use callboard_sim::impact::{self, Aftermath, Risk, RoleImpact};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
@@ -18,7 +18,7 @@ use callboard_sim::ssis;
 use callboard_sim::world::World;
 
 use super::wording::{self, node, resource, role};
-use super::{actions, obstacles, risks, standing, timeline};
+use super::{actions, membership, obstacles, risks, standing, timeline};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
@@ -67,6 +67,7 @@ impl Simulated<'_> {
             harm: Harm::default(),
         };
         // The worst first: the first effect completes the first sentence.
+        draft.effects.extend(membership::coin_toss(self, &mut draft.answer, &mut draft.harm));
         draft.add_lost_roles();
         draft.add_wrong_configurations();
         draft.add_refusals();
@@ -74,6 +75,8 @@ impl Simulated<'_> {
         draft.add_interruptions();
         draft.add_requests();
         draft.add_risks();
+        membership::add_overlaps(self, &mut draft.answer);
+        membership::add_unknown_checks(self, &mut draft.answer);
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
@@ -307,13 +310,19 @@ impl Draft<'_> {
     }
 
     fn add_risks(&mut self) {
-        let (estate, found) = (self.of.estate(), &self.of.aftermath.risks);
+        // A failure that was asked about is no further one.
+        let is_further =
+            |risk: &&Risk| risk.lasts || self.of.steps.iter().all(|(_, action)| **action != risk.fault);
+        let (estate, found) = (
+            self.of.estate(),
+            &self.of.aftermath.risks.iter().filter(is_further).cloned().collect::<Vec<_>>(),
+        );
         let needs_repair = |(_, action): &(_, &Action)| {
             !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
         };
         let until =
             if self.of.steps.iter().any(needs_repair) { "Until that is repaired" } else { "Afterwards" };
-        self.harm.at_risk = !found.is_empty();
+        self.harm.at_risk |= !found.is_empty();
         self.answer.risks = found.iter().map(|risk| risks::data(estate, risk)).collect();
         self.answer.sentences.splice(1..1, risks::sentences(estate, found, until));
     }
@@ -423,12 +432,9 @@ impl Draft<'_> {
     fn finish(self) -> (AnswerV1, Harm) {
         let Draft { of, mut answer, effects, harm, .. } = self;
         // A request changes nothing, and its answer says what was asked.
-        let causes: Vec<&Action> = of
-            .steps
-            .iter()
-            .map(|(_, action)| *action)
-            .filter(|action| !matches!(action, Action::Client { .. }))
-            .collect();
+        let steps = actions::paired(&of.steps);
+        let causes: Vec<&Action> =
+            steps.iter().filter(|action| !matches!(action, Action::Client { .. })).collect();
         let condition = if causes.is_empty() {
             "As the cluster is set up".to_owned()
         } else {

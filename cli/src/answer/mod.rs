@@ -7,6 +7,7 @@ pub(crate) mod explain;
 pub(crate) mod findings;
 pub(crate) mod hops;
 mod impact;
+mod membership;
 mod obstacles;
 mod risks;
 pub(crate) mod runs;

@@ -3,6 +3,7 @@
 use callboard_sim::impact::{self, RoleImpact};
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::Action;
 use callboard_sim::record::RecordKind;
 use callboard_sim::why;
@@ -158,7 +159,28 @@ pub(super) fn of_role(of: &Simulated<'_>, hit: &RoleImpact) -> (String, String) 
         .map(|one| resource(estate, *one))
         .collect();
     if let Some(failure) = last_failure(of, hit.role).filter(|_| !failed.is_empty()) {
-        return (failure, format!("Repair {}, then bring {name} online.", list(failed, "and")));
+        let owner = world.groups[hit.role].owner;
+        let is_foreign = |one: &ResourceId| matches!(estate.resources[*one].kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(owner));
+        if !gone.is_empty()
+            && members
+                .iter()
+                .any(|one| is_foreign(one) && world.resources[*one].state == ResourceState::Failed)
+        {
+            return (
+                format!(
+                    "a role can't run on {} without an address in that node's subnet",
+                    node(estate, owner)
+                ),
+                format!(
+                    "Bring {} back. To prevent this, give each role an address in every subnet.",
+                    nodes(estate, gone)
+                ),
+            );
+        }
+        return (
+            failure,
+            format!("Remove what makes {} fail, then bring {name} online.", list(failed, "and")),
+        );
     }
     let subjects = [Subject::Resource(hit.resources[0]), Subject::Group(hit.role)];
     let why = subjects

@@ -33,7 +33,7 @@ pub(super) fn sentences(estate: &Estate, risks: &[Risk], until: &str) -> Vec<Str
             if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
         format!(
             "{when}, {} must not fail{again}: {}.",
-            list(risks.iter().map(|risk| part(estate, &risk.fault)), "and"),
+            list(risks.iter().map(|risk| part(estate, &risk.fault)).collect::<BTreeSet<_>>(), "and"),
             cost(estate, &risks)
         )
     };

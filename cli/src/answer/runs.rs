@@ -87,10 +87,16 @@ fn failures(outcome: &Outcome) -> Vec<String> {
             Some(("final", state)) => format!("that {state} at the end"),
             Some(("by", state)) => format!("that {state}"),
             Some(("never", state)) => format!("that at no time {state}"),
-            Some(("validate", "no error that is not expected")) => "no other errors".to_owned(),
+            Some(("validate", "no error that is not expected")) => {
+                "that `validate` finds no errors beyond those it lists".to_owned()
+            }
             _ => format!("`{}`", judgement.text),
         };
-        states(&format!("{}{line} expects {expected}. Found: {}", outcome.path, judgement.detail))
+        states(&format!(
+            "{}{line} expects {expected}. Found: {}",
+            outcome.path,
+            judgement.detail.trim_start_matches("at the end: ")
+        ))
     };
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }

@@ -125,7 +125,9 @@ fn estimate(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -
 }
 
 fn basis(path: &str) -> String {
-    format!("Simulated from the failure rates in {path}, not measured. Planned work is not included.")
+    format!(
+        "Simulated from the failure rates in {path}, not measured. Planned work, and faults without a rate, are not included."
+    )
 }
 
 fn failure(failure: Option<&str>) -> String {

@@ -16,7 +16,7 @@ use super::wording::{self, role};
 use crate::analysis::sweep::SweepResult;
 use crate::output::answer::{AnswerV1, TableV1};
 use crate::output::sweep::SweepV1;
-use crate::text::phrases::{agree, duration, list};
+use crate::text::phrases::{agree, argument, duration, list};
 use crate::text::plural;
 
 const MOST_ROWS: usize = 12;
@@ -63,8 +63,17 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
     answer.table = TableV1::of(&["IF", "ROLES", "RESULT"], rows(swept, &hits), MOST_ROWS);
     if let Some(worst) = hits.first().filter(|hit| !matches!(hit.cost, Cost::Outage(_))) {
         answer.to_do.push(format!(
-            "Start with the first row: `callboard what-if` says why, for the fault `{}`.",
-            written::line(estate, worst.fault)
+            "Start with the first row: callboard what-if {} {}",
+            argument(&swept.path),
+            written::words(estate, worst.fault)
+                .into_iter()
+                .map(|(key, value)| argument(&if ["do", "target"].contains(&key) {
+                    value
+                } else {
+                    format!("{key}={value}")
+                }))
+                .collect::<Vec<_>>()
+                .join(" ")
         ));
     }
     answer.assumed = swept.found.knobs.iter().map(|one| wording::assumption(estate, one)).collect();
@@ -168,7 +177,10 @@ fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {
                 .to_do
                 .push("To test recovery times and double faults, add [[promise]] to the estate.".to_owned());
         }
-        0 => format!("{} of {all} kept{open}.", count(Some(true))),
+        0 => format!(
+            "{} of {all} in the file kept{open}; each covers only the faults that it names.",
+            count(Some(true))
+        ),
         broken => format!("{broken} of {all} {} broken{open}:", agree(broken, "is", "are")),
     });
     for (broken, example) in swept.found.broken.iter().zip(&swept.examples) {

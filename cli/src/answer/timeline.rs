@@ -28,7 +28,7 @@ fn text(of: &Simulated<'_>, roles: &[RoleImpact], record: &Record) -> Option<Str
     let is_missed = |one| roles.iter().any(|hit| hit.resources.contains(&one));
     Some(match record.what {
         RecordKind::NodeUnreachable { node: silent } => {
-            format!("{} gets no heartbeats from {}", node(estate, record.node?), node(estate, silent))
+            format!("{} loses contact with {}", node(estate, record.node?), node(estate, silent))
         }
         RecordKind::WitnessTaken => {
             format!("{} wins the witness and keeps quorum", node(estate, record.node?))

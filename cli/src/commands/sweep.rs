@@ -201,11 +201,12 @@ fn promised_faults(estate: &Estate) -> usize {
 }
 
 fn vocabulary(estate: &Estate, classes: &[FaultClass], path: &str) -> Result<Scenario, Error> {
-    let scenario = vocabulary::scenario(estate, classes).map_err(|TooMany(count)| Error::TooMany {
-        name: path.to_owned(),
-        found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
-        help: "choose some with --only",
-    })?;
+    let scenario =
+        vocabulary::with_interruptions(estate, classes).map_err(|TooMany(count)| Error::TooMany {
+            name: path.to_owned(),
+            found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
+            help: "choose some with --only",
+        })?;
     if scenario.script.is_empty() {
         return Err(Error::NothingFound { name: path.to_owned(), what: "fault of these classes" });
     }

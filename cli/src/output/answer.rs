@@ -19,6 +19,9 @@ pub struct AnswerV1 {
     /// The failures that would cost a role meanwhile, and would not have before.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub risks: Vec<RiskV1>,
+    /// Whether a coin toss for a vote decides that the cluster runs at the end.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_coin_toss: bool,
     /// A table or a timeline.
     pub table: TableV1,
     /// What to do, the most important first.

@@ -10,6 +10,7 @@ pub mod graded;
 pub mod hops;
 mod json;
 pub mod lesson;
+pub mod overlaps;
 pub mod placement;
 pub mod runs;
 pub mod sample;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::overlaps::OverlapV1;
 use crate::analysis::outcome::{Course, Outcome};
 use callboard_sim::clients::Answer;
 use callboard_sim::judge::Judgement;
@@ -74,6 +75,9 @@ pub struct RunV1<'a> {
     /// What the scenario teaches.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<&'a str>,
+    /// When both sides of a split had a role.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub overlaps: Vec<OverlapV1>,
 }
 
 /// An expectation.
@@ -246,6 +250,7 @@ impl<'a> RunV1<'a> {
         RunV1 {
             last: StatusV1::of(scenario.in_force(run.last.estate), &run.last),
             clients: run.trace.iter().filter_map(|record| client(estate, record)).collect(),
+            overlaps: run.overlaps.iter().map(|overlap| OverlapV1::of(estate, overlap)).collect(),
             outages: run
                 .outages
                 .iter()

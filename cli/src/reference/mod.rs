@@ -4,6 +4,7 @@
 pub mod coverage;
 pub mod fidelity;
 pub mod messages;
+mod observed;
 pub mod source_page;
 
 /// What a reader must know to adapt printed commands.

@@ -112,6 +112,21 @@ pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Re
             outage.from.spoken()
         )?;
     }
+    for overlap in &run.overlaps {
+        let (role, node) = (
+            printable(&estate.groups[overlap.role].name),
+            printable(&estate.cluster.nodes[overlap.node].name),
+        );
+        let online = overlap
+            .online_from
+            .map_or(String::new(), |from| format!("; online on both sides from {}", from.spoken()));
+        writeln!(
+            out,
+            "  split   {role} also runs on {node} from {} to {}{online}",
+            overlap.from.spoken(),
+            overlap.to.map_or("the end".to_owned(), |to| to.spoken())
+        )?;
+    }
     for (record, package, since) in run.lost_work() {
         let package = printable(&estate.packages[package]);
         writeln!(

@@ -3,6 +3,7 @@
 use crate::decisions::affinity::{parted, separated};
 use crate::decisions::eligibility::Eligibility;
 pub use crate::decisions::eligibility::{Exclusion, possible_owners};
+use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::version::WindowsVersion;
@@ -76,7 +77,10 @@ fn walk(
 ) -> CandidateOrder {
     let owner = world.groups[group].owner;
     if estate.groups[group].core {
-        let order = next_node_ids(estate, owner);
+        let mut order = next_node_ids(estate, owner);
+        if estate.assumptions.is(Assumption::CoreGroupNext, "previous-node-id") {
+            order.reverse();
+        }
         return CandidateOrder { order, random: false, rules: &["wsfc:W-Q-25"], cold: false };
     }
     let list = node_list(estate, group, among);

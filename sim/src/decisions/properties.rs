@@ -1,5 +1,7 @@
 //! `Always` properties: what no state of any run may violate. A violation is a bug of ours.
 
+use super::quiescence::{self, Quiescence};
+use super::quorum;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::event::Event;
@@ -22,6 +24,10 @@ pub const ALWAYS: &[Property] = &[
     Property {
         name: "a member that cannot reach another is about to remove it from cluster membership",
         violations: missed_for_ever,
+    },
+    Property {
+        name: "a stable cluster holds a majority of the votes in force",
+        violations: stable_without_majority,
     },
     Property { name: "a pending resource has a scheduled event", violations: pending_without_timer },
     Property {
@@ -67,6 +73,15 @@ fn view_without_votes(_: &Estate, world: &World) -> Vec<String> {
     }
 }
 
+fn stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
+    let held = world.votes.held_by(world.view, quorum::holds_witness(estate, world, world.view));
+    let runs = !world.forced && !world.working_members().difference(world.links.frozen).is_empty();
+    match runs && held < world.votes.needed() && quiescence::of(world) < Quiescence::UnderWay {
+        true => vec![format!("{held} of {} votes", world.votes.total())],
+        false => Vec::new(),
+    }
+}
+
 fn everyone_hears(world: &World) -> bool {
     world.view.iter().all(|node| world.missed(node).intersection(world.view).is_empty())
 }
@@ -101,6 +116,8 @@ fn misjudged_nodes(estate: &Estate, world: &World) -> Vec<String> {
 
 fn stray_services(estate: &Estate, world: &World) -> Vec<String> {
     let stray = |service: &ServiceId| match world.services[*service].and_then(|running| running.by) {
+        // The side that has lost keeps its services until it knows.
+        Some(_) if !world.nodes[estate.services[*service].node].stale_roles.is_empty() => false,
         Some(resource) => {
             world.owner_of(estate, resource) != estate.services[*service].node
                 || !is_active(world.resources[resource].state)

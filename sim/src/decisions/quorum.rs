@@ -1,24 +1,53 @@
 //! Counting votes (`wsfc.md` section 4). Pure decisions.
 
 use crate::model::assumptions::Assumption;
+use crate::model::cluster::WitnessKind;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::time::Millis;
 use crate::world::{Partition, ResourceState, Votes, World};
 
 /// Whether the witness may vote at all: configured, reachable, neither failed nor taken offline by an operator.
 pub fn witness_usable(estate: &Estate, world: &World) -> bool {
     estate.cluster.witness.is_some_and(|witness| {
         let resource = &world.resources[witness.resource];
-        world.witness_reachable && resource.wanted && resource.state != ResourceState::Failed
+        resource.wanted
+            && resource.state != ResourceState::Failed
+            && reach_witness(estate, world, estate.cluster.all_nodes())
     })
 }
 
 /// Whether another node may win arbitration for the witness, whatever state its resource was left in.
 fn may_be_won(estate: &Estate, world: &World) -> bool {
-    estate
-        .cluster
-        .witness
-        .is_some_and(|witness| world.witness_reachable && world.resources[witness.resource].wanted)
+    estate.cluster.witness.is_some_and(|witness| {
+        world.resources[witness.resource].wanted && reach_witness(estate, world, estate.cluster.all_nodes())
+    })
+}
+
+/// Whether one of some nodes can use the witness: a disk over its path, a share or the cloud over the network.
+pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> bool {
+    let Some(witness) = estate.cluster.witness.filter(|_| world.witness_reachable) else { return false };
+    let faults = &world.resources[witness.resource].faults;
+    match witness.kind {
+        WitnessKind::Disk => {
+            !faults.corrupt && !nodes.difference(faults.no_path).difference(world.links.frozen).is_empty()
+        }
+        _ => nodes.iter().any(|node| !world.nodes[node].cut_off),
+    }
+}
+
+/// How often a failed witness is tried again, if at all. WitnessRestartInterval is documented for a file share only
+/// (`wsfc:W-Q-20`).
+pub(crate) fn witness_retry(estate: &Estate) -> Option<Millis> {
+    let witness = estate.cluster.witness?;
+    match witness.kind == WitnessKind::FileShare
+        || estate.assumptions.is(Assumption::WitnessRetry, "interval")
+    {
+        true => Some(estate.cluster.witness_restart_interval),
+        false => {
+            estate.resources[witness.resource].retry_period_on_failure.map(|period| period.max(Millis(1)))
+        }
+    }
 }
 
 /// Whether the members hold the witness: its group's owner is one of them (`wsfc:W-Q-15`).
@@ -59,7 +88,7 @@ pub fn weigh(estate: &Estate, world: &World, members: NodeSet) -> VoteAssignment
     if !by_count && cluster.witness.is_some() {
         return settled(Votes { nodes: voters, witness: true });
     }
-    if witness_usable(estate, world) {
+    if witness_usable(estate, world) && reach_witness(estate, world, members) {
         let votes = Votes { nodes: voters, witness: voters.len().is_multiple_of(2) };
         return settled(floor_of_three(estate, world, votes));
     }
@@ -159,7 +188,9 @@ impl WitnessStanding {
     /// As it stands in a world.
     pub fn of(estate: &Estate, world: &World) -> Self {
         let witness = estate.cluster.witness.filter(|_| witness_usable(estate, world));
-        let holder = witness.map(|witness| world.owner_of(estate, witness.resource));
+        let holder = witness
+            .map(|witness| world.owner_of(estate, witness.resource))
+            .filter(|owner| reach_witness(estate, world, NodeSet::of(*owner)));
         WitnessStanding { holder, may_be_won: may_be_won(estate, world) }
     }
 

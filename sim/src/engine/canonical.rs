@@ -5,6 +5,7 @@
 
 use crate::containers::sparse::Sparse;
 use crate::decisions::polls;
+use crate::decisions::quorum;
 use crate::engine::membership::quarantine::COUNTED_OVER;
 use crate::model::estate::Estate;
 use crate::model::group::FailbackWindow;
@@ -76,7 +77,7 @@ pub(crate) fn without_old_losses(node: &NodeWorld, now: SimTime) -> NodeWorld {
 
 /// When the witness was lost: what matters is when it is tried next.
 pub(crate) fn witness_lost_at(estate: &Estate, world: &World) -> Option<SimTime> {
-    let interval = estate.cluster.witness_restart_interval;
+    let interval = quorum::witness_retry(estate).unwrap_or_default();
     world.witness_lost_at.map(|at| NOW - Millis(world.since(at).0 % interval.0.max(1)))
 }
 

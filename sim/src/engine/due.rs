@@ -28,11 +28,15 @@ fn object(estate: &Estate, world: &World, event: Event) -> Object {
     match event {
         Event::ScenarioStarted
         | Event::ScriptStepDue(_)
+        | Event::VotesDue
+        | Event::InterruptionEnded(_)
         | Event::WitnessRetryDue
         | Event::WitnessArbitrated(_)
         | Event::RegroupSettled(_)
         | Event::GroupSetReady(_) => Object::Cluster,
         Event::HeartbeatsMissed(_, node)
+        | Event::HeartbeatsMissedOneWay(_, node)
+        | Event::ClusterServiceRestartDue(node)
         | Event::HeartbeatsLate(_, node)
         | Event::ClusterServiceHangSeen(node)
         | Event::RepliesTimedOut(node)
@@ -52,6 +56,8 @@ fn object(estate: &Estate, world: &World, event: Event) -> Object {
         | Event::PendingExpired(resource)
         | Event::CallDeadlocked(resource)
         | Event::HealthCheckDue(resource)
+        | Event::LeaseExpired(resource)
+        | Event::TerminateEnded(resource)
         | Event::RestartDue(resource)
         | Event::RetryDue(resource) => Object::Resource(resource),
         Event::ServiceRecoveryDue(service) => Object::Service(service),
@@ -68,7 +74,9 @@ pub fn text(estate: &Estate, due: &Due) -> String {
     let name = object_name(estate, due.object);
     match due.event {
         Event::ScenarioStarted | Event::ScriptStepDue(_) => "the next step of the script runs".to_owned(),
-        Event::HeartbeatsMissed(..) => format!("{name} reaches the threshold of missed heartbeats"),
+        Event::HeartbeatsMissed(..) | Event::HeartbeatsMissedOneWay(..) => {
+            format!("{name} reaches the threshold of missed heartbeats")
+        }
         Event::HeartbeatsLate(..) => format!("the cluster logs missed heartbeats from {name}"),
         Event::RegroupSettled(_) => "the nodes agree on the new cluster membership".to_owned(),
         Event::WitnessArbitrated(_) => "arbitration for the witness ends".to_owned(),
@@ -98,6 +106,11 @@ pub fn text(estate: &Estate, due: &Due) -> String {
         Event::RetryDue(_) => format!("the cluster tries again to bring {name} online"),
         Event::ServiceRecoveryDue(_) => format!("the Service Control Manager restarts {name}"),
         Event::CheckpointSaveDue(_) => format!("the cluster saves a registry checkpoint of {name}"),
+        Event::ClusterServiceRestartDue(_) => format!("Windows restarts the Cluster service on {name}"),
+        Event::VotesDue => "the nodes adjust their votes".to_owned(),
+        Event::LeaseExpired(_) => format!("the lease of {name} expires"),
+        Event::TerminateEnded(_) => format!("the cluster stops waiting for {name}"),
+        Event::InterruptionEnded(_) => "the interruption ends".to_owned(),
         Event::PackageFinished(_) => format!("package {name} ends"),
     }
 }
@@ -105,7 +118,7 @@ pub fn text(estate: &Estate, due: &Due) -> String {
 /// The rules that set the moment.
 pub fn rules(event: Event) -> &'static [&'static str] {
     match event {
-        Event::HeartbeatsMissed(..) => &["wsfc:W-HB-01", "wsfc:W-HB-02"],
+        Event::HeartbeatsMissed(..) | Event::HeartbeatsMissedOneWay(..) => &["wsfc:W-HB-01", "wsfc:W-HB-02"],
         Event::HeartbeatsLate(..) => &["wsfc:W-HB-04"],
         Event::WitnessArbitrated(_) => &["wsfc:W-RG-07"],
         Event::ClusterServiceHangSeen(_) => &["wsfc:W-NODE-12"],
@@ -125,7 +138,12 @@ pub fn rules(event: Event) -> &'static [&'static str] {
         Event::RetryDue(_) => &["wsfc:W-RST-09"],
         Event::ServiceRecoveryDue(_) => &["wsfc:W-GS-08"],
         Event::CheckpointSaveDue(_) => &["wsfc:W-CHK-02"],
-        Event::ScenarioStarted
+        Event::ClusterServiceRestartDue(_) => &["observed:O-015"],
+        Event::VotesDue => &["wsfc:W-Q-11"],
+        Event::LeaseExpired(_) => &["observed:O-026"],
+        Event::TerminateEnded(_) => &["observed:O-036"],
+        Event::InterruptionEnded(_)
+        | Event::ScenarioStarted
         | Event::ScriptStepDue(_)
         | Event::RegroupSettled(_)
         | Event::NetworkNoticed(_)

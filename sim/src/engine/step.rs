@@ -4,11 +4,12 @@ use crate::engine::context::{News, StepContext};
 use crate::engine::groups;
 use crate::engine::groups::{drain, failback, failover, group_sets, moves, start_order};
 use crate::engine::membership::{
-    forming, hangs, heartbeats, isolation, joining, network, nodes, quarantine, regroup, votes, witness,
+    arbitration, cluster_service, forced, forming, hangs, heartbeats, isolation, joining, network, nodes,
+    quarantine, regroup, votes, witness,
 };
-use crate::engine::operator::{orders, script};
+use crate::engine::operator::{orders, script, settings};
 use crate::engine::resources::{
-    checkpoints, health, monitors, offline, online, packages, pending, restart, services,
+    checkpoints, health, lease, monitors, offline, online, packages, pending, restart, services,
 };
 pub use crate::history::record::Step;
 use crate::model::scenario::Scenario;
@@ -70,6 +71,7 @@ fn play(scenario: &Scenario, world: &mut World, choices: &mut impl Choices, told
     let mut cx = StepContext::new(scenario, world, choices, told);
     handle(&mut cx, event);
     hear(&mut cx);
+    forced::check_unaware(&mut cx);
     regroup::keep_going(&mut cx);
     hear(&mut cx);
     cx.note_settled();
@@ -88,6 +90,9 @@ fn hear(cx: &mut StepContext<'_>) {
             News::GroupDown(group) => moves::on_group_down(cx, group),
             News::RestartsUsedUp(resource) => failover::fail_over(cx, resource),
             News::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
+            News::PeersFellSilent => heartbeats::await_the_silent(cx),
+            News::WitnessFailed => votes::on_witness_failed(cx),
+            News::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
             News::NodeEmpty(node) => nodes::leave(cx, node),
         }
     }
@@ -103,7 +108,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::HeartbeatsMissed(observer, node) => heartbeats::on_heartbeats_missed(cx, observer, node),
         Event::HeartbeatsLate(observer, node) => heartbeats::on_heartbeats_late(cx, observer, node),
         Event::RegroupSettled(leader) => regroup::on_regroup_settled(cx, leader),
-        Event::WitnessArbitrated(leader) => regroup::on_witness_arbitrated(cx, leader),
+        Event::WitnessArbitrated(leader) => arbitration::on_witness_arbitrated(cx, leader),
         Event::NetworkNoticed(network) => network::on_network_noticed(cx, network),
         Event::ClusterServiceHangSeen(node) => hangs::on_hang_seen(cx, node),
         Event::RepliesTimedOut(node) => hangs::on_replies_timed_out(cx, node),
@@ -128,6 +133,12 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::RetryDue(resource) => restart::on_retry_due(cx, resource),
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
+        Event::HeartbeatsMissedOneWay(observer, node) => heartbeats::notice_living(cx, &[(observer, node)]),
+        Event::ClusterServiceRestartDue(node) => cluster_service::start(cx, node),
+        Event::VotesDue => votes::recount(cx, Reason::WitnessChanged),
+        Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
+        Event::TerminateEnded(resource) => lease::on_terminate_ended(cx, resource),
+        Event::InterruptionEnded(line) => script::on_interruption_ended(cx, line),
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
 }

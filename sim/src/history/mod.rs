@@ -1,5 +1,6 @@
 //! What happened, why, and what Windows would log.
 
+pub(crate) mod overlaps;
 pub mod record;
 pub mod telling;
 pub mod windows_events;

@@ -491,6 +491,13 @@ pub enum RecordKind {
         /// Since midnight.
         time_of_day: Millis,
     },
+    /// Members that have no majority, or none yet, dropped others that still run.
+    PeersDropped {
+        /// Who was dropped.
+        nodes: NodeSet,
+        /// By whom.
+        by: NodeSet,
+    },
 }
 
 /// The same as [`RecordKind`], for programs that know it by this name.

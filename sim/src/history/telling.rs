@@ -228,6 +228,9 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::NoNetwork { node, .. } => {
             plain("no-network", Object::Node(*node), "{object} cannot be a cluster member: {reason}")
         }
+        RecordKind::PeersDropped { nodes, by } => {
+            plain("peers-dropped", Object::Between(*by, *nodes), "membership splits into {object}: {reason}")
+        }
         RecordKind::NodePruned { node } => {
             plain("node-pruned", Object::Node(*node), "{object} is removed from the cluster: {reason}")
         }

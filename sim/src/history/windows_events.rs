@@ -40,6 +40,9 @@ pub(crate) fn of(
         RecordKind::NodeStateChanged { .. } => {
             because(Removed).iter().flat_map(|id| everywhere(*id)).collect()
         }
+        RecordKind::ClusterServiceStopped { .. } if *reason == Reason::ClusterServiceEnded => {
+            here(SCM, &[7031])
+        }
         RecordKind::ClusterServiceStopped { .. } => here(CLUSTER, &[1063]),
         RecordKind::NetworkStateChanged { to, .. } => match to {
             NetworkState::Up => here(CLUSTER, &[1128]),
@@ -47,6 +50,11 @@ pub(crate) fn of(
             NetworkState::Down => here(CLUSTER, &[1130]),
         },
         RecordKind::NoNetwork { at_start, .. } => here(CLUSTER, &[if *at_start { 1553 } else { 1554 }]),
+        RecordKind::PeersDropped { nodes, by } => nodes
+            .iter()
+            .flat_map(|_| by.iter())
+            .map(|node| WindowsEvent { source: CLUSTER, id: 1135, node })
+            .collect(),
         RecordKind::NodePruned { .. } => here(CLUSTER, &[1006]),
         RecordKind::AddressLeftOffline { .. } => here(CLUSTER, &[1045]),
         RecordKind::ClusterServiceHung { action: HangRecoveryAction::Nothing, .. } => Vec::new(),
@@ -69,7 +77,13 @@ pub(crate) fn of(
             here(CLUSTER, &[because(ShareNotWon), &[1177]].concat())
         }
         RecordKind::QuorumLost { .. } => here(CLUSTER, &[1177]),
-        RecordKind::WitnessReachable { reachable: false } => here(CLUSTER, &[1562]),
+        RecordKind::WitnessReachable { reachable: false } => {
+            match estate.cluster.witness.map(|witness| witness.kind) {
+                Some(WitnessKind::FileShare) => here(CLUSTER, &[1562]),
+                Some(WitnessKind::Cloud) => here(CLUSTER, &[1658]),
+                _ => Vec::new(),
+            }
+        }
         RecordKind::ResourceStateChanged { from, to: ResourceState::Failed, .. } => {
             let started = *from == ResourceState::OnlinePending;
             let not_started = if started { because(NotStarted) } else { &[] };
@@ -109,14 +123,14 @@ pub(crate) fn of(
         RecordKind::Refused { .. } => here(CLUSTER, because(Refused)),
         RecordKind::FailoverRefused { .. } => here(CLUSTER, &[1254, 1205]),
         RecordKind::RestartsExhausted { .. } if reason.is_policy() => here(CLUSTER, &[1638]),
-        RecordKind::ServiceStarted { service }
-            if estate.is_ssis(*service) && *reason != Reason::AdoptedRunning =>
-        {
-            ssis(&[256, 257])
+        RecordKind::ServiceStarted { .. } if *reason == Reason::AdoptedRunning => Vec::new(),
+        RecordKind::ServiceStarted { service } if estate.is_ssis(*service) => {
+            [ssis(&[256, 257]), here(SCM, &[7036])].concat()
         }
+        RecordKind::ServiceStarted { .. } => here(SCM, &[7036]),
         RecordKind::ServiceStopped { .. } if *reason == Reason::MachineStopped => Vec::new(),
         RecordKind::ServiceStopped { service } => match because(ServiceStopped) {
-            [] if estate.is_ssis(*service) => ssis(&[258, 259]),
+            [] if estate.is_ssis(*service) => [ssis(&[258, 259]), here(SCM, &[7036])].concat(),
             [] => here(SCM, &[7036]),
             events => here(SCM, events),
         },

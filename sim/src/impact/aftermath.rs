@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::coin_toss::{self, Tosses};
 use super::next_failure::{self, Risk};
 use super::roles::{is_used, wrong_configurations};
 use crate::chain::{Chain, ChainOutcome};
@@ -10,11 +11,13 @@ use crate::engine::step::step_into;
 use crate::history::record::{Detail, Step};
 use crate::judge::Judgement;
 use crate::judge::promise::PromiseWatch;
+use crate::model::ids::NodeSet;
 use crate::model::ids::{NodeId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Run, step_limit};
 use crate::world::World;
+use crate::world::choices::Stated;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
@@ -32,6 +35,10 @@ pub struct Aftermath {
     pub back_later: BTreeMap<ResourceId, SimTime>,
     /// What must not fail meanwhile.
     pub risks: Vec<Risk>,
+    /// Whether it depends on a coin toss for a vote that the cluster runs at the end.
+    pub by_coin_toss: bool,
+    /// The nodes that stop being members at some time.
+    lost: NodeSet,
 }
 
 impl Aftermath {
@@ -40,9 +47,9 @@ impl Aftermath {
     pub fn of_chain(chain: &mut Chain, played: &ChainOutcome, choices: &mut impl Choices) -> Aftermath {
         let script = chain.script(&played.starts);
         let lent = (std::mem::replace(&mut chain.scenario.script, script), chain.scenario.horizon);
-        let (mut aftermath, states) = Aftermath::of(&mut chain.scenario, &played.run, choices);
-        if let [before, later @ ..] = states.as_slice() {
-            aftermath.risks = next_failure::risks(&mut chain.scenario, before, later);
+        let (mut aftermath, outcomes) = Aftermath::of(&mut chain.scenario, &played.run, choices);
+        for (before, later) in outcomes.iter().filter_map(|states| states.split_first()) {
+            next_failure::add_risks(&mut aftermath.risks, &mut chain.scenario, before, later);
         }
         (chain.scenario.script, chain.scenario.horizon) = lent;
         aftermath
@@ -54,13 +61,29 @@ impl Aftermath {
         Aftermath::of(&mut scenario.clone(), run, choices).0
     }
 
-    fn of(scenario: &mut Scenario, run: &Run, choices: &mut impl Choices) -> (Aftermath, Vec<World>) {
+    /// With the states of the run, and those of the other outcomes of its coin tosses.
+    fn of(scenario: &mut Scenario, run: &Run, choices: &mut impl Choices) -> (Aftermath, Vec<Vec<World>>) {
         let mut aftermath = Aftermath::default();
         if run.given_up {
             return (aftermath, Vec::new());
         }
         scenario.horizon = run.last.now;
-        let states = aftermath.replay(scenario, choices);
+        let mut tosses = Tosses::of(choices);
+        let mut states = vec![aftermath.replay(scenario, &mut tosses)];
+        let deciding = tosses
+            .otherwise
+            .iter()
+            .filter(|(voters, _)| coin_toss::may_decide(*voters, aftermath.lost.len() as usize));
+        states.extend(
+            deciding.map(|(_, decisions)| Aftermath::default().replay(scenario, &mut Stated::new(decisions))),
+        );
+        scenario.horizon = SimTime(u64::MAX);
+        let stops = |states: &Vec<World>| {
+            states
+                .last()
+                .is_some_and(|last| next_failure::at_rest(scenario, last).working_members().is_empty())
+        };
+        aftermath.by_coin_toss = states[1..].iter().any(|other| stops(other) != stops(&states[0]));
         scenario.horizon = run.last.now + PATIENCE;
         aftermath.wait(scenario, run);
         (aftermath, states)
@@ -78,9 +101,11 @@ impl Aftermath {
             {
                 states.push(world.clone());
             }
+            let members = world.alive();
             if !step_into(scenario, &mut world, choices, &mut told) {
                 break;
             }
+            self.lost = self.lost.union(members.difference(world.alive()));
             let estate = scenario.in_force(world.estate);
             promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
             let earlier = std::mem::replace(&mut wrong, wrong_configurations(estate, &world));

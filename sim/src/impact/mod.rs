@@ -1,6 +1,7 @@
 //! What a run means for the people who use the cluster: which roles they lose, for how long, and what must not fail next.
 
 mod aftermath;
+mod coin_toss;
 mod next_failure;
 mod roles;
 

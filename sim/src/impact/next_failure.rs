@@ -40,10 +40,10 @@ struct Cost {
 }
 
 /// Tries the failures in each of the states, of which the last is the end of the run. The script of the scenario is replaced.
-pub(super) fn risks(scenario: &mut Scenario, before: &World, states: &[World]) -> Vec<Risk> {
+pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, before: &World, states: &[World]) {
     scenario.horizon = SimTime(u64::MAX);
     let before = at_rest(scenario, before);
-    let mut risks: Vec<Risk> = Vec::new();
+
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = at_rest(scenario, state);
         let away = available(&before).difference(available(&state));
@@ -79,7 +79,6 @@ pub(super) fn risks(scenario: &mut Scenario, before: &World, states: &[World]) -
             }
         }
     }
-    risks
 }
 
 fn available(world: &World) -> NodeSet {
@@ -100,9 +99,11 @@ fn faults(estate: &Estate, world: &World) -> Vec<Action> {
 }
 
 /// The state once it is stable, if nobody does anything more and no node comes back.
-fn at_rest(scenario: &Scenario, world: &World) -> World {
+pub(super) fn at_rest(scenario: &Scenario, world: &World) -> World {
     let mut course = Course::new(scenario, world.clone(), Exhaustive::given(true, &[]));
-    course.world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_) | Event::NodeBooted(_)));
+    course.world.queue.cancel_all(|event| {
+        matches!(event, Event::ScriptStepDue(_) | Event::NodeBooted(_) | Event::ClusterServiceRestartDue(_))
+    });
     // A cluster that keeps changing is taken as it is by then.
     let _ = course.come_to_rest();
     course.world

@@ -1,5 +1,6 @@
 //! Judges the `[expect]` table of a scenario while it is simulated.
 
+mod log;
 pub mod promise;
 
 use crate::decisions::clients::Answer;
@@ -47,6 +48,7 @@ pub(crate) struct Judge<'a> {
     never: Vec<StateWatch<'a>>,
     answers: Vec<Answered>,
     outages: Vec<OutageLog>,
+    events: Vec<log::EventWatch<'a>>,
     promises: Vec<promise::PromiseWatch<'a>>,
 }
 
@@ -66,6 +68,7 @@ impl<'a> Judge<'a> {
             by: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
             never: expect.never.iter().map(watch).collect(),
             answers: Vec::new(),
+            events: expect.events.iter().map(log::EventWatch::of).collect(),
             outages: expect
                 .outages
                 .iter()
@@ -104,6 +107,7 @@ impl<'a> Judge<'a> {
         for watch in &mut self.promises {
             watch.observe(estate, world);
         }
+        self.events.iter_mut().for_each(|watch| watch.observe(records));
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
                 let kdc = words::kdc_word(way.as_deref());
@@ -121,8 +125,21 @@ impl<'a> Judge<'a> {
         let never = self.never.iter().map(judge_never);
         let clients = expect.clients.iter().map(|client| judge_client(client, &self.answers));
         let outages = expect.outages.iter().zip(&self.outages).map(|(outage, log)| judge_outage(outage, log));
+        let logged = self
+            .events
+            .iter()
+            .map(log::EventWatch::conclude)
+            .chain(expect.votes.iter().map(|votes| log::judge_votes(estate, world, votes)));
         let promises = judge_promises(expect.promises, self.promises, self.scenario.horizon);
-        findings.chain(last).chain(by).chain(never).chain(clients).chain(outages).chain(promises).collect()
+        findings
+            .chain(last)
+            .chain(by)
+            .chain(never)
+            .chain(clients)
+            .chain(outages)
+            .chain(logged)
+            .chain(promises)
+            .collect()
     }
 }
 

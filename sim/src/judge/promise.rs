@@ -119,10 +119,20 @@ impl<'a> PromiseWatch<'a> {
     /// Whether the last fault has happened, and nothing that followed it is under way any more.
     fn is_at_rest(&self, world: &World) -> bool {
         let is_fault = |line: u16| FaultClass::of(&self.scenario.script[usize::from(line)].action).is_some();
-        let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line));
+        let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_interruption(line));
         quiescence::of(world) <= Quiescence::Waiting
             && world.queue.next_due() != Some(world.now)
             && !world.queue.has(is_to_come)
+    }
+
+    /// A sweep waits for the end of an interruption, and so must the run of its counterexample.
+    fn ends_interruption(&self, line: u16) -> bool {
+        let (script, cluster) = (&self.scenario.script, &self.scenario.estate.cluster);
+        let end = &script[usize::from(line)];
+        script.iter().any(|step| {
+            step.action.short_length(cluster).is_some_and(|lasts| step.at + lasts == end.at)
+                && step.action.end().as_ref() == Some(&end.action)
+        })
     }
 
     fn settle(&mut self, until: SimTime) {

@@ -35,6 +35,12 @@ pub enum Assumption {
     SqlAgentRestartAction,
     StartTie,
     ThresholdExceededOthers,
+    HeartbeatUpdate,
+    ClusterServiceRestart,
+    WitnessVoteDelay,
+    WitnessRetry,
+    LostWitnessShare,
+    FrozenFailoverDelay,
 }
 
 /// A set of assumptions.
@@ -106,7 +112,7 @@ knobs! {
         "how long the cluster takes to save a registry change to the checkpoint";
     CleanLeaveLatencyMs "clean-leave-latency-ms" AllowedValues::Time(Millis(300)), "wsfc:W-HB-07",
         "how long the other nodes take to detect that a node stopped cleanly";
-    CoreGroupNext "core-group-next" AllowedValues::Words(&["next-node-id"]), "wsfc:W-Q-25",
+    CoreGroupNext "core-group-next" AllowedValues::Words(&["next-node-id", "previous-node-id"]), "wsfc:W-Q-25",
         "which node takes over Cluster Group when its owner node is lost";
     CountNodeDown "count-node-down" BOOL_FALSE, "wsfc:W-FO-08",
         "whether a failover after the loss of a node counts toward the failover threshold";
@@ -158,6 +164,18 @@ knobs! {
         "the order in which roles of the same priority start";
     ThresholdExceededOthers "threshold-exceeded-others" AllowedValues::Words(&["keep", "offline"]), "wsfc:W-FO-07",
         "whether healthy resources stay online when their role cannot fail over";
+    HeartbeatUpdate "kb3153887" AllowedValues::Words(&["installed", "missing"]), "wsfc:W-HB-01",
+        "whether Windows Server 2012 R2 has the update that raises its heartbeat thresholds from 5 to 10 and 20";
+    ClusterServiceRestart "cluster-service-restart" AllowedValues::Time(Millis::seconds(15)), "wsfc:W-NODE-12",
+        "how long Windows waits before it restarts a Cluster service that crashed";
+    WitnessVoteDelay "witness-vote-delay" AllowedValues::Time(Millis::seconds(5)), "wsfc:W-Q-11",
+        "how long the nodes take to adjust their votes after the witness fails";
+    WitnessRetry "witness-retry" AllowedValues::Words(&["restart-policy", "interval"]), "wsfc:W-Q-20",
+        "whether a disk or cloud witness is retried after RetryPeriodOnFailure or WitnessRestartInterval";
+    LostWitnessShare "lost-witness-share" AllowedValues::Words(&["fails", "hangs"]), "wsfc:W-Q-20",
+        "whether the health check of a lost file share witness fails, or hangs and takes its monitor process down";
+    FrozenFailoverDelay "frozen-failover-delay" AllowedValues::Time(Millis::seconds(60)), "wsfc:W-FO-02",
+        "how long a SQL Server that does not respond delays the failover of its availability group";
 }
 
 impl Assumption {

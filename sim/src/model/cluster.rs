@@ -78,6 +78,8 @@ pub struct Cluster {
     pub group_wait_delay: Millis,
     /// `GroupDependencyTimeout` (`wsfc:W-START-10`).
     pub group_dependency_timeout: Millis,
+    /// Whether a heartbeat threshold rests on the assumption `kb3153887`.
+    pub thresholds_are_assumed: bool,
 }
 
 /// `Delay` and `Threshold` of a kind of route (`wsfc:W-HB-01`).
@@ -90,9 +92,9 @@ pub struct Heartbeat {
 }
 
 impl Heartbeat {
-    /// The misses in a row that are worth a warning: more than 40 % (`wsfc:W-HB-04`).
+    /// The misses in a row that are worth a warning: 40 % (`wsfc:W-HB-04`, `observed:O-011`).
     pub fn warning(self) -> u64 {
-        self.threshold * 2 / 5 + 1
+        (self.threshold * 2).div_ceil(5)
     }
 
     /// The longest a crash can stay unseen (`wsfc:W-HB-02`).

@@ -1,8 +1,33 @@
 //! What a scenario file promises about its run.
 
 use super::estate::Estate;
+use super::ids::NodeSet;
 use super::ids::{ClientId, GroupId, NodeId, ResourceId};
 use super::time::SimTime;
+
+/// An event that a node logs.
+#[derive(Debug, Clone)]
+pub struct EventExpectation {
+    /// Its number.
+    pub id: u16,
+    /// Who logs it.
+    pub node: NodeId,
+    /// The earliest and the latest moment.
+    pub window: std::ops::RangeInclusive<SimTime>,
+    /// As the file words it.
+    pub text: String,
+}
+
+/// The dynamic weights.
+#[derive(Debug, Clone)]
+pub struct VotesExpectation {
+    /// The nodes that have a vote.
+    pub nodes: NodeSet,
+    /// Whether the witness has one.
+    pub witness: bool,
+    /// As the file words it.
+    pub text: String,
+}
 
 /// The `[expect]` table.
 #[derive(Debug, Clone, Default)]
@@ -21,6 +46,10 @@ pub struct Expectations {
     pub outages: Vec<OutageExpectation>,
     /// What happens to the estate's promises.
     pub promises: Option<PromisesExpectation>,
+    /// Windows events.
+    pub events: Vec<EventExpectation>,
+    /// Who has a vote at the end.
+    pub votes: Option<VotesExpectation>,
 }
 
 /// An expectation of a finding, and whether it held.

@@ -62,7 +62,9 @@ impl FaultClass {
     /// The rules that say what such a fault is.
     pub fn rules(action: &Action) -> &'static [&'static str] {
         match action {
-            Action::Fault(Fault::ClusterServiceHang(_)) => &["wsfc:W-NODE-12"],
+            Action::Fault(Fault::ClusterServiceHang(_)) | Action::ClusterServiceKill(_) => {
+                &["wsfc:W-NODE-12"]
+            }
             action => Self::stated(action).map_or(&[], |(_, rules)| rules),
         }
     }

@@ -15,6 +15,7 @@ pub mod fault_class;
 pub mod group;
 pub mod group_set;
 pub mod ids;
+mod interruption;
 pub mod network;
 pub mod object;
 pub mod promise;

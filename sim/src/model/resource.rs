@@ -70,6 +70,8 @@ pub struct Resource {
     pub checkpoints: Vec<CheckpointId>,
     /// Whether its restart policy is the default that setup gives an Agent (`wsfc:W-SQL-06`).
     pub restart_action_is_assumed: bool,
+    /// `LeaseTimeout` of an availability group.
+    pub lease_timeout: Option<Millis>,
 }
 
 /// `RestartAction`.

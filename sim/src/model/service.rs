@@ -3,6 +3,9 @@
 use super::ids::NodeId;
 use super::version::SqlVersion;
 
+/// The short name of the Cluster service.
+pub const CLUSTER_SERVICE: &str = "ClusSvc";
+
 /// A service as the SCM of one node knows it.
 #[derive(Debug, Clone)]
 pub struct Service {

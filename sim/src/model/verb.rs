@@ -74,7 +74,7 @@ macro_rules! verbs {
 }
 
 verbs! {
-    NodePowerOff "node-power-off" Node [], [],
+    NodePowerOff "node-power-off" Node [], ["lasts"],
         "the node loses power; the other nodes detect it by missed heartbeats",
         Nodes ["wsfc:W-HB-02"];
     NodeStop "node-stop" Node [], ["how"],
@@ -88,12 +88,12 @@ verbs! {
         "resumes a paused node (Resume-ClusterNode): `failback = \"no\"`, `\"immediate\"` (drained roles return now) or `\"policy\"` (by each role's failback settings)";
     Drain "drain" Node [], ["to", "force"],
         "pauses a node and moves its roles to `to`, or to the best possible node (Suspend-ClusterNode -Drain, 2012 and later); `force` stops roles that cannot move";
-    NetworkCut "network-cut" Network [], ["between", "on"],
+    NetworkCut "network-cut" Network [], ["between", "on", "how", "lasts"],
         "disconnects a cluster network or a node (`target`), or the link `between` two sides (nodes, sites or lists of them); `on` limits this to one network",
         Networks ["wsfc:W-HB-01"];
     NetworkHeal "network-heal" Network [], ["between", "on"],
         "reconnects what was cut; without `target` and `between`, everything";
-    WitnessLoss "witness-loss" None [], [], "no node can reach the witness",
+    WitnessLoss "witness-loss" None [], ["lasts"], "no node can reach the witness",
         Witness ["wsfc:W-Q-11"];
     WitnessReturn "witness-return" None [], [],
         "the witness is reachable again; the cluster uses it after its next retry";
@@ -137,6 +137,9 @@ verbs! {
     ClientLoad "client-load" Client ["store", "package"], [], "the client opens a package";
     ClientSave "client-save" Client ["store", "package"], [], "the client saves a package";
     Clock "clock" None ["time-of-day"], [], "sets the cluster's local time of day";
+    NodeHang "node-hang" Node [], ["lasts"],
+        "the whole machine stands still, as during a snapshot, and then goes on",
+        Hangs ["wsfc:W-HB-02"];
 }
 
 impl Verb {
@@ -156,15 +159,30 @@ impl Verb {
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Action {
     NodePowerOff(NodeId),
-    NodeStop { node: NodeId, how: StopKind },
-    NodeStart { node: NodeId, how: StartKind },
+    NodeStop {
+        node: NodeId,
+        how: StopKind,
+    },
+    NodeStart {
+        node: NodeId,
+        how: StartKind,
+    },
     NodeReboot(NodeId),
     NetworkCut(Reach),
     NetworkHeal(Reach),
     Pause(NodeId),
-    Resume { node: NodeId, failback: Option<ResumeFailback> },
-    Drain { node: NodeId, to: Option<NodeId>, force: bool },
-    Clock { time_of_day: Millis },
+    Resume {
+        node: NodeId,
+        failback: Option<ResumeFailback>,
+    },
+    Drain {
+        node: NodeId,
+        to: Option<NodeId>,
+        force: bool,
+    },
+    Clock {
+        time_of_day: Millis,
+    },
     WitnessLoss,
     WitnessReturn,
     ServiceKill(ServiceTarget),
@@ -174,16 +192,41 @@ pub enum Action {
     OnlineGroup(GroupId),
     OfflineResource(ResourceId),
     OfflineGroup(GroupId),
-    Move { group: GroupId, to: Option<NodeId> },
+    Move {
+        group: GroupId,
+        to: Option<NodeId>,
+    },
     Fail(ResourceId),
     Restart(ResourceId),
-    RegistryEdit { node: NodeId, entry: EntryId, data: Option<DataId> },
-    FileEdit { file: FileId, content: Option<ContentId> },
+    RegistryEdit {
+        node: NodeId,
+        entry: EntryId,
+        data: Option<DataId>,
+    },
+    FileEdit {
+        file: FileId,
+        content: Option<ContentId>,
+    },
     CheckpointAdd(CheckpointId),
     CheckpointRemove(CheckpointId),
-    PackageRun { service: ServiceTarget, package: PackageId, lasts: Millis },
-    Client { client: ClientId, request: Request },
+    PackageRun {
+        service: ServiceTarget,
+        package: PackageId,
+        lasts: Millis,
+    },
+    Client {
+        client: ClientId,
+        request: Request,
+    },
     Set(Setting),
+    ClusterServiceKill(NodeId),
+    /// The first side of a [`Reach::Between`] stops hearing the second, which still hears it.
+    OneWayCut(Reach),
+    /// A fault with its end, as one line: what a sweep tries.
+    Interruption {
+        fault: Box<Action>,
+        lasts: Millis,
+    },
 }
 
 /// A property of a running cluster gets another value: another estate comes into force.
@@ -235,6 +278,7 @@ pub enum Fault {
     IpConflict(ResourceId),
     DnsLoss,
     AdLoss,
+    NodeHang(NodeId),
 }
 
 impl Fault {
@@ -242,7 +286,7 @@ impl Fault {
     pub fn target(self) -> (Object, Option<NodeId>) {
         match self {
             Fault::ServiceHang(service) => (service.object(), None),
-            Fault::ClusterServiceHang(node) => (Object::Node(node), None),
+            Fault::ClusterServiceHang(node) | Fault::NodeHang(node) => (Object::Node(node), None),
             Fault::DllHang(resource) | Fault::DiskCorrupt(resource) | Fault::IpConflict(resource) => {
                 (Object::Resource(resource), None)
             }
@@ -261,6 +305,7 @@ impl Fault {
             Fault::IpConflict(_) => Verb::IpConflict,
             Fault::DnsLoss => Verb::DnsLoss,
             Fault::AdLoss => Verb::AdLoss,
+            Fault::NodeHang(_) => Verb::NodeHang,
         }
     }
 }
@@ -359,12 +404,16 @@ impl Action {
     /// What it is done to, and the node on which it is done where it names one besides.
     pub fn target(&self) -> (Object, Option<NodeId>) {
         match *self {
-            Action::NodePowerOff(node) | Action::NodeReboot(node) | Action::Pause(node) => {
-                (Object::Node(node), None)
-            }
+            Action::NodePowerOff(node)
+            | Action::NodeReboot(node)
+            | Action::Pause(node)
+            | Action::ClusterServiceKill(node) => (Object::Node(node), None),
             Action::NodeStop { node, .. } | Action::NodeStart { node, .. } => (Object::Node(node), None),
             Action::Resume { node, .. } | Action::Drain { node, .. } => (Object::Node(node), None),
-            Action::NetworkCut(ref reach) | Action::NetworkHeal(ref reach) => (reach.object(), None),
+            Action::Interruption { ref fault, .. } => fault.target(),
+            Action::NetworkCut(ref reach) | Action::OneWayCut(ref reach) | Action::NetworkHeal(ref reach) => {
+                (reach.object(), None)
+            }
             Action::Clock { .. } | Action::WitnessLoss | Action::WitnessReturn => (Object::Cluster, None),
             Action::ServiceKill(service) | Action::PackageRun { service, .. } => (service.object(), None),
             Action::Fault(fault) | Action::FaultEnds(fault) => fault.target(),
@@ -391,7 +440,8 @@ impl Action {
             Action::NodeStop { .. } => Verb::NodeStop,
             Action::NodeStart { .. } => Verb::NodeStart,
             Action::NodeReboot(_) => Verb::NodeReboot,
-            Action::NetworkCut(_) => Verb::NetworkCut,
+            Action::Interruption { fault, .. } => fault.verb(),
+            Action::NetworkCut(_) | Action::OneWayCut(_) => Verb::NetworkCut,
             Action::NetworkHeal(_) => Verb::NetworkHeal,
             Action::Pause(_) => Verb::Pause,
             Action::Resume { .. } => Verb::Resume,
@@ -399,7 +449,7 @@ impl Action {
             Action::Clock { .. } => Verb::Clock,
             Action::WitnessLoss => Verb::WitnessLoss,
             Action::WitnessReturn => Verb::WitnessReturn,
-            Action::ServiceKill(_) => Verb::ServiceKill,
+            Action::ServiceKill(_) | Action::ClusterServiceKill(_) => Verb::ServiceKill,
             Action::Fault(fault) | Action::FaultEnds(fault) => fault.verb(),
             Action::OnlineResource(_) | Action::OnlineGroup(_) => Verb::Online,
             Action::OfflineResource(_) | Action::OfflineGroup(_) => Verb::Offline,

@@ -104,6 +104,11 @@ impl WindowsVersion {
         if self >= WindowsVersion::Ws2016 { 20 } else { 5 }
     }
 
+    /// Default of `RestartPeriod` (`observed:O-025`, `O-027`).
+    pub fn restart_period(self) -> Millis {
+        Millis::minutes(if self >= WindowsVersion::Ws2025 { 10 } else { 15 })
+    }
+
     /// Default of `QuorumArbitrationTimeMax` (`wsfc:W-RG-07`).
     pub fn quorum_arbitration_time_max(self) -> Millis {
         Millis::seconds(if self == WindowsVersion::Ws2008 { 60 } else { 20 })

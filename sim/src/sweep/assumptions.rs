@@ -149,7 +149,7 @@ mod tests {
         let stated = Assumptions::default();
         assert_eq!(values(&stated, Assumption::DiskChallengeWait), ["6000", "0", "12000"]);
         assert_eq!(values(&stated, Assumption::CheckpointSaveLagMs), ["0"]);
-        assert_eq!(values(&stated, Assumption::CoreGroupNext).len(), 1);
+        assert_eq!(values(&stated, Assumption::PrunePolicy).len(), 1);
     }
 
     #[test]

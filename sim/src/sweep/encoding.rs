@@ -131,9 +131,10 @@ impl<'a> Encoding<'a> {
             group_sets,
             clock: _,
             queue: _,
+            before_force,
         } = world;
         (estate, view, forced, forming, others, missed, drains).hash(parts);
-        (blocked, failbacks, leaving, waited_for, database, votes).hash(parts);
+        (blocked, failbacks, leaving, waited_for, database, votes, before_force).hash(parts);
         (links, networks, witness_reachable, dns_lost, ad_lost, polls).hash(parts);
         (canonical::witness_lost_at(self.estate, world), self.tells_time.then(|| world.time_of_day()))
             .hash(parts);

@@ -29,18 +29,39 @@ pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, Too
     Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) })
 }
 
+/// What `callboard sweep` tries: those, a crash of each Cluster service, and as an interruption each fault that can end by
+/// itself.
+pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
+    let mut all = scenario(estate, classes)?;
+    let nodes = |class| estate.cluster.nodes.ids().filter(move |_| classes.contains(&class));
+    let freezes = nodes(FaultClass::Hangs).map(|node| Action::Fault(Fault::NodeHang(node)));
+    let short = |fault: Action| {
+        Some(Action::Interruption { lasts: fault.short_length(&estate.cluster)?, fault: Box::new(fault) })
+    };
+    let interruptions = all.script.iter().map(|step| step.action.clone()).chain(freezes).filter_map(short);
+    let more: Vec<Action> =
+        nodes(FaultClass::Services).map(Action::ClusterServiceKill).chain(interruptions).collect();
+    all.script.extend(more.into_iter().map(|action| ScriptStep { at: SimTime::START, action }));
+    if all.script.len() > MOST_FAULTS { Err(TooMany(all.script.len())) } else { Ok(all) }
+}
+
 fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     let resources = |wanted: fn(&ResourceKind) -> bool| {
         estate.resources.ids().filter(move |resource| wanted(&estate.resources[*resource].kind))
     };
+    let processes = || {
+        estate
+            .resources
+            .pairs()
+            .filter(|(_, one)| has_process(&one.kind) || one.lease_timeout.is_some())
+            .map(|(id, _)| id)
+    };
     match class {
         FaultClass::Nodes => estate.cluster.nodes.ids().map(Action::NodePowerOff).collect(),
         FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
-        FaultClass::Services => {
-            resources(has_process).map(ServiceTarget::Resource).map(Action::ServiceKill).collect()
-        }
+        FaultClass::Services => processes().map(ServiceTarget::Resource).map(Action::ServiceKill).collect(),
         FaultClass::Hangs => {
-            let services = resources(has_process).map(ServiceTarget::Resource).map(Fault::ServiceHang);
+            let services = processes().map(ServiceTarget::Resource).map(Fault::ServiceHang);
             let dlls = estate.resources.ids().map(Fault::DllHang);
             let clusters = estate.cluster.nodes.ids().map(Fault::ClusterServiceHang);
             services.chain(dlls).chain(clusters).map(Action::Fault).collect()

@@ -189,7 +189,13 @@ impl<'a> Stated<'a> {
     fn next(&mut self) -> Option<Decision> {
         let number = self.calls;
         self.calls += 1;
-        self.chosen.iter().find(|chosen| chosen.number == number).map(|chosen| chosen.decision)
+        // Where all decisions are stated, each stands at its number.
+        self.chosen
+            .get(number)
+            .into_iter()
+            .chain(self.chosen)
+            .find(|chosen| chosen.number == number)
+            .map(|chosen| chosen.decision)
     }
 }
 

@@ -11,7 +11,7 @@ pub enum Event {
     ScriptStepDue(u16),
     /// A member has missed `Threshold` heartbeats of another on every route between them.
     HeartbeatsMissed(NodeId, NodeId),
-    /// A member has missed more than 40 % of those heartbeats.
+    /// A member has missed 40 % of those heartbeats.
     HeartbeatsLate(NodeId, NodeId),
     /// The nodes that reach each other agree on a new view; named by the lowest of them.
     RegroupSettled(NodeId),
@@ -67,6 +67,18 @@ pub enum Event {
     CheckpointSaveDue(CheckpointId),
     /// A running package ends; the number is the run's.
     PackageFinished(u16),
+    /// As [`Event::HeartbeatsMissed`], where the second member still hears the first.
+    HeartbeatsMissedOneWay(NodeId, NodeId),
+    /// The SCM restarts a Cluster service that crashed.
+    ClusterServiceRestartDue(NodeId),
+    /// The members adjust their votes to a witness that failed.
+    VotesDue,
+    /// The lease of an availability group has not been renewed in time.
+    LeaseExpired(ResourceId),
+    /// The cluster stops waiting for a failed resource that does not respond.
+    TerminateEnded(ResourceId),
+    /// The interruption that a line of the script began is over.
+    InterruptionEnded(u16),
 }
 
 impl Event {
@@ -79,6 +91,7 @@ impl Event {
             | Event::CallDeadlocked(resource)
             | Event::HealthCheckDue(resource)
             | Event::RestartDue(resource)
+            | Event::TerminateEnded(resource)
             | Event::RetryDue(resource) => Some(resource),
             _ => None,
         }

@@ -15,6 +15,8 @@ pub struct Faults {
     pub corrupt: bool,
     /// An address: another host answers under it (`wsfc:W-IP-01`).
     pub address_in_use: bool,
+    /// An availability group: its lease expired while its machine stood still.
+    pub lease_expired: bool,
 }
 
 impl Faults {

@@ -12,12 +12,17 @@ pub struct Links {
     networks: BTreeSet<NetworkId>,
     adapters: BTreeSet<(NetworkId, NodeId)>,
     routes: BTreeSet<Route>,
+    /// The machines that stand still: they have their links, and send nothing.
+    pub(crate) frozen: NodeSet,
 }
 
 impl Links {
     /// Whether nothing is cut.
     pub fn whole(&self) -> bool {
-        self.networks.is_empty() && self.adapters.is_empty() && self.routes.is_empty()
+        self.networks.is_empty()
+            && self.adapters.is_empty()
+            && self.routes.is_empty()
+            && self.frozen.is_empty()
     }
 
     /// Whether both cut the same of a network.
@@ -45,7 +50,7 @@ impl Links {
     /// Heals what `reach` names and whatever is cut inside it.
     pub fn heal(&mut self, cluster: &Cluster, reach: &Reach) {
         match *reach {
-            Reach::Everything => *self = Links::default(),
+            Reach::Everything => *self = Links { frozen: self.frozen, ..Links::default() },
             Reach::Network(network) => {
                 self.networks.remove(&network);
                 self.adapters.retain(|(of, _)| *of != network);
@@ -84,6 +89,9 @@ impl Links {
         if self.whole() || a == b {
             return true;
         }
+        if self.frozen.contains(a) || self.frozen.contains(b) {
+            return false;
+        }
         let carries = |via| self.carries(cluster, Route { via, a: a.min(b), b: a.max(b) });
         let mut shared =
             cluster.networks_of(a).filter(|network| cluster.networks[*network].nodes.contains(b)).peekable();
@@ -110,19 +118,28 @@ impl Links {
         }
     }
 
-    /// The nodes whose interface in a network fails: without a link, or without a route to any other member.
+    /// The nodes whose interface in a network fails: it has no link, or reaches none of the members that other networks reach.
+    /// Where a peer in the same site has lost its link, a node can tell that the fault is not its own; across sites it can't
+    /// (`observed:O-041`).
     pub fn failed_interfaces(&self, cluster: &Cluster, network: NetworkId, members: NodeSet) -> NodeSet {
-        let reaches = |one: NodeId, other: NodeId| {
-            let route = Route { via: Some(network), a: one.min(other), b: one.max(other) };
-            !self.routes.contains(&route)
+        let unplugged = self.unplugged(cluster, network);
+        let is_lost = |one: NodeId, other: NodeId| {
+            let (here, there) = (&cluster.nodes[one], &cluster.nodes[other]);
+            self.routes.contains(&Route { via: Some(network), a: one.min(other), b: one.max(other) })
+                || unplugged.contains(other) && (&here.site, &here.subnet) != (&there.site, &there.subnet)
         };
         let nodes = cluster.networks[network].nodes.intersection(members);
         let alone = |node: &NodeId| {
-            let mut others = nodes;
-            others.remove(*node);
-            !others.is_empty() && !others.iter().any(|other| reaches(*node, other))
+            let mut peers =
+                nodes.iter().filter(|other| other != node && self.connect(cluster, *node, *other)).peekable();
+            peers.peek().is_some() && peers.all(|other| is_lost(*node, other))
         };
-        nodes.iter().filter(alone).collect::<NodeSet>().union(self.unplugged(cluster, network))
+        nodes.difference(unplugged).iter().filter(alone).collect::<NodeSet>().union(unplugged)
+    }
+
+    /// Whether a node's own adapter in a network has lost its link, which the node knows at once.
+    pub(crate) fn is_adapter_cut(&self, network: NetworkId, node: NodeId) -> bool {
+        self.adapters.contains(&(network, node))
     }
 
     /// The state of a network as its interfaces show it.

@@ -21,6 +21,7 @@ use crate::containers::shared::Shared;
 use crate::containers::sparse::Sparse;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::network::NetworkRole;
 use crate::model::resource::{MaintenanceMode, ResourceKind};
 use crate::model::scenario::{ServiceTarget, StartKind, StopKind};
 use crate::model::states::NodeStatus;
@@ -120,6 +121,8 @@ pub struct World {
     pub clock: Millis,
     /// What is due.
     pub queue: Queue,
+    /// What the nodes know that have not met the cluster since it was started by force: who has the newest database, and the votes.
+    pub before_force: Option<(NodeSet, Votes)>,
 }
 
 /// A node.
@@ -147,6 +150,14 @@ pub struct NodeWorld {
     pub paused: bool,
     /// Its second axis (`wsfc:W-NODE-02`).
     pub status: NodeStatus,
+    /// The properties in its own cluster database, when that is not the newest (`wsfc:W-Q-21`).
+    pub old_settings: Option<EstateId>,
+    /// The others have dropped it, and are still waiting for the witness.
+    pub dropped: bool,
+    /// Nobody reaches it: it has no working adapter, or stands still.
+    pub cut_off: bool,
+    /// The roles that it takes for its own, while the running cluster has them on another node (`observed:O-017`).
+    pub stale_roles: Vec<GroupId>,
 }
 
 /// Whether a machine runs.
@@ -269,6 +280,7 @@ impl ResourceWorld {
     pub fn process_is_gone(&mut self) {
         self.broken = false;
         self.stalled = false;
+        self.faults.lease_expired = false;
         self.diagnostics.hung = false;
     }
 }
@@ -344,9 +356,13 @@ impl World {
     pub fn set_cluster_service(&mut self, node: NodeId, cluster: ClusterService) {
         self.nodes[node].cluster = cluster;
         match cluster {
-            ClusterService::Member | ClusterService::Stopping(_) => self.alive.insert(node),
+            ClusterService::Member | ClusterService::Stopping(_) => {
+                self.alive.insert(node);
+                self.nodes[node].dropped = false;
+            }
             ClusterService::Stopped | ClusterService::Joining | ClusterService::Waiting => {
                 self.alive.remove(node);
+                self.nodes[node].stale_roles.clear();
             }
         }
     }
@@ -383,6 +399,7 @@ impl World {
                 view: self.view,
                 votes: self.votes,
                 forced: self.forced,
+                unaware: false,
             }),
             None => None,
         }
@@ -392,7 +409,7 @@ impl World {
     pub fn leave_others(&mut self, node: NodeId) {
         for partition in &mut self.others {
             partition.nodes.remove(node);
-            if partition.forced {
+            if partition.is_rival() {
                 partition.view.remove(node);
             }
         }
@@ -427,9 +444,13 @@ impl World {
 
     /// A node as the cluster sees it.
     pub fn node_state(&self, node: NodeId) -> NodeState {
-        let runs_beside = |partition: &Partition| partition.forced && partition.nodes.contains(node);
+        let runs_beside = |partition: &Partition| partition.is_rival() && partition.nodes.contains(node);
         match self.nodes[node].cluster {
-            _ if self.view.contains(node) || self.others.iter().any(runs_beside) => self.member_state(node),
+            _ if self.view.contains(node) && !self.nodes[node].dropped
+                || self.others.iter().any(runs_beside) =>
+            {
+                self.member_state(node)
+            }
             ClusterService::Joining => NodeState::Joining,
             _ => NodeState::Down,
         }
@@ -437,6 +458,13 @@ impl World {
 
     /// The state of a group.
     pub fn group_state(&self, estate: &Estate, group: GroupId) -> GroupState {
+        // A role without resources is as it is meant to be (`observed:O-044`).
+        if estate.groups[group].resources.is_empty()
+            && self.groups[group].persistent
+            && self.view.contains(self.groups[group].owner)
+        {
+            return GroupState::Online;
+        }
         GroupState::of(estate.groups[group].resources.iter().map(|resource| self.resources[*resource].state))
     }
 
@@ -465,7 +493,7 @@ impl World {
             && !self.lacks_path(estate, resource)
             && !self.lacks_interface(estate, resource)
             && self.resources[resource].maintenance < MaintenanceMode::OfflineInside
-            && (member || unmonitored)
+            && (member && !node.cut_off || unmonitored)
     }
 
     /// Whether the process behind a resource runs without answering (`wsfc:W-GS-03`, `W-SQL-01`).
@@ -486,6 +514,14 @@ impl World {
         match estate.resources[resource].kind {
             ResourceKind::IpAddress { network: Some(network) } => {
                 self.networks[network].failed.contains(self.owner_of(estate, resource))
+            }
+            // Whichever network it is in, it needs one for clients.
+            ResourceKind::IpAddress { network: None } if !self.links.whole() => {
+                let owner = self.owner_of(estate, resource);
+                let mut usable = estate.cluster.networks.pairs().filter(|(_, network)| {
+                    network.role == NetworkRole::ClusterAndClient && network.nodes.contains(owner)
+                });
+                usable.all(|(network, _)| self.networks[network].failed.contains(owner))
             }
             _ => false,
         }

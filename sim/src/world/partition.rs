@@ -39,6 +39,15 @@ pub struct Partition {
     pub votes: Votes,
     /// Whether it runs whatever its votes (`wsfc:W-Q-21`).
     pub forced: bool,
+    /// Whether it formed by its own votes, without knowing of a forced start (`wsfc:W-Q-23`).
+    pub unaware: bool,
+}
+
+impl Partition {
+    /// Whether it runs as a second cluster, rather than being about to find out that it has lost.
+    pub(crate) fn is_rival(&self) -> bool {
+        self.forced || self.unaware
+    }
 }
 
 #[cfg(test)]

@@ -64,6 +64,10 @@ impl Queue {
         if let Event::HealthCheckDue(resource) = event {
             return resource.index() as u64;
         }
+        // As the line of a script that it stands for.
+        if let Event::InterruptionEnded(line) = event {
+            return NOT_A_POLL - (1 << u16::BITS) + u64::from(line);
+        }
         if self.next_number == NOT_A_POLL {
             self.renumber();
         }

@@ -290,6 +290,13 @@ reasons! {
     NodeIsPaused ("its node is paused, so nothing can come online there") &["wsfc:W-NODE-06"];
     NotPaused ("the node is not paused") &[];
     NotInThisRelease ("this release of Windows Server does not support it") &[];
+    OwnAdaptersLost ("this node has lost its last network adapter") &["wsfc:W-NODE-14", "observed:O-004"];
+    ConnectionClosed ("its Cluster service ended, which closed the connection") &["wsfc:W-NODE-12", "observed:O-014"];
+    ClusterServiceEnded ("the Cluster service crashed") &["wsfc:W-NODE-12", "observed:O-014"];
+    ClusterServiceDisabled ("its Cluster service is disabled") &["wsfc:W-NODE-03"];
+    OtherSideHasQuorum ("the other side has quorum without it") &["wsfc:W-Q-14", "wsfc:W-Q-15"];
+    NoAnswerInRegroup ("no answer in the regroup") &["wsfc:W-NODE-04", "observed:O-001"];
+    LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"];
 }
 
 /// What a resource needed to come online, and how long a disk's reservation kept it.

@@ -104,7 +104,7 @@ pub fn question(
     let Some((source, tree)) = estate_tree(&mut reader, name) else {
         return Err(WhatIfError::Estate(Box::new(check::estate(files, name))));
     };
-    let sets = asked.iter().any(|one| one.words.first().is_some_and(|verb| same_word(verb, "set")));
+    let sets = asked.iter().any(|one| one.words.iter().any(|word| same_word(word, "set")));
     let kept = sets.then(|| tree.clone());
     let document = reader.document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);

@@ -71,11 +71,11 @@ pub struct ClusterDocument {
     pub name: Field<String>,
     /// SameSubnetDelay, 250 to 2000 ms. Default 1000.
     pub same_subnet_delay: Field<Quantity>,
-    /// SameSubnetThreshold, 3 to 120. Default by release: 5, 10 (2016) or 20 (2019 and later). On 2012 R2 with KB 3153887, set 10.
+    /// SameSubnetThreshold, 3 to 120. Default by release: 5, 10 (updated 2012 R2, 2016) or 20 (2019 and later).
     pub same_subnet_threshold: Field<u32>,
     /// CrossSubnetDelay, 250 to 4000 ms. Default 1000.
     pub cross_subnet_delay: Field<Quantity>,
-    /// CrossSubnetThreshold, 3 to 120. Default by release: 5 or 20 (2016 and later). On 2012 R2 with KB 3153887, set 20.
+    /// CrossSubnetThreshold, 3 to 120. Default by release: 5 or 20 (updated 2012 R2 and later).
     pub cross_subnet_threshold: Field<u32>,
     /// CrossSiteDelay, 250 to 4000 ms, 2016 and later. Default 1000.
     pub cross_site_delay: Field<Quantity>,
@@ -99,7 +99,7 @@ pub struct ClusterDocument {
     pub witness_restart_interval: Field<Quantity>,
     /// ClusSvcHangTimeout in s, 6 or more. Default 60.
     pub clus_svc_hang_timeout: Field<Quantity>,
-    /// HangRecoveryAction: 0 (nothing), 1 (log), 2 (end the process), 3 (stop the machine), 6 (dump and end the process). callboard treats 4 and 5 like 6, unlike Windows. Default 3; 2019 and later 6.
+    /// HangRecoveryAction: 0 (nothing), 1 (log), 2 (end the process), 3 and 4 (stop the machine), 5 (debugger), 6 (dump and end the process). Default 3; 2019 and later 6.
     pub hang_recovery_action: Field<u32>,
     /// RequestReplyTimeout, 2012 and later, 5 to 1440 min. Default 60.
     pub request_reply_timeout: Field<Quantity>,
@@ -363,7 +363,7 @@ pub struct ResourceDocument {
     pub restart_action: Field<Quantity>,
     /// RestartThreshold: restarts allowed within RestartPeriod on one node. Default 1.
     pub restart_threshold: Field<u32>,
-    /// RestartPeriod in ms. Default 900000.
+    /// RestartPeriod in ms. Default 900000; 2025: 600000.
     pub restart_period: Field<Quantity>,
     /// RestartDelay in ms. Default 500.
     pub restart_delay: Field<Quantity>,
@@ -373,7 +373,7 @@ pub struct ResourceDocument {
     pub looks_alive_poll_interval: Field<Quantity>,
     /// IsAlivePollInterval in ms; 4294967295 means the type's value. Default 60000.
     pub is_alive_poll_interval: Field<Quantity>,
-    /// Whether the type's DLL is notified of failures at once (asynchronous detection) instead of being checked by LooksAlive. Default 0.
+    /// Whether the type's DLL is notified of failures at once (asynchronous detection) instead of being checked by LooksAlive. Default 1 for Generic Application and IP Address, else 0.
     pub asynchronous_failure_detection: Field<Flag>,
     /// PendingTimeout in ms, from 10: how long a pending resource may go without reporting progress. Default 180000.
     pub pending_timeout: Field<Quantity>,
@@ -437,7 +437,7 @@ pub struct ResourceDocument {
     pub events_state: Field<String>,
     /// SQL Server: packages in msdb when a scenario starts.
     pub packages: Vec<Located<String>>,
-    /// SQL Server Availability Role: LeaseTimeout in ms. Default 20000.
+    /// SQL Server Availability Group: LeaseTimeout in ms. Default 20000.
     pub lease_timeout: Field<Quantity>,
     /// File Share Witness: SharePath, such as `\\FS1\witness`.
     pub share_path: Field<String>,

@@ -61,6 +61,8 @@ impl ExpectDocument {
             .chain(of(&self.never))
             .chain(of(&self.client))
             .chain(of(&self.outage))
+            .chain(of(&self.event))
+            .chain(self.votes.first().map(|first| first.place))
             .chain(self.promises.place())
             .collect()
     }
@@ -69,12 +71,15 @@ impl ExpectDocument {
 impl ScenarioDocument {
     /// Whether it simulates or expects anything that only a run could show.
     pub fn wants_run(&self) -> bool {
-        let ExpectDocument { validate: _, last, by, never, client, outage, promises } = &self.expect;
+        let ExpectDocument { validate: _, last, by, never, client, outage, promises, event, votes } =
+            &self.expect;
         let expects_nothing = last.0.is_empty()
             && by.is_empty()
             && never.is_empty()
             && client.is_empty()
             && outage.is_empty()
+            && event.is_empty()
+            && votes.is_empty()
             && promises.0.is_none();
         !self.script.is_empty() || !expects_nothing
     }
@@ -174,6 +179,10 @@ pub struct ExpectDocument {
     pub outage: Vec<Located<OutageDocument>>,
     /// What happens to the estate's promises that cover the faults of the script: "kept" (each of them) or "broken" (one of them).
     pub promises: Field<String>,
+    /// Windows events that a node logs.
+    pub event: Vec<Located<EventDocument>>,
+    /// The nodes that have a vote at the end, and `witness` if it has one.
+    pub votes: Vec<Located<String>>,
 }
 
 /// A state reached in time.
@@ -227,6 +236,20 @@ pub struct OutageDocument {
     /// When it begins. Without `from` there must be no interruption at all.
     pub from: Field<Quantity>,
     /// When it ends; without it, it lasts to the end.
+    pub to: Field<Quantity>,
+}
+
+/// A Windows event.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct EventDocument {
+    /// Its number, such as 1135.
+    pub id: Field<u16>,
+    /// The node that logs it.
+    pub node: Field<String>,
+    /// The earliest time. Default: the start.
+    pub from: Field<Quantity>,
+    /// The latest time. Default: the end.
     pub to: Field<Quantity>,
 }
 

@@ -33,13 +33,13 @@ impl Lowering<'_, '_> {
             delay: self.time(&document.same_subnet_delay, Unit::Milliseconds, 250..=2000).unwrap_or(second),
             threshold: self
                 .number(&document.same_subnet_threshold, 3..=windows.most_missed_heartbeats().0)
-                .map_or(windows.same_subnet_threshold(), u64::from),
+                .map_or(self.survey.heartbeat_defaults(windows).same_subnet_threshold(), u64::from),
         };
         let cross_subnet = Heartbeat {
             delay: self.time(&document.cross_subnet_delay, Unit::Milliseconds, 250..=4000).unwrap_or(second),
             threshold: self
                 .number(&document.cross_subnet_threshold, 3..=windows.most_missed_heartbeats().1)
-                .map_or(windows.cross_subnet_threshold(), u64::from),
+                .map_or(self.survey.heartbeat_defaults(windows).cross_subnet_threshold(), u64::from),
         };
         let cross_site = Heartbeat {
             delay: self.time(&document.cross_site_delay, Unit::Milliseconds, 250..=4000).unwrap_or(second),
@@ -88,6 +88,10 @@ impl Lowering<'_, '_> {
             name: document.name.text().unwrap_or("").to_owned(),
             windows,
             nodes: self.nodes(registry),
+            thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
+                && self.survey.has_heartbeat_update().is_none()
+                && (document.same_subnet_threshold.0.is_none()
+                    || document.cross_subnet_threshold.0.is_none()),
             same_subnet,
             cross_subnet,
             cross_site,
@@ -152,10 +156,19 @@ impl Lowering<'_, '_> {
     fn hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
         let written = self.survey.document.cluster.hang_recovery_action.clone();
         let default = if windows.ends_hung_service() { 6 } else { 3 };
-        match self.number(&written, 0..=6).unwrap_or(default) {
+        let stated = self.number(&written, 0..=6).filter(|value| {
+            let first = match value {
+                0..=3 => WindowsVersion::Ws2008,
+                4 | 5 => WindowsVersion::Ws2012,
+                _ => WindowsVersion::Ws2019,
+            };
+            self.since(first, written.place(), &format!("hang-recovery-action = {value}"))
+        });
+        match stated.unwrap_or(default) {
             0 => HangRecoveryAction::Nothing,
-            1 => HangRecoveryAction::Log,
-            3 => HangRecoveryAction::Bugcheck,
+            // 5 breaks into a debugger, which ends nothing.
+            1 | 5 => HangRecoveryAction::Log,
+            3 | 4 => HangRecoveryAction::Bugcheck,
             _ => HangRecoveryAction::EndProcess,
         }
     }

@@ -60,8 +60,23 @@ pub(super) fn read(document: &ExpectDocument, survey: &Survey, ids: &Ids, reader
     let clients = document.client.iter().filter_map(|client| words.client(client)).collect();
     let outages = document.outage.iter().filter_map(|outage| words.outage(outage)).collect();
     let promises = document.promises.located().and_then(|written| words.promises(written));
-    let expectations =
-        Expectations { last, by, never, clients, outages, promises, ..Expectations::default() };
+    let events = document
+        .event
+        .iter()
+        .filter_map(|event| super::expected_log::event(event, survey, ids, &mut words.moments, words.reader))
+        .collect();
+    let votes = super::expected_log::votes(&document.votes, survey, ids, words.reader);
+    let expectations = Expectations {
+        last,
+        by,
+        never,
+        clients,
+        outages,
+        promises,
+        events,
+        votes,
+        ..Expectations::default()
+    };
     Read { expectations, moments: words.moments }
 }
 

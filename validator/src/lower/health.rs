@@ -24,7 +24,7 @@ pub(super) struct Intervals {
 
 impl<'a> Lowering<'a, '_> {
     /// Zero is not a valid interval (`wsfc:W-HP-02`).
-    pub(super) fn intervals(&mut self, document: &ResourceDocument) -> Intervals {
+    pub(super) fn intervals(&mut self, kind: ResourceType, document: &ResourceDocument) -> Intervals {
         let unstated = ResourceTypeDocument::default();
         let of_type = self.resource_type(document).unwrap_or(&unstated);
         let by_type = |lowering: &mut Self, field: &Field<Quantity>, least: u64, default: Millis| {
@@ -33,7 +33,9 @@ impl<'a> Lowering<'a, '_> {
         let looks_alive = by_type(self, &of_type.looks_alive_poll_interval, 1, Millis(5_000));
         let is_alive = by_type(self, &of_type.is_alive_poll_interval, 1, Millis(60_000));
         let deadlock_timeout = by_type(self, &of_type.deadlock_timeout, 30_000, Millis(300_000));
-        let polled = !self.flag(&document.asynchronous_failure_detection, false);
+        // `observed:O-023`, `O-042`.
+        let reports_at_once = matches!(kind, ResourceType::GenericApplication | ResourceType::IpAddress);
+        let polled = !self.flag(&document.asynchronous_failure_detection, reports_at_once);
         let looks_alive = self.poll(&document.looks_alive_poll_interval, looks_alive);
         Intervals {
             looks_alive: polled.then_some(looks_alive),
@@ -75,15 +77,36 @@ impl<'a> Lowering<'a, '_> {
         for field in [&document.io_subsystem_state, &document.events_state] {
             self.is_error(field);
         }
+        let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
             health_check_timeout: self.at_least(&document.health_check_timeout, 15_000).unwrap_or(default),
-            failure_condition_level: self.small(&document.failure_condition_level, 0..=5, 3),
+            failure_condition_level: self
+                .small(&document.failure_condition_level, 0..=5, 3)
+                .min(highest_level),
             components: Components {
                 system: self.is_error(&document.system_state),
                 resource: self.is_error(&document.resource_state),
                 query_processing: self.is_error(&document.query_processing_state),
             },
         }
+    }
+
+    /// `sp_server_diagnostics` came with SQL Server 2012. Of older releases only a stopped service is known to be found.
+    fn has_server_diagnostics(&mut self, document: &ResourceDocument) -> bool {
+        let Some(release) = self.survey.sql.filter(|release| *release < SqlVersion::Sql2012) else {
+            return true;
+        };
+        for (place, key) in [
+            (document.health_check_timeout.place(), "health-check-timeout"),
+            (document.failure_condition_level.place(), "failure-condition-level"),
+        ] {
+            if let Some(place) = place {
+                self.reader
+                    .report("SYN011", key, place, format!("`{key}` has no effect on SQL Server {release}"))
+                    .help("it needs SQL Server 2012 or later; remove it, or correct `sql-server`");
+            }
+        }
+        false
     }
 
     fn is_error(&mut self, field: &Field<String>) -> bool {

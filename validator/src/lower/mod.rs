@@ -7,6 +7,7 @@ mod cluster;
 mod configuration;
 mod directory;
 mod expectations;
+mod expected_log;
 mod group_sets;
 mod groups;
 mod health;

@@ -3,7 +3,6 @@
 mod package_runs;
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::network::Reach;
 use callboard_sim::model::rates::{Chance, Failure, Rates, Repair};
 use callboard_sim::model::scenario::{Action, StartKind};
 use callboard_sim::model::time::{Millis, Timing};
@@ -109,7 +108,7 @@ impl RatesLowering<'_, '_> {
         let strikes = self.strikes(written)?;
         let verb = strikes.first()?.verb();
         let name = document.name.text().map_or_else(|| spoken(document), str::to_owned);
-        let mends: Vec<Action> = strikes.iter().filter_map(undone_by).collect();
+        let mends: Vec<Action> = strikes.iter().filter_map(Action::end).collect();
         let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
         match (mends.is_empty(), document.mttr.place()) {
             (true, Some(place)) => {
@@ -217,15 +216,4 @@ fn spoken(document: &FailureDocument) -> String {
         false => document.targets.iter().map(|target| target.value.as_str()).collect(),
     };
     format!("{verb} {}", targets.join(", ")).trim_end().to_owned()
-}
-
-/// What makes good again what an action has done; `None` where it is over at once.
-fn undone_by(strike: &Action) -> Option<Action> {
-    match strike {
-        Action::NodePowerOff(node) => Some(Action::NodeStart { node: *node, how: StartKind::Normal }),
-        Action::NetworkCut(reach) => Some(Action::NetworkHeal(Reach::clone(reach))),
-        Action::WitnessLoss => Some(Action::WitnessReturn),
-        Action::Fault(fault) => Some(Action::FaultEnds(*fault)),
-        _ => None,
-    }
 }

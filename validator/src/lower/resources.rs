@@ -5,6 +5,7 @@ use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::ids::*;
 use callboard_sim::model::resource::{MaintenanceMode, Resource, ResourceKind, RestartAction};
 use callboard_sim::model::time::{Millis, Timing};
+use callboard_sim::model::version::WindowsVersion;
 
 use super::{Lowering, in_id_order};
 use crate::document::estate::ResourceDocument;
@@ -49,7 +50,7 @@ impl Lowering<'_, '_> {
         let kind = self.resource_kind(index, document);
         let (restart_action, restart_action_is_assumed) =
             self.restart_action(facts.kind, document, assumptions);
-        let intervals = self.intervals(document);
+        let intervals = self.intervals(facts.kind, document);
         let timings = &survey.document.timings;
         let online_time = self.stated_time(&document.online_time, &timings.online, document);
         let offline_time = self.stated_time(&document.offline_time, &timings.offline, document);
@@ -64,7 +65,10 @@ impl Lowering<'_, '_> {
             dependents: Vec::new(),
             restart_action,
             restart_threshold: document.restart_threshold.value().copied().unwrap_or(1),
-            restart_period: self.whole_time(&document.restart_period, Millis(900_000)),
+            restart_period: self.whole_time(
+                &document.restart_period,
+                survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period(),
+            ),
             restart_delay: self.whole_time(&document.restart_delay, Millis(500)),
             retry_period_on_failure: self
                 .policy_time(&document.retry_period_on_failure)
@@ -81,11 +85,13 @@ impl Lowering<'_, '_> {
             embedded_failure_action: self.small(&document.embedded_failure_action, 0..=2, 2),
             load: survey.load_of(index),
             times_are_assumed: online_time.is_none() || offline_time.is_none(),
-            online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind)),
+            online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
             offline_time: offline_time.unwrap_or_else(|| default_offline_time(facts.kind)),
             starts_online,
             persistent_state: self.flag(&document.persistent_state, starts_online),
             checkpoints: Vec::new(),
+            lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
+                .then(|| survey.lease_timeout(index)),
             restart_action_is_assumed,
         }
     }
@@ -247,13 +253,15 @@ impl Lowering<'_, '_> {
 }
 
 /// From the Online call to Online, where nothing is stated (assumed).
-fn default_online_time(kind: ResourceType) -> Timing {
+fn default_online_time(kind: ResourceType, windows: Option<WindowsVersion>) -> Timing {
     Timing::Fixed(match kind {
         ResourceType::NetworkName => Millis::seconds(5),
         ResourceType::PhysicalDisk | ResourceType::GenericService | ResourceType::SqlServerAgent => {
             Millis::seconds(3)
         }
         ResourceType::SqlServer => Millis::seconds(15),
+        // Measured on this release only (`observed:O-023`).
+        ResourceType::GenericApplication if windows >= Some(WindowsVersion::Ws2025) => Millis(200),
         _ => Millis::seconds(1),
     })
 }

@@ -120,12 +120,10 @@ fn add_ends(steps: &mut Vec<ScriptStep>, script: &Script) {
 
 /// The end of a fault that lasts.
 pub(crate) fn end(written: &Step, step: &ScriptStep) -> Option<ScriptStep> {
-    match (written, &step.action) {
-        (Step::Fault { lasts: Some(lasts), .. }, Action::Fault(fault)) => {
-            Some(ScriptStep { at: step.at + *lasts, action: Action::FaultEnds(*fault) })
-        }
-        _ => None,
-    }
+    let (Step::Fault { lasts: Some(lasts), .. } | Step::Interruption { lasts, .. }) = written else {
+        return None;
+    };
+    Some(ScriptStep { at: step.at + *lasts, action: step.action.end()? })
 }
 
 pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action {
@@ -143,6 +141,9 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         Step::NodeReboot(node) => Action::NodeReboot(ids.nodes[*node]),
         Step::NetworkCut(cut) => Action::NetworkCut(reach(cut, ids)),
         Step::NetworkHeal(cut) => Action::NetworkHeal(reach(cut, ids)),
+        Step::OneWayCut(cut) => Action::OneWayCut(reach(cut, ids)),
+        Step::ClusterServiceKill(node) => Action::ClusterServiceKill(ids.nodes[*node]),
+        Step::Interruption { fault, .. } => action(fault, estate, lowered),
         Step::Pause(node) => Action::Pause(ids.nodes[*node]),
         Step::Resume { node, failback } => Action::Resume { node: ids.nodes[*node], failback: *failback },
         Step::Drain { node, to, force } => {
@@ -161,6 +162,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
             }
             FaultRef::DiskCorrupt(disk) => Fault::DiskCorrupt(ids.resources[*disk]),
             FaultRef::IpConflict(address) => Fault::IpConflict(ids.resources[*address]),
+            FaultRef::NodeHang(node) => Fault::NodeHang(ids.nodes[*node]),
             FaultRef::DnsLoss => Fault::DnsLoss,
             FaultRef::AdLoss => Fault::AdLoss,
         }),

@@ -16,11 +16,10 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-07"],
     page: include_str!("lease_outlasts_heartbeats.md"),
-    harm: Harm::None("callboard does not simulate the lease of an availability group"),
+    harm: Harm::None("callboard does not simulate the replicas of an availability group"),
     checks: &[Check::Estate(check)],
 };
 
-const LEASE_TIMEOUT: u64 = 20_000;
 const DELAY: u64 = 1_000;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -28,8 +27,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let heartbeat_timeout = heartbeat_timeout(survey, windows);
     for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
         let written = &survey.document.resource[resource].value.lease_timeout;
-        let stated = written.value().and_then(|value| value.time(Unit::Milliseconds));
-        let lease = stated.map_or(LEASE_TIMEOUT, |time| time.0);
+        let lease = survey.lease_timeout(resource).0;
         if lease / 2 < heartbeat_timeout {
             continue;
         }
@@ -51,5 +49,7 @@ fn heartbeat_timeout(survey: &Survey, windows: WindowsVersion) -> u64 {
     let cluster = &survey.document.cluster;
     let delay = cluster.same_subnet_delay.value().and_then(|delay| delay.time(Unit::Milliseconds));
     let threshold = cluster.same_subnet_threshold.value().copied().map(u64::from);
-    threshold.unwrap_or(windows.same_subnet_threshold()).saturating_mul(delay.map_or(DELAY, |delay| delay.0))
+    threshold
+        .unwrap_or(survey.heartbeat_defaults(windows).same_subnet_threshold())
+        .saturating_mul(delay.map_or(DELAY, |delay| delay.0))
 }

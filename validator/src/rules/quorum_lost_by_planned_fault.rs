@@ -34,7 +34,8 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     });
     let Some((at, held, votes)) = lost else { return check_single_losses(rehearsed, estate, findings) };
     let message = format!(
-        "at {at} the cluster stops: the remaining nodes have {held} of {} votes and need {}",
+        "at {} the cluster stops: the remaining nodes have {held} of {} votes and need {}",
+        at.spoken(),
         votes.total(),
         votes.needed()
     );
@@ -146,7 +147,8 @@ impl<'a> AtRisk<'a> {
         let left = self.view.difference(lost);
         let witness = if witness { WitnessStanding::LOST } else { self.witness };
         let lost_with = |votes: &Votes| {
-            let partition = Partition { nodes: left, view: self.view, votes: *votes, forced: false };
+            let partition =
+                Partition { nodes: left, view: self.view, votes: *votes, forced: false, unaware: false };
             witness.count(partition, left) == VoteResult::Lost
         };
         !left.is_empty() && self.votes.iter().any(lost_with)

@@ -50,8 +50,10 @@ fn thresholds(survey: &Survey, windows: WindowsVersion) -> (u64, u64) {
     let cluster = &survey.document.cluster;
     let stated = |field: &Field<u32>| field.value().copied().map(u64::from);
     (
-        stated(&cluster.same_subnet_threshold).unwrap_or(windows.same_subnet_threshold()),
-        stated(&cluster.cross_subnet_threshold).unwrap_or(windows.cross_subnet_threshold()),
+        stated(&cluster.same_subnet_threshold)
+            .unwrap_or(survey.heartbeat_defaults(windows).same_subnet_threshold()),
+        stated(&cluster.cross_subnet_threshold)
+            .unwrap_or(survey.heartbeat_defaults(windows).cross_subnet_threshold()),
     )
 }
 

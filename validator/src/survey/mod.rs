@@ -6,6 +6,7 @@ pub mod build;
 pub mod capacity;
 pub mod dependencies;
 pub mod files;
+mod heartbeats;
 pub(crate) mod keys;
 pub mod paths;
 pub mod placement;

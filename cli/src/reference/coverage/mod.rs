@@ -177,7 +177,14 @@ impl Source {
             let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(&id[5..]))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
-        statement.or(tension).or(advice).or(of_cluster)
+        statement.or(tension).or(advice).or(of_cluster).or_else(|| {
+            super::observed::named(id).map(|(id, says)| Source {
+                id,
+                says,
+                decided: None,
+                grade: Some(Grade::Observed),
+            })
+        })
     }
 }
 

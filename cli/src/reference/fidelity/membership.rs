@@ -32,7 +32,7 @@ rows! {
     "W-NODE-13" Documented Simulated []
         "A member that does not answer a database update within RequestReplyTimeout is removed (2012 and later).";
     "W-NODE-14" Documented Simulated []
-        "A node without any working adapter cannot join (1553); one that loses all of them stops (1554).";
+        "A node without any working adapter cannot join (1553). One that loses all of them is documented to stop (1554), but was seen to regroup alone (O-004), as it does here.";
     "W-NODE-15" Documented OutOfScope "no verb evicts or adds a node"
         "A node is added no sooner than AddEvictDelay after an eviction.";
     "W-NODE-16" Documented Simulated ["tests/tests/laws.rs::the_order_of_declaration_decides_nothing"]
@@ -44,7 +44,7 @@ rows! {
     "W-HB-03" Documented Simulated []
         "The same-subnet, cross-subnet or cross-site (2016 and later) values apply, depending on where two nodes are.";
     "W-HB-04" Documented Simulated ["tests/tests/events.rs::a_silent_node_is_warned_of_before_it_is_removed_by_every_survivor"]
-        "Missing more than 40 % of the allowed heartbeats is logged (1650), and has no other effect.";
+        "Missing 40 % of the allowed heartbeats is logged (1650), and has no other effect.";
     "W-HB-05" Documented Simulated []
         "Heartbeat settings take effect at once.";
     "W-HB-06" Documented Checked []

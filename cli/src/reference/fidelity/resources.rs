@@ -80,7 +80,7 @@ rows! {
     "W-RST-13" Documented Checked []
         "RetryPeriodOnFailure is at least RestartPeriod.";
     "W-GRP-01" Documented Simulated ["sim/src/model/states.rs::group_state_follows_the_published_precedence_for_every_pair"]
-        "A role is Failed, Pending, Online, Offline or PartialOnline, in that order of precedence.";
+        "A role is Failed, Pending, Online, Offline or PartialOnline, in that order of precedence. One without resources is Online (O-044).";
     "W-GRP-02" Documented Simulated ["tests/tests/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
         "A role has one owner node, which runs all its resources. Dependencies stay within the role.";
     "W-GRP-03" Documented Simulated ["tests/tests/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]

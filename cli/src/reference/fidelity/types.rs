@@ -70,7 +70,7 @@ rows! {
     "W-DISK-03" Documented Simulated []
         "The cluster reserves, mounts and checks a disk. It logs 1034 if the disk is missing, 1035 if it does not mount, and 1037 if it is corrupt.";
     "W-DISK-04" Derived Simulated ["ssis/failover/s01-same-group-failover"]
-        "Taking over a disk from a lost node needs arbitration. A planned move does not.";
+        "Taking over a disk from a lost node needs arbitration, once for all its disks. A planned move does not.";
     "W-DISK-05" Documented Carried "callboard does not simulate disk latency"
         "A disk has the properties MaxIoLatency and DiskRunChkDsk.";
     "W-IP-01" Documented Simulated []

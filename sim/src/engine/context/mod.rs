@@ -65,7 +65,9 @@ impl<'a> StepContext<'a> {
 
     /// Tells the layers above, which decide once this one is done.
     pub(crate) fn report(&mut self, news: News) {
-        self.news.push_back(news);
+        if news != News::PeersFellSilent || !self.news.contains(&news) {
+            self.news.push_back(news);
+        }
     }
 
     pub(crate) fn next_news(&mut self) -> Option<News> {

@@ -1,5 +1,6 @@
 //! How a layer of the engine tells those above it.
 
+use crate::model::ids::EstateId;
 use crate::model::ids::*;
 
 /// What happened on one layer of the engine and is decided on a higher one.
@@ -13,4 +14,10 @@ pub(crate) enum News {
     WitnessChanged,
     /// Nothing is left on a stopping node.
     NodeEmpty(NodeId),
+    /// Members have stopped, or have dropped others, without telling them.
+    PeersFellSilent,
+    /// The witness resource has failed.
+    WitnessFailed,
+    /// An older cluster database counts again. These were the properties until then.
+    SettingsRestored(EstateId),
 }

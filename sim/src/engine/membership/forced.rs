@@ -1,5 +1,6 @@
 //! A cluster that is started by force, beside another one or alone (`wsfc:W-Q-21`, `W-Q-23`).
 
+use super::heartbeats;
 use super::{forming, joining, regroup, votes};
 use crate::decisions::quorum;
 use crate::engine::context::StepContext;
@@ -13,7 +14,7 @@ use crate::world::{ClusterService, NodeState, Partition};
 /// wait try to form again (`wsfc:W-NODE-03`, `W-Q-21`).
 pub(super) fn after_the_cluster(cx: &mut StepContext<'_>, lost: NodeSet) {
     cx.world.leaving = NodeSet::EMPTY;
-    if let Some(position) = cx.world.others.iter().position(|partition| partition.forced) {
+    if let Some(position) = cx.world.others.iter().position(Partition::is_rival) {
         let partition = cx.world.others.remove(position);
         return take_up_forced(cx, partition, lost);
     }
@@ -32,7 +33,11 @@ pub(super) fn try_again(cx: &mut StepContext<'_>) {
 /// The partition that was started by force runs everything from now on.
 fn take_up_forced(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
     cx.world.view = partition.view;
-    cx.world.forced = true;
+    cx.world.forced = partition.forced;
+    for node in partition.view.iter() {
+        cx.world.nodes[node].stale_roles.clear();
+        inform(cx, node);
+    }
     forming::take_database_of(cx, partition.view, false);
     votes::weigh(cx, partition.view, Reason::MembershipChanged);
     failover::assign_new_owners(cx, lost.difference(partition.view));
@@ -49,35 +54,107 @@ pub(crate) fn force(cx: &mut StepContext<'_>, node: NodeId) {
     }
     let members = NodeSet::from_iter([node]);
     if cx.world.working_members().is_empty() {
+        cx.world.before_force = Some((cx.world.database, cx.world.votes));
+        inform(cx, node);
         cx.world.forced = true;
         return forming::form(cx, members, Reason::Forced);
     }
     let votes = quorum::static_votes(cx.estate);
-    cx.world.set_cluster_service(node, ClusterService::Member);
-    cx.world.others.push(Partition { nodes: members, view: members, votes, forced: true });
-    cx.record(Some(node), RecordKind::ClusterFormed, Reason::Forced);
-    let to = cx.world.member_state(node);
-    cx.record(Some(node), RecordKind::NodeStateChanged { node, from: NodeState::Down, to }, Reason::Forced);
+    run_beside(
+        cx,
+        Partition { nodes: members, view: members, votes, forced: true, unaware: false },
+        Reason::Forced,
+    );
+}
+
+/// A second cluster. The roles stay where the first has them, and the second takes them for its own as well.
+fn run_beside(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
+    cx.world.others.push(partition);
+    heartbeats::forget_silences_of(cx, partition.nodes, partition.nodes);
+    partition.nodes.iter().for_each(|node| cx.world.set_cluster_service(node, ClusterService::Member));
+    cx.record(partition.nodes.iter().next(), RecordKind::ClusterFormed, reason);
+    for node in partition.nodes.iter() {
+        let to = cx.world.member_state(node);
+        cx.record(Some(node), RecordKind::NodeStateChanged { node, from: NodeState::Down, to }, reason);
+    }
+    for (role, info) in cx.estate.groups.pairs().filter(|(_, info)| info.persistent_state && !info.core) {
+        let may_own = |node: &NodeId| {
+            info.resources.iter().all(|one| {
+                cx.estate.is_alternative(*one) || cx.estate.resources[*one].possible_owners.contains(*node)
+            })
+        };
+        if let Some(node) = partition.nodes.iter().find(may_own) {
+            cx.world.nodes[node].stale_roles.push(role);
+        }
+    }
     joining::look_again(cx, cx.world.nodes.ids().collect());
+}
+
+/// A node knows of the forced start from now on.
+pub(super) fn inform(cx: &mut StepContext<'_>, node: NodeId) {
+    cx.world.before_force = cx
+        .world
+        .before_force
+        .map(|(newest, votes)| (newest.difference(NodeSet::of(node)), votes))
+        .filter(|(newest, _)| !newest.is_empty());
+}
+
+/// Nodes that could not know of the forced start form a cluster of their own, if they have the votes of the time before it.
+pub(super) fn form_unaware(cx: &mut StepContext<'_>, waiting: NodeSet) {
+    let Some((newest, votes)) = cx.world.before_force else { return };
+    let partition = Partition { nodes: waiting, view: waiting, votes, forced: false, unaware: true };
+    let is_outside = waiting.intersection(cx.world.view).is_empty() && !meets_the_cluster(cx, &partition);
+    // A witness that the forced cluster holds knows of the forced start (`wsfc:W-Q-16`).
+    let is_witness_free = !quorum::holds_witness(cx.estate, cx.world, cx.world.view);
+    if is_outside
+        && has_majority(cx, &Partition { nodes: waiting.intersection(newest), ..partition }, is_witness_free)
+    {
+        run_beside(cx, partition, Reason::QuorumReached);
+    }
+}
+
+/// A witness that both reach knows of the forced start, and gives the unaware no vote (`wsfc:W-Q-16`).
+fn has_majority(cx: &StepContext<'_>, partition: &Partition, with_witness: bool) -> bool {
+    let with_witness = with_witness && quorum::reach_witness(cx.estate, cx.world, partition.nodes);
+    partition.votes.held_by(partition.nodes, with_witness) >= partition.votes.needed()
+}
+
+fn meets_the_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool {
+    partition
+        .nodes
+        .iter()
+        .any(|node| !cx.world.links.reached(&cx.estate.cluster, node, cx.world.working_members()).is_empty())
+}
+
+/// The cluster of the unaware stops when it meets the forced one (`wsfc:W-Q-23`), or has lost its majority.
+pub(crate) fn check_unaware(cx: &mut StepContext<'_>) {
+    let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
+    if meets_the_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
+        give_way(cx, partition.nodes);
+        joining::look_again(cx, partition.nodes);
+    } else if !has_majority(cx, &partition, true) {
+        votes::lose_quorum(cx, partition.nodes, Reason::NoMajority);
+    }
+}
+
+fn give_way(cx: &mut StepContext<'_>, nodes: NodeSet) {
+    for node in nodes.iter() {
+        cx.record(Some(node), RecordKind::ForcedPartitionMet { node }, Reason::ForcedPartitionWins);
+        regroup::stop_member(cx, node, Reason::ForcedPartitionWins);
+    }
 }
 
 /// Two partitions with quorum meet: the one that was not forced stops and joins the other (`wsfc:W-Q-23`).
 pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
     let running = cx.world.working_members();
     let cluster = &cx.estate.cluster;
-    let meets = |partition: &Partition| {
-        partition.forced
-            && partition.nodes.iter().any(|node| !cx.world.links.reached(cluster, node, running).is_empty())
-    };
+    let meets = |partition: &Partition| partition.forced && meets_the_cluster(cx, partition);
     let Some(position) = cx.world.others.iter().position(meets) else { return };
     if !cluster.windows.resolves_forced_partitions() {
         return;
     }
     let winner = cx.world.others.remove(position);
-    for node in running.iter() {
-        cx.record(Some(node), RecordKind::ForcedPartitionMet { node }, Reason::ForcedPartitionWins);
-        regroup::stop_member(cx, node, Reason::ForcedPartitionWins);
-    }
+    give_way(cx, running);
     let lost = std::mem::replace(&mut cx.world.view, winner.view);
     for node in lost.iter() {
         votes::lose_resources(cx, node, Reason::ForcedPartitionWins);

@@ -2,7 +2,11 @@
 
 use std::cell::OnceCell;
 
+use super::forced;
+use super::heartbeats;
 use super::{joining, votes};
+use crate::decisions::quorum;
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
 use crate::history::record::RecordKind;
@@ -15,14 +19,15 @@ use crate::world::{ClusterService, NodeState, ResourceState};
 
 /// A node that missed the last changes must not form, unless a disk witness holds a newer copy (`wsfc:W-Q-18`).
 pub(super) fn refuse_stale_database(cx: &mut StepContext<'_>, node: NodeId) {
-    if !cx.world.database.contains(node) && !witness_has_database(cx) {
+    let is_unaware = cx.world.before_force.is_some_and(|(newest, _)| newest.contains(node));
+    if !cx.world.database.contains(node) && !is_unaware && !witness_has_database(cx) {
         cx.record(Some(node), RecordKind::StaleDatabase { node }, Reason::NewerDatabaseElsewhere);
     }
 }
 
 fn witness_has_database(cx: &StepContext<'_>) -> bool {
     let disk = cx.estate.cluster.witness.is_some_and(|witness| witness.kind == WitnessKind::Disk);
-    disk && cx.world.witness_reachable
+    disk && quorum::reach_witness(cx.estate, cx.world, cx.estate.cluster.all_nodes())
 }
 
 /// A node that cannot form the cluster records how many votes there are and how many it needs (`wsfc:W-Q-19`).
@@ -37,7 +42,7 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
     }
     let (_, waiting) = waiting_with(cx, node, waiting(cx));
     let votes = cx.world.votes;
-    let held = votes.held_by(waiting, witness_helps(cx));
+    let held = votes.held_by(waiting, witness_helps(cx, waiting));
     if held >= votes.needed() {
         return;
     }
@@ -46,9 +51,14 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
     cx.record(Some(node), RecordKind::FormingRefused { node, held, votes }, reason);
 }
 
-fn witness_helps(cx: &StepContext<'_>) -> bool {
+fn witness_helps(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     let in_time = |witness: Witness| witness.challenge <= cx.estate.cluster.quorum_arbitration_time_max;
-    cx.world.witness_reachable && cx.estate.cluster.witness.is_some_and(in_time)
+    quorum::reach_witness(cx.estate, cx.world, nodes)
+        && cx
+            .estate
+            .cluster
+            .witness
+            .is_some_and(|witness| in_time(witness) && cx.world.resources[witness.resource].wanted)
 }
 
 /// The nodes that wait, without those that may only join.
@@ -56,7 +66,7 @@ fn waiting(cx: &StepContext<'_>) -> NodeSet {
     let waits = |node: &NodeId| {
         cx.world.nodes[*node].cluster == ClusterService::Waiting
             && !cx.world.nodes[*node].prevent_quorum
-            && cx.world.links.has_adapter(&cx.estate.cluster, *node)
+            && !cx.world.nodes[*node].cut_off
     };
     cx.world.nodes.ids().filter(waits).collect()
 }
@@ -80,10 +90,16 @@ fn waiting_with(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSe
 /// Forming needs a majority of the last committed weights (`wsfc:W-Q-19`).
 pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
     let mut left = waiting(cx);
-    while let Some(node) = left.iter().next().filter(|_| cx.world.view.is_empty()) {
+    while let Some(node) =
+        left.iter().next().filter(|_| cx.world.view.is_empty() || cx.world.before_force.is_some())
+    {
         let (reached, waiting) = waiting_with(cx, node, left);
         left = left.difference(reached);
-        let held = cx.world.votes.held_by(waiting, witness_helps(cx));
+        if !cx.world.view.is_empty() {
+            forced::form_unaware(cx, waiting);
+            continue;
+        }
+        let held = cx.world.votes.held_by(waiting, witness_helps(cx, waiting));
         let newest = !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
         if newest && held >= cx.world.votes.needed() {
             form(cx, waiting, Reason::QuorumReached);
@@ -98,8 +114,14 @@ pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_
     if let (false, Some(old)) = (has_newest, copies.next()) {
         cx.world.checkpoints = old;
     }
+    let old_settings = members.iter().find_map(|node| cx.world.nodes[node].old_settings);
+    if let Some(old) = old_settings.filter(|old| !has_newest && *old != cx.world.estate) {
+        cx.report(News::SettingsRestored(cx.world.estate));
+        cx.put_in_force(old);
+    }
     for node in members.iter() {
         cx.world.nodes[node].old_copies = None;
+        cx.world.nodes[node].old_settings = None;
     }
     cx.world.database = members;
 }
@@ -109,6 +131,7 @@ pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     let from_witness = reason != Reason::Forced && witness_has_database(cx);
     take_database_of(cx, members, from_witness);
     cx.world.forming = true;
+    heartbeats::forget_silences_of(cx, members, members);
     cx.record(members.iter().next(), RecordKind::ClusterFormed, reason);
     for node in members.iter() {
         let from = match cx.world.nodes[node].cluster {

@@ -1,6 +1,7 @@
 //! A Cluster service that runs and does nothing: NetFT sees it, its peers do not (`wsfc:W-NODE-12`, `W-NODE-13`).
 
-use super::{heartbeats, joining, nodes, regroup};
+use super::cluster_service;
+use super::nodes;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::cluster::HangRecoveryAction;
@@ -33,9 +34,7 @@ pub(crate) fn on_hang_seen(cx: &mut StepContext<'_>, node: NodeId) {
     match action {
         HangRecoveryAction::Nothing | HangRecoveryAction::Log => {}
         HangRecoveryAction::EndProcess => {
-            let heard_by = heartbeats::hearing(cx, node);
-            restart_service(cx, node);
-            heartbeats::node_fell_silent(cx, node, heard_by);
+            cluster_service::end(cx, node, Reason::HangRecovery, Reason::ConnectionClosed);
         }
         HangRecoveryAction::Bugcheck => nodes::bugcheck(cx, node),
     }
@@ -47,15 +46,8 @@ pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.nodes[node].hung {
         return;
     }
-    let observer = heartbeats::hearing(cx, node).iter().next();
-    restart_service(cx, node);
-    match observer {
-        Some(observer) => {
-            let after = cx.estate.cluster.request_reply_timeout;
-            heartbeats::notice(cx, observer, node, Reason::NoReplies { after });
-        }
-        None => heartbeats::node_fell_silent(cx, node, NodeSet::EMPTY),
-    }
+    let after = cx.estate.cluster.request_reply_timeout;
+    cluster_service::end(cx, node, Reason::HangRecovery, Reason::NoReplies { after });
 }
 
 /// The service that hung is no more.
@@ -64,14 +56,4 @@ pub(crate) fn forget(cx: &mut StepContext<'_>, node: NodeId) {
         let waits = |event| matches!(event, Event::ClusterServiceHangSeen(of) | Event::RepliesTimedOut(of) if of == node);
         cx.world.queue.cancel_all(waits);
     }
-}
-
-/// The process ends, which looks like a crash to the others; the SCM starts it again and it looks for the cluster.
-fn restart_service(cx: &mut StepContext<'_>, node: NodeId) {
-    for resource in cx.world.resources_on(cx.estate, node) {
-        cx.cancel_timer(resource);
-    }
-    regroup::stop_member(cx, node, Reason::HangRecovery);
-    cx.world.set_cluster_service(node, ClusterService::Joining);
-    joining::look_for_cluster(cx, node);
 }

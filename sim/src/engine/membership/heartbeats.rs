@@ -1,9 +1,12 @@
 //! Noticing silence: a peer is unreachable once every route to it has missed its heartbeats (`wsfc.md` section 2).
 
 use super::{regroup, votes};
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
 use crate::model::cluster::Cluster;
+use crate::model::ids::Id;
 use crate::model::ids::*;
 use crate::model::time::{Millis, SimTime};
 use crate::world::Partition;
@@ -14,6 +17,18 @@ use crate::world::reason::Reason;
 /// A member crashed: each that heard it notices after its own settings. The phase of the heartbeats is the sender's,
 /// the same for all (`wsfc:W-HB-02`).
 pub(super) fn node_fell_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
+    await_node(cx, node, heard_by);
+    if !cx.world.links.whole() {
+        cx.report(News::PeersFellSilent);
+    }
+    if cx.world.working_members().is_empty() {
+        votes::cluster_went_down(cx);
+    }
+}
+
+/// Those who heard a node until this moment wait for its heartbeats.
+pub(super) fn await_node(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
+    let heard_by = heard_by.difference(cx.world.links.frozen);
     let cluster = &cx.estate.cluster;
     let soonest = heard_by.iter().min_by_key(|peer| cluster.heartbeat_between(*peer, node).detection());
     if let Some(soonest) = soonest {
@@ -23,74 +38,130 @@ pub(super) fn node_fell_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by:
             let wait = heartbeat.detection().0 - phase.0.min(heartbeat.delay.0.saturating_sub(1));
             let missed = cx.world.now + Millis(wait);
             match observer == soonest {
-                true => await_heartbeats(cx, observer, node, missed),
+                true => await_heartbeats(cx, (observer, node), missed, Event::HeartbeatsMissed),
                 false => drop(cx.world.queue.schedule(missed, Event::HeartbeatsMissed(observer, node))),
             }
         }
-    }
-    if cx.world.working_members().is_empty() {
-        votes::cluster_went_down(cx);
     }
 }
 
 /// How long before this moment the last heartbeat was sent.
 fn phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) -> Millis {
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
+    if cx.estate.cluster.thresholds_are_assumed {
+        cx.assume(Assumption::HeartbeatUpdate);
+    }
     let earliest = Millis(heartbeat.delay.times(heartbeat.threshold.saturating_sub(1)).0 + 1);
     let wait = cx.duration(Site::HeartbeatPhase, heartbeat.detection(), earliest);
     Millis(heartbeat.detection().0 - wait.0)
 }
 
-/// Every route between two working members is cut.
-pub(super) fn peers_parted(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
-    let phase = phase(cx, one, other);
-    let detection = cx.estate.cluster.heartbeat_between(one, other).detection();
-    await_heartbeats(cx, one, other, cx.world.now + Millis(detection.0 - phase.0));
+/// Makes the event that is due once an observer has missed enough heartbeats of a node.
+type Missed = fn(NodeId, NodeId) -> Event;
+
+/// The heartbeats of a working member stop reaching another.
+pub(super) fn peers_parted(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, event: Missed) {
+    let phase = phase(cx, observer, node);
+    let detection = cx.estate.cluster.heartbeat_between(observer, node).detection();
+    await_heartbeats(cx, (observer, node), cx.world.now + Millis(detection.0 - phase.0), event);
+}
+
+/// A node without adapters misses everybody at once. The others wait for its heartbeats (`observed:O-004`).
+pub(super) fn lose_everybody(cx: &mut StepContext<'_>, node: NodeId) {
+    let Some(partition) = cx.world.partition_of(node).filter(|_| !cx.world.links.frozen.contains(node))
+    else {
+        return;
+    };
+    let peers = partition.view.difference(NodeSet::of(node)).difference(cx.world.missed(node));
+    for peer in peers.iter() {
+        cx.world.miss(NodeSet::of(node), peer);
+        cx.record(Some(node), RecordKind::NodeUnreachable { node: peer }, Reason::OwnAdaptersLost);
+    }
+    if !peers.is_empty() {
+        regroup::begin(cx, node);
+    }
+}
+
+/// Nobody says goodbye when it stops without quorum or drops a peer. A member that has heard it until then begins to miss
+/// its heartbeats (`observed:O-016`).
+pub(crate) fn await_the_silent(cx: &mut StepContext<'_>) {
+    let mut awaited = [NodeSet::EMPTY; NodeSet::CAPACITY];
+    for event in cx.world.queue.events() {
+        if let Event::HeartbeatsMissed(observer, node) | Event::HeartbeatsMissedOneWay(observer, node) = event
+        {
+            awaited[observer.index()].insert(node);
+        }
+        if let Event::HeartbeatsMissed(node, observer) = event {
+            awaited[observer.index()].insert(node);
+        }
+    }
+    for observer in cx.world.alive().difference(cx.world.links.frozen).iter() {
+        let Some(partition) = cx.world.partition_of(observer) else { continue };
+        let expected = partition
+            .view
+            .difference(cx.world.leaving)
+            .difference(cx.world.missed(observer))
+            .difference(awaited[observer.index()]);
+        for node in expected.iter() {
+            if !partition.nodes.contains(node) || regroup::has_dropped(cx, node, observer) {
+                let missed = cx.world.now + cx.estate.cluster.heartbeat_between(observer, node).detection();
+                await_heartbeats(cx, (observer, node), missed, Event::HeartbeatsMissed);
+            }
+        }
+    }
 }
 
 /// Their heartbeats pass again before anybody noticed, or after.
 pub(super) fn peers_met(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
-    let about_them = |event| match event {
-        Event::HeartbeatsMissed(a, b) | Event::HeartbeatsLate(a, b) => {
-            (a, b) == (one, other) || (b, a) == (one, other)
-        }
-        _ => false,
-    };
-    cx.world.queue.cancel_all(about_them);
+    if regroup::has_dropped(cx, one, other) || regroup::has_dropped(cx, other, one) {
+        return;
+    }
+    forget_silences_of(cx, NodeSet::of(one), NodeSet::of(other));
     cx.world.hear(NodeSet::of(one), NodeSet::of(other));
     cx.world.hear(NodeSet::of(other), NodeSet::of(one));
 }
 
 /// Missed for good at `missed`; the early warning comes that many heartbeats before (`wsfc:W-HB-04`).
-fn await_heartbeats(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, missed: SimTime) {
+fn await_heartbeats(
+    cx: &mut StepContext<'_>,
+    (observer, node): (NodeId, NodeId),
+    missed: SimTime,
+    event: Missed,
+) {
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
     let late = missed - heartbeat.delay.times(heartbeat.threshold - heartbeat.warning());
     if late > cx.world.now {
         cx.world.queue.schedule(late, Event::HeartbeatsLate(observer, node));
     }
-    cx.world.queue.schedule(missed.max(cx.world.now), Event::HeartbeatsMissed(observer, node));
+    cx.world.queue.schedule(missed.max(cx.world.now), event(observer, node));
 }
 
 /// Changed settings hold at once, also for silences that have begun: they count from the last heartbeat
 /// (`wsfc:W-HB-05`).
 pub(crate) fn restate(cx: &mut StepContext<'_>, before: &Cluster) {
-    for (due, event) in cx.world.queue.find(|event| matches!(event, Event::HeartbeatsMissed(..))) {
-        let Event::HeartbeatsMissed(observer, node) = event else { continue };
+    for (due, event) in cx.world.queue.find(|_| true) {
+        let (observer, node, kind): (_, _, Missed) = match event {
+            Event::HeartbeatsMissed(observer, node) => (observer, node, Event::HeartbeatsMissed),
+            Event::HeartbeatsMissedOneWay(observer, node) => (observer, node, Event::HeartbeatsMissedOneWay),
+            _ => continue,
+        };
         let (old, new) =
             (before.heartbeat_between(observer, node), cx.estate.cluster.heartbeat_between(observer, node));
         if old != new {
             let late = Event::HeartbeatsLate(observer, node);
             cx.world.queue.cancel_all(|pending| pending == event || pending == late);
-            await_heartbeats(cx, observer, node, due - old.detection() + new.detection());
+            await_heartbeats(cx, (observer, node), due - old.detection() + new.detection(), kind);
         }
     }
 }
 
-/// More than 40 % of the heartbeats that would make the peer unreachable were missed in a row: a warning, no action.
+/// 40 % of the heartbeats that would make the peer unreachable were missed in a row: a warning, no action.
 pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) {
     let Some(partition) = cx.world.partition_of(observer) else { return };
     let parted = !cx.world.links.connect(&cx.estate.cluster, observer, node);
-    if partition.view.contains(node) && (parted || !partition.nodes.contains(node)) {
+    if partition.view.contains(node)
+        && (parted || !partition.nodes.contains(node) || cx.world.missed(node).contains(observer))
+    {
         let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
         let reason = Reason::HeartbeatsLate { missed: heartbeat.warning(), threshold: heartbeat.threshold };
         cx.record(Some(observer), RecordKind::HeartbeatsLate { node }, reason);
@@ -99,30 +170,40 @@ pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, nod
 
 pub(crate) fn on_heartbeats_missed(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
     match (cx.world.partition_of(one), cx.world.partition_of(other)) {
-        (Some(_), Some(_)) => notice_each_other(cx, one, other),
+        (Some(_), Some(_)) => notice_living(cx, &[(one, other), (other, one)]),
         (Some(_), None) => notice(cx, one, other, missed(cx, one, other)),
         (None, Some(_)) => notice(cx, other, one, missed(cx, other, one)),
         (None, None) => {}
     }
 }
 
-/// Two members of the same view that cannot reach each other.
-fn notice_each_other(cx: &mut StepContext<'_>, one: NodeId, other: NodeId) {
-    let together = cx.world.partition_of(one).is_some_and(|partition| partition.nodes.contains(other));
-    if !together || cx.world.links.connect(&cx.estate.cluster, one, other) {
-        return;
+/// Observers miss members that still run, unless they have missed or dropped them before.
+pub(crate) fn notice_living(cx: &mut StepContext<'_>, pairs: &[(NodeId, NodeId)]) {
+    let noticing = pairs.iter().filter(|(observer, node)| expects(cx, *observer, *node));
+    let noticing: Vec<_> =
+        noticing.map(|&(observer, node)| (observer, node, regroup::component(cx, observer))).collect();
+    for &(observer, node, with) in &noticing {
+        notice_parting(cx, observer, node, with);
+        // It was counted into the regroup of the others while one of them still heard it, and knows of no trouble itself.
+        if pairs.len() == 1 && cx.world.missed(node).is_empty() {
+            cx.world.queue.cancel_all(|event| event == Event::RegroupSettled(node));
+        }
     }
-    let (here, there) = (regroup::component(cx, one), regroup::component(cx, other));
-    notice_parting(cx, one, other, here);
-    notice_parting(cx, other, one, there);
-    regroup::begin(cx, one);
-    regroup::begin(cx, other);
+    for (observer, ..) in noticing {
+        regroup::begin(cx, observer);
+    }
+}
+
+fn expects(cx: &StepContext<'_>, observer: NodeId, node: NodeId) -> bool {
+    cx.world.partition_of(observer).is_some_and(|partition| partition.view.contains(node))
+        && !cx.world.links.frozen.contains(observer)
+        && !cx.world.leaving.contains(node)
+        && !cx.world.missed(observer).contains(node)
 }
 
 /// A member that is silent is missed by the observer, and by everybody who heard both.
 pub(super) fn notice(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, reason: Reason) {
-    let in_view = cx.world.partition_of(observer).is_some_and(|partition| partition.view.contains(node));
-    if !in_view || cx.world.leaving.contains(node) || cx.world.missed(observer).contains(node) {
+    if !expects(cx, observer, node) {
         return;
     }
     let cluster = &cx.estate.cluster;
@@ -145,7 +226,10 @@ pub(super) fn notice(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, r
 /// A running member misses its peer's heartbeat threshold; the first node that is still connected records it.
 fn notice_parting(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, with: NodeSet) {
     let first = with.iter().all(|member| !cx.world.missed(member).contains(node));
-    cx.world.miss(NodeSet::of(observer), node);
+    cx.world.miss(
+        if cx.world.nodes[node].cut_off { with.difference(NodeSet::of(node)) } else { NodeSet::of(observer) },
+        node,
+    );
     if first {
         let reason = missed(cx, observer, node);
         cx.record(Some(observer), RecordKind::NodeUnreachable { node }, reason);
@@ -167,6 +251,7 @@ pub(super) fn hearing(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
 
 /// A node that joins starts with fresh heartbeats; it detects an already silent member as the others do.
 pub(super) fn listen(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
+    forget_silences_of(cx, NodeSet::of(node), partition.nodes);
     cx.world.missed.take(node);
     cx.world.hear(partition.nodes, NodeSet::of(node));
     let silent = partition.view.difference(partition.nodes).difference(cx.world.leaving);
@@ -174,4 +259,14 @@ pub(super) fn listen(cx: &mut StepContext<'_>, node: NodeId, partition: Partitio
         let wait = cx.estate.cluster.heartbeat_between(node, member).detection();
         cx.after(wait, Event::HeartbeatsMissed(node, member));
     }
+}
+
+/// Some nodes and others hear each other: nobody waits for those heartbeats any longer.
+pub(super) fn forget_silences_of(cx: &mut StepContext<'_>, some: NodeSet, others: NodeSet) {
+    cx.world.queue.cancel_all(|event| match event {
+        Event::HeartbeatsMissed(a, b) | Event::HeartbeatsMissedOneWay(a, b) | Event::HeartbeatsLate(a, b) => {
+            some.contains(a) && others.contains(b) || some.contains(b) && others.contains(a)
+        }
+        _ => false,
+    });
 }

@@ -1,6 +1,7 @@
 //! A Cluster service that starts joins an active node, or forms the cluster with whoever waits
 //! (`wsfc:W-NODE-03`, `W-Q-18` to `W-Q-23`).
 
+use super::forced;
 use super::{forming, heartbeats, isolation, quarantine, votes};
 use crate::engine::context::StepContext;
 use crate::engine::groups;
@@ -33,7 +34,7 @@ pub(super) fn look_again(cx: &mut StepContext<'_>, nodes: NodeSet) {
 /// The running cluster, or one that was started by force beside it, when every working member of it can be reached.
 pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<Partition> {
     let running = cx.world.working_members().iter().next().and_then(|member| cx.world.partition_of(member));
-    let beside = cx.world.others.iter().copied().filter(|partition| partition.forced);
+    let beside = cx.world.others.iter().copied().filter(Partition::is_rival);
     let reached = |partition: &Partition| {
         let cluster = &cx.estate.cluster;
         cx.world.links.reached(cluster, node, partition.nodes) == partition.nodes
@@ -50,7 +51,9 @@ pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
     if lacks_network(cx, node) {
         return;
     }
-    if cx.world.view.contains(node) {
+    if cx.world.view.contains(node)
+        && !cx.world.working_members().difference(cx.world.links.frozen).is_empty()
+    {
         // The others have not yet noticed that it was gone.
         cx.after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
         return;
@@ -93,6 +96,8 @@ fn admit(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.view.insert(node);
     cx.world.database.insert(node);
     cx.world.nodes[node].old_copies = None;
+    cx.world.nodes[node].old_settings = None;
+    forced::inform(cx, node);
     cx.record(Some(node), what, Reason::Joined);
     votes::weigh(cx, cx.world.view, Reason::MembershipChanged);
     isolation::rejoined(cx, node);

@@ -1,7 +1,10 @@
 //! Who is in the cluster, and who has quorum.
 
+pub(crate) mod arbitration;
+pub(crate) mod cluster_service;
 pub(crate) mod forced;
 pub(crate) mod forming;
+pub(crate) mod freeze;
 pub(crate) mod hangs;
 pub(crate) mod heartbeats;
 pub(crate) mod isolation;

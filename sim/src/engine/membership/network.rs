@@ -1,11 +1,14 @@
 //! Networks fail and come back (`wsfc:W-HB-01`, `W-NODE-14`).
 
+use super::arbitration;
 use super::{forced, forming, heartbeats, joining, regroup, votes};
 use crate::engine::context::StepContext;
 use crate::engine::resources::health;
 use crate::history::record::RecordKind;
 use crate::model::cluster::Cluster;
+use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::ids::{Id, ResourceId};
 use crate::model::network::Reach;
 use crate::model::resource::ResourceKind;
 use crate::model::time::Millis;
@@ -13,26 +16,73 @@ use crate::world::event::Event;
 use crate::world::links::Links;
 use crate::world::reason::Reason;
 
-/// Routes stop carrying heartbeats. Pairs of working members that have none left notice after their
-/// Delay x Threshold; a node that has no adapter left stops at once.
+/// Routes stop carrying heartbeats. Working members that have none left between them notice after their Delay x Threshold.
 pub(crate) fn cut(cx: &mut StepContext<'_>, reach: &Reach) {
     let before = cx.world.links.clone();
     cx.world.links.cut(&cx.estate.cluster, reach);
-    notice_later(cx, &before);
+    part(cx, &before, NodeSet::EMPTY);
+}
+
+/// The same, but the second side still hears the first, and notices only once that has dropped it or stopped.
+pub(crate) fn cut_one_way(cx: &mut StepContext<'_>, reach: &Reach) {
+    let before = cx.world.links.clone();
+    cx.world.links.cut(&cx.estate.cluster, reach);
+    part(cx, &before, if let Reach::Between { those, .. } = *reach { those } else { NodeSet::EMPTY });
+}
+
+/// Less is connected than before.
+pub(super) fn part(cx: &mut StepContext<'_>, before: &Links, still_hearing: NodeSet) {
+    notice_later(cx, before);
+    let cut_off = note_cut_off(cx);
+    let mut heard_by = [NodeSet::EMPTY; NodeSet::CAPACITY];
     for (one, other) in
         pairs(cx, |links, cluster, a, b| before.connect(cluster, a, b) && !links.connect(cluster, a, b))
     {
-        heartbeats::peers_parted(cx, one, other);
+        let (observer, node) =
+            if cut_off.union(still_hearing).contains(one) { (other, one) } else { (one, other) };
+        if cut_off.contains(node) {
+            heard_by[node.index()].insert(observer);
+        } else if still_hearing.contains(node) {
+            heartbeats::peers_parted(cx, observer, node, Event::HeartbeatsMissedOneWay);
+        } else {
+            heartbeats::peers_parted(cx, observer, node, Event::HeartbeatsMissed);
+        }
     }
-    stop_nodes_without_adapter(cx);
+    for node in cut_off.intersection(cx.world.alive()).iter() {
+        heartbeats::await_node(cx, node, heard_by[node.index()]);
+        heartbeats::lose_everybody(cx, node);
+    }
     unplug(cx);
+    if cx.world.links.frozen == before.frozen {
+        votes::on_links_changed(cx);
+    }
+}
+
+/// Notes which nodes nobody reaches. Gives those for which that has changed.
+fn note_cut_off(cx: &mut StepContext<'_>) -> NodeSet {
+    let links = &cx.world.links;
+    let has_changed = |node: &NodeId| {
+        cx.world.nodes[*node].cut_off
+            != (links.frozen.contains(*node) || !links.has_adapter(&cx.estate.cluster, *node))
+    };
+    let changed: NodeSet = cx.world.nodes.ids().filter(has_changed).collect();
+    changed.iter().for_each(|node| cx.world.nodes[node].cut_off ^= true);
+    changed
 }
 
 /// Routes carry heartbeats again.
 pub(crate) fn heal(cx: &mut StepContext<'_>, reach: &Reach) {
     let before = cx.world.links.clone();
     cx.world.links.heal(&cx.estate.cluster, reach);
-    notice_later(cx, &before);
+    meet(cx, &before);
+}
+
+/// More is connected than before.
+pub(super) fn meet(cx: &mut StepContext<'_>, before: &Links) {
+    notice_later(cx, before);
+    for node in note_cut_off(cx).iter() {
+        arbitration::resume(cx, node);
+    }
     let met =
         pairs(cx, |links, cluster, a, b| !before.connect(cluster, a, b) && links.connect(cluster, a, b));
     for (one, other) in met {
@@ -40,6 +90,7 @@ pub(crate) fn heal(cx: &mut StepContext<'_>, reach: &Reach) {
     }
     mend_interfaces(cx);
     restart_regroups(cx);
+    votes::on_links_changed(cx);
     forced::forced_partition_wins(cx);
     joining::look_again(cx, cx.world.nodes.ids().collect());
     forming::try_to_form(cx);
@@ -70,6 +121,8 @@ fn unplug(cx: &mut StepContext<'_>) {
         let unplugged = cx.world.links.unplugged(&cx.estate.cluster, network);
         let failed = cx.world.networks[network].failed.union(unplugged);
         set_failed(cx, network, failed);
+        let own = unplugged.iter().filter(|node| cx.world.links.is_adapter_cut(network, *node)).collect();
+        tell_addresses(cx, network, own);
     }
 }
 
@@ -93,10 +146,23 @@ fn set_failed(cx: &mut StepContext<'_>, network: NetworkId, failed: NodeSet) {
     if std::mem::replace(&mut cx.world.networks[network].failed, failed) == failed {
         return;
     }
-    for resource in cx.world.resources.ids() {
-        if matches!(cx.estate.resources[resource].kind, ResourceKind::IpAddress { network: Some(of) } if of == network)
+    for resource in addresses(cx.estate, network) {
+        health::recheck(cx, resource);
+    }
+}
+
+/// The addresses that are in a network, or may be.
+fn addresses(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
+    estate.resources.ids().filter(move |resource| matches!(estate.resources[*resource].kind, ResourceKind::IpAddress { network: of } if of.is_none_or(|of| of == network)))
+}
+
+/// The cluster has marked the interfaces of some nodes as failed (`observed:O-042`).
+fn tell_addresses(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet) {
+    for resource in addresses(cx.estate, network) {
+        if nodes.contains(cx.world.owner_of(cx.estate, resource))
+            && cx.world.lacks_interface(cx.estate, resource)
         {
-            health::recheck(cx, resource);
+            health::tell(cx, resource, Reason::InterfaceFailed);
         }
     }
 }
@@ -107,23 +173,6 @@ fn restart_regroups(cx: &mut StepContext<'_>) {
     let leaders: Vec<NodeId> = cx.world.nodes.ids().filter(under_way).collect();
     for leader in leaders {
         regroup::begin(cx, leader);
-    }
-}
-
-/// All adapters lost while running: the service ends, and the others are not told (`wsfc:W-NODE-14`).
-fn stop_nodes_without_adapter(cx: &mut StepContext<'_>) {
-    for node in cx.world.alive().iter() {
-        if cx.world.links.has_adapter(&cx.estate.cluster, node) {
-            continue;
-        }
-        cx.record(Some(node), RecordKind::NoNetwork { node, at_start: false }, Reason::NoAdapter);
-        for resource in cx.world.resources_on(cx.estate, node) {
-            cx.cancel_timer(resource);
-        }
-        regroup::stop_member(cx, node, Reason::NoAdapter);
-    }
-    if !cx.world.view.is_empty() && cx.world.working_members().is_empty() {
-        votes::cluster_went_down(cx);
     }
 }
 
@@ -151,4 +200,5 @@ pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
     }
     let failed = failing(cx, network);
     set_failed(cx, network, failed);
+    tell_addresses(cx, network, failed);
 }

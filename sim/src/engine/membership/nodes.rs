@@ -1,7 +1,9 @@
 //! The states of a node: power, the operating system, the Cluster service (`wsfc.md` section 1).
 
-use super::{forced, hangs, heartbeats, isolation, joining, quarantine, votes};
+use super::{cluster_service, freeze};
+use super::{forced, hangs, heartbeats, isolation, quarantine, votes};
 use crate::decisions::quorum;
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::drain;
 use crate::engine::resources::services;
@@ -45,7 +47,7 @@ fn stop_machine(cx: &mut StepContext<'_>, node: NodeId, machine: Machine) {
     hangs::forget(cx, node);
     cx.world.leave_others(node);
     isolation::machine_stopped(cx, node);
-    let ends_with_it = |event| matches!(event, Event::NodeBooted(of) | Event::JoinSettled(of) | Event::ShutdownTimeoutExpired(of) if of == node);
+    let ends_with_it = |event| matches!(event, Event::NodeBooted(of) | Event::JoinSettled(of) | Event::ClusterServiceRestartDue(of) | Event::ShutdownTimeoutExpired(of) if of == node);
     cx.world.queue.cancel_all(ends_with_it);
     call_off_what_is_due(cx, node);
     for service in cx.estate.services_on(node) {
@@ -54,7 +56,7 @@ fn stop_machine(cx: &mut StepContext<'_>, node: NodeId, machine: Machine) {
 }
 
 /// Nothing is due any more for the resources that a node has.
-fn call_off_what_is_due(cx: &mut StepContext<'_>, node: NodeId) {
+pub(super) fn call_off_what_is_due(cx: &mut StepContext<'_>, node: NodeId) {
     let timed = cx.world.queue.events().filter_map(Event::timed_resource);
     let of_the_node = |resource: &ResourceId| cx.world.owner_of(cx.estate, *resource) == node;
     for resource in timed.filter(of_the_node).collect::<Vec<_>>() {
@@ -127,6 +129,9 @@ pub(crate) fn leave(cx: &mut StepContext<'_>, node: NodeId) {
         return votes::cluster_went_down(cx);
     }
     cx.world.missed.take(node);
+    if !cx.world.links.whole() {
+        cx.report(News::PeersFellSilent);
+    }
     if told.is_empty() {
         return; // Nobody hears that it leaves: the others will miss it like a crash.
     }
@@ -160,7 +165,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId, how: StartKind) {
         }
         ClusterService::Stopped if machine == Machine::On => {
             cx.world.nodes[node].start = how;
-            start_cluster_service(cx, node);
+            cluster_service::start(cx, node);
         }
         ClusterService::Waiting | ClusterService::Joining if how == StartKind::ForceQuorum => {
             forced::force(cx, node);
@@ -179,18 +184,7 @@ fn boot(cx: &mut StepContext<'_>, node: NodeId) {
 
 pub(crate) fn on_node_booted(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.nodes[node].machine = Machine::On;
+    freeze::thaw(cx, node);
     services::start_automatic(cx, node);
-    start_cluster_service(cx, node);
-}
-
-/// Nodes started while the cluster runs by force only join (`wsfc:W-Q-22`).
-fn start_cluster_service(cx: &mut StepContext<'_>, node: NodeId) {
-    let how = std::mem::take(&mut cx.world.nodes[node].start);
-    let forced_elsewhere = cx.world.forced || cx.world.others.iter().any(|partition| partition.forced);
-    cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || forced_elsewhere;
-    cx.world.set_cluster_service(node, ClusterService::Joining);
-    match how {
-        StartKind::ForceQuorum => forced::force(cx, node),
-        _ => joining::look_for_cluster(cx, node),
-    }
+    cluster_service::start(cx, node);
 }

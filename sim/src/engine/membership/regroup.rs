@@ -1,16 +1,18 @@
 //! Members that reach each other agree on a new view, then count their votes, then fail over what the others owned
 //! (`wsfc.md` section 3).
 
+use super::arbitration;
 use super::{hangs, isolation, network, quarantine, votes};
-use crate::decisions::quorum::{self, VoteResult};
+use crate::decisions::quorum::VoteResult;
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::failover;
 use crate::engine::resources::services;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
-use crate::model::cluster::WitnessKind;
+use crate::model::ids::GroupId;
 use crate::model::ids::*;
-use crate::model::time::Millis;
+use crate::world::ResourceState;
 use crate::world::connectivity;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
@@ -22,7 +24,7 @@ pub(super) const REGROUP_TICKS: u64 = 2;
 /// The working members that a member still reaches, directly or through others.
 pub(super) fn component(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
-    let members = partition.view.intersection(partition.nodes);
+    let members = partition.view.intersection(partition.nodes).difference(cx.world.links.frozen);
     if members.contains(node)
         && cx.world.missed.values().all(|missed| missed.intersection(members).is_empty())
     {
@@ -54,6 +56,14 @@ pub(super) fn begin(cx: &mut StepContext<'_>, node: NodeId) {
     cx.after(wait, Event::RegroupSettled(leader));
 }
 
+/// Whether a member has agreed on a view without a peer and waits for the witness. It is too late for heartbeats then.
+pub(super) fn has_dropped(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
+    cx.world.missed(member).contains(peer) && {
+        let side = component(cx, member);
+        cx.world.queue.has(|event| matches!(event, Event::WitnessArbitrated(leader) if side.contains(leader)))
+    }
+}
+
 fn hear_each_other(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     nodes.iter().all(|node| cx.world.missed(node).intersection(nodes).is_empty())
 }
@@ -61,7 +71,7 @@ fn hear_each_other(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
 /// Members of a node's view that do not work and have not missed their heartbeats yet.
 fn silent_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
-    let working = partition.nodes.union(cx.world.leaving);
+    let working = partition.nodes.difference(cx.world.links.frozen).union(cx.world.leaving);
     partition.view.difference(working).difference(cx.world.missed(node))
 }
 
@@ -127,6 +137,7 @@ pub(super) fn stop_member(cx: &mut StepContext<'_>, node: NodeId, reason: Reason
     cx.world.missed.take(node);
     hangs::forget(cx, node);
     cx.world.leave_others(node);
+    cx.report(News::PeersFellSilent);
     services::end_clustered(cx, node, reason);
 }
 
@@ -135,51 +146,50 @@ pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
     let answering = members.intersection(cx.world.alive());
     let Some(leader) = answering.iter().next() else { return };
     let Some(partition) = cx.world.partition_of(leader) else { return };
-    match quorum::count(cx.estate, cx.world, partition, members) {
+    match arbitration::count(cx, partition, members) {
         VoteResult::Held => commit(cx, partition, members, reason),
-        VoteResult::Lost => votes::lose_quorum(cx, answering, Reason::NoMajority),
+        VoteResult::Lost => {
+            drop_others(cx, partition, members);
+            votes::lose_quorum(cx, answering, Reason::NoMajority);
+        }
         // The node that held the witness let go of it when it left.
         VoteResult::OneShort if reason == Reason::LeftCleanly => commit(cx, partition, members, reason),
         VoteResult::OneShort => {
-            let wait = challenge_wait(cx).min(cx.estate.cluster.quorum_arbitration_time_max);
-            cx.record(Some(leader), RecordKind::ArbitrationStarted { wait }, Reason::OneVoteShort);
-            cx.after(wait, Event::WitnessArbitrated(leader));
+            drop_others(cx, partition, members);
+            arbitration::begin(cx, leader);
         }
     }
 }
 
-/// How long arbitration for the witness takes; for a disk witness it is an assumption.
-fn challenge_wait(cx: &mut StepContext<'_>) -> Millis {
-    let Some(witness) = cx.estate.cluster.witness else { return Millis::ZERO };
-    if witness.kind == WitnessKind::Disk {
-        cx.assume(Assumption::DiskChallengeWait);
+/// Members log whom they have lost before they know whether they can go on (`observed:O-001`).
+fn drop_others(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
+    let others = partition.view.difference(members).difference(cx.world.leaving);
+    let is_only_side = cx.world.working_members().difference(cx.world.links.frozen) == members;
+    let dead = if is_only_side { others.difference(cx.world.alive()) } else { NodeSet::EMPTY };
+    for node in dead.iter() {
+        mark_dropped(cx, node, Reason::RemovedFromView);
     }
-    witness.challenge
+    if others != dead {
+        cx.record(
+            members.iter().next(),
+            RecordKind::PeersDropped { nodes: others.difference(dead), by: members },
+            Reason::NoAnswerInRegroup,
+        );
+    }
+    cx.report(News::PeersFellSilent);
 }
 
-/// Arbitration is lost to the side that holds the witness and runs, and is won from a dead owner unless it takes longer
-/// than QuorumArbitrationTimeMax (`wsfc:W-RG-07`, `W-Q-15`, `W-Q-16`).
-pub(crate) fn on_witness_arbitrated(cx: &mut StepContext<'_>, leader: NodeId) {
-    let members = component(cx, leader);
-    let Some(partition) = cx.world.partition_of(leader) else { return };
-    let wait = challenge_wait(cx);
-    let in_time = wait <= cx.estate.cluster.quorum_arbitration_time_max;
-    if !cx.world.view.contains(leader) {
-        return votes::lose_quorum(cx, members, Reason::WitnessDefended);
-    }
-    match quorum::count(cx.estate, cx.world, partition, members) {
-        VoteResult::Held => commit(cx, partition, members, Reason::RemovedFromView),
-        VoteResult::OneShort if in_time => {
-            cx.record(Some(leader), RecordKind::WitnessTaken, Reason::ArbitrationWon { wait });
-            commit(cx, partition, members, Reason::RemovedFromView);
+pub(super) fn mark_dropped(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+    if !std::mem::replace(&mut cx.world.nodes[node].dropped, true) {
+        let (from, to) = (cx.world.member_state(node), cx.world.node_state(node));
+        if from != to {
+            cx.record(Some(node), RecordKind::NodeStateChanged { node, from, to }, reason);
         }
-        VoteResult::OneShort => votes::lose_quorum(cx, members, Reason::ArbitrationTooSlow),
-        VoteResult::Lost => votes::lose_quorum(cx, members, Reason::NoMajority),
     }
 }
 
 /// The members have a new view. What still works outside of it is left behind and will find out.
-fn commit(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet, reason: Reason) {
+pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet, reason: Reason) {
     let removed = partition.view.difference(members);
     cx.world.waited_for = cx.world.waited_for.difference(removed);
     cx.world.leaving = cx.world.leaving.difference(removed);
@@ -196,21 +206,35 @@ fn commit(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet, reas
     network::mend_interfaces(cx);
     for node in removed.iter() {
         cx.world.nodes[node].old_copies = Some(cx.world.checkpoints.clone());
-        let (from, to) = (cx.world.member_state(node), cx.world.node_state(node));
-        if from != to {
-            cx.record(Some(node), RecordKind::NodeStateChanged { node, from, to }, reason);
+        cx.world.nodes[node].old_settings = Some(cx.world.estate);
+        mark_dropped(cx, node, reason);
+        if cx.world.is_alive(node) {
+            cx.world.nodes[node].stale_roles = running_roles(cx, node);
         }
         votes::lose_resources(cx, node, Reason::NodeLost);
-        if reason == Reason::RemovedFromView {
+        if reason != Reason::LeftCleanly {
             isolation::isolate(cx, node);
         }
-        services::end_clustered(cx, node, Reason::NodeLost);
+        if cx.world.nodes[node].stale_roles.is_empty() {
+            services::end_clustered(cx, node, Reason::NodeLost);
+        }
     }
-    if reason == Reason::RemovedFromView {
+    if reason != Reason::LeftCleanly {
         quarantine::count_losses(cx, removed);
     }
     votes::weigh(cx, members, Reason::MembershipChanged);
     failover::assign_new_owners(cx, removed);
+}
+
+fn running_roles(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
+    let mut roles = cx.world.groups_of(NodeSet::of(node));
+    roles.retain(|role| {
+        cx.estate.groups[*role]
+            .resources
+            .iter()
+            .any(|one| cx.world.resources[*one].state == ResourceState::Online)
+    });
+    roles
 }
 
 /// Nodes that still work keep the view and the weights they last agreed on.
@@ -220,6 +244,7 @@ fn leave_behind(cx: &mut StepContext<'_>, partition: Partition, removed: NodeSet
         return;
     }
     cx.world.others.push(Partition { nodes, ..partition });
+    cx.report(News::PeersFellSilent);
     let soon = cx.world.now + cx.estate.cluster.regroup_tick.times(REGROUP_TICKS);
     for node in nodes.iter() {
         // What they waited for besides, members of the other side, has been decided without them.

@@ -2,10 +2,13 @@
 
 use super::{forced, isolation, joining, regroup};
 use crate::decisions::quorum::{self, VoteResult};
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
 use crate::world::choices::Site;
+use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, ResourceState, Votes};
 
@@ -30,6 +33,10 @@ pub(crate) fn weigh(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) 
     };
     if votes != cx.world.votes || reason == Reason::InitialVotes {
         cx.world.votes = votes;
+        // A setting that had to wait may give lost nodes their votes back.
+        if !cx.estate.cluster.dynamic_quorum && reason == Reason::MembershipChanged {
+            cx.report(News::WitnessChanged);
+        }
         let what = RecordKind::VotesCounted { votes, held: held(cx, votes, members) };
         cx.record(members.iter().next(), what, reason);
     }
@@ -65,15 +72,56 @@ fn held(cx: &StepContext<'_>, votes: Votes, members: NodeSet) -> u32 {
     votes.held_by(members, quorum::holds_witness(cx.estate, cx.world, members))
 }
 
-/// The members count again: their number is the same, the witness is not.
+/// The members count again: their number is the same, the witness is not. New weights need the answer of every member, so a
+/// member that is lost and not yet missed leaves the old ones in force (`wsfc:W-Q-07`).
 pub(crate) fn recount(cx: &mut StepContext<'_>, reason: Reason) {
     let members = cx.world.working_members();
-    let Some(partition) = members.iter().next().and_then(|node| cx.world.partition_of(node)) else { return };
-    let everyone_hears = members.iter().all(|node| cx.world.missed(node).is_empty());
+    let Some(leader) = members.iter().next() else { return };
+    let Some(partition) = cx.world.partition_of(leader) else { return };
+    let all_answer = cx.world.links.reached(&cx.estate.cluster, leader, members) == cx.world.view
+        && members.iter().all(|node| cx.world.missed(node).is_empty());
     match quorum::count(cx.estate, cx.world, partition, cx.world.view) {
-        VoteResult::Held if everyone_hears => weigh(cx, cx.world.view, reason),
+        VoteResult::Held if all_answer => weigh(cx, cx.world.view, reason),
+        VoteResult::OneShort if all_answer && !is_witness_moving(cx) => {
+            lose_quorum(cx, members, Reason::NoMajority);
+        }
         VoteResult::Held | VoteResult::OneShort => {}
         VoteResult::Lost => lose_quorum(cx, members, Reason::NoMajority),
+    }
+}
+
+/// It will come online or fail on another node, and the members count again then.
+fn is_witness_moving(cx: &StepContext<'_>) -> bool {
+    cx.estate.cluster.witness.is_some_and(|witness| {
+        let core = &cx.world.groups[cx.estate.resources[witness.resource].group];
+        core.moving.is_some() || core.arriving
+    })
+}
+
+/// Members that need its vote stop at once, unless another of them may still bring it online (`wsfc:W-Q-12`). All others adjust
+/// their votes after a while.
+pub(crate) fn on_witness_failed(cx: &mut StepContext<'_>) {
+    let Some(partition) =
+        cx.world.working_members().iter().next().and_then(|node| cx.world.partition_of(node))
+    else {
+        return;
+    };
+    match (quorum::count(cx.estate, cx.world, partition, partition.view), partition.view.len()) {
+        (VoteResult::Lost, _) | (VoteResult::OneShort, 1) => {
+            lose_quorum(cx, partition.nodes, Reason::NoMajority);
+        }
+        _ if cx.world.votes.witness && !cx.world.queue.has(|event| event == Event::VotesDue) => {
+            let wait = cx.assumed_time(Assumption::WitnessVoteDelay);
+            cx.after(wait, Event::VotesDue);
+        }
+        _ => {}
+    }
+}
+
+/// Who reaches whom has changed: an adjustment that had to wait may be possible, or the witness out of reach.
+pub(super) fn on_links_changed(cx: &mut StepContext<'_>) {
+    if !cx.world.queue.has(|event| event == Event::VotesDue) {
+        recount(cx, Reason::WitnessChanged);
     }
 }
 
@@ -128,9 +176,7 @@ pub(super) fn cluster_went_down(cx: &mut StepContext<'_>) {
     isolation::forget(cx);
     for node in last_view.iter() {
         lose_resources(cx, node, Reason::NodeLost);
-        let from = cx.world.member_state(node);
-        let what = RecordKind::NodeStateChanged { node, from, to: cx.world.node_state(node) };
-        cx.record(Some(node), what, Reason::ClusterIsDown);
+        regroup::mark_dropped(cx, node, Reason::ClusterIsDown);
     }
     forced::after_the_cluster(cx, last_view);
 }

@@ -1,10 +1,13 @@
 //! The witness is lost and comes back (`wsfc:W-Q-11`, `W-Q-20`).
 
 use super::{forming, votes};
+use crate::decisions::quorum;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{moves, ownership};
-use crate::engine::resources::{failure, online};
+use crate::engine::resources::{failure, health, online};
 use crate::history::record::{Object, RecordKind};
+use crate::model::assumptions::Assumption;
+use crate::model::cluster::WitnessKind;
 use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 use crate::model::verb::Verb;
@@ -27,13 +30,21 @@ pub(crate) fn lose(cx: &mut StepContext<'_>) {
     cx.world.witness_lost_at = Some(cx.world.now);
     cx.record(Some(owner), RecordKind::WitnessReachable { reachable: false }, Reason::WitnessChanged);
     let state = cx.world.resources[witness.resource].state;
+    if witness.kind == WitnessKind::FileShare
+        && state == ResourceState::Online
+        && cx.assumed(Assumption::LostWitnessShare, "hangs")
+    {
+        // Its next health check does not return (`observed:O-035`).
+        cx.world.resources[witness.resource].faults.dll_hangs.get_or_insert(cx.world.now);
+        return health::recheck(cx, witness.resource);
+    }
     if matches!(state, ResourceState::Online | ResourceState::OnlinePending) {
         cx.cancel_timer(witness.resource);
         cx.world.resources[witness.resource].parked = true;
         cx.set_resource_state(witness.resource, ResourceState::Failed, Reason::WitnessUnreachable);
         failure::terminate_orphans(cx, cx.estate.resources[witness.resource].group);
     }
-    votes::recount(cx, Reason::WitnessChanged);
+    votes::on_witness_failed(cx);
     try_elsewhere(cx, cx.estate.resources[witness.resource].group);
 }
 
@@ -56,16 +67,24 @@ pub(crate) fn regain(cx: &mut StepContext<'_>) {
     cx.world.witness_reachable = true;
     cx.world.witness_lost_at = None;
     cx.record(None, RecordKind::WitnessReachable { reachable: true }, Reason::WitnessChanged);
-    let interval = cx.estate.cluster.witness_restart_interval;
-    let past = cx.world.since(lost_at).0 % interval.0;
-    cx.after(Millis(interval.0 - past), Event::WitnessRetryDue);
+    if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::FileShare) {
+        cx.assume(Assumption::WitnessRetry);
+    }
+    if let Some(interval) = quorum::witness_retry(cx.estate) {
+        let past = cx.world.since(lost_at).0 % interval.0;
+        cx.after(Millis(interval.0 - past), Event::WitnessRetryDue);
+    }
     forming::try_to_form(cx);
 }
 
 pub(crate) fn on_witness_retry_due(cx: &mut StepContext<'_>) {
     let Some(witness) = cx.estate.cluster.witness else { return };
     let failed = cx.world.resources[witness.resource].state == ResourceState::Failed;
-    if cx.world.witness_reachable && failed && !cx.world.view.is_empty() {
+    if cx.world.witness_reachable
+        && failed
+        && ownership::owner_works(cx, cx.estate.resources[witness.resource].group)
+    {
+        cx.cancel_timer(witness.resource);
         cx.world.resources[witness.resource].parked = false;
         online::start(cx, witness.resource, Reason::WitnessRetry);
     }

@@ -1,12 +1,13 @@
 //! Faults of the script that last: each begins, and ends where the script says how long it lasts.
 
 use crate::engine::context::StepContext;
-use crate::engine::membership::hangs;
-use crate::engine::resources::{health, pending, services};
+use crate::engine::membership::{forming, freeze, hangs};
+use crate::engine::resources::{health, lease, pending, services};
 use crate::history::record::RecordKind;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Fault, ServiceTarget};
+use crate::world::Machine;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
@@ -15,7 +16,12 @@ pub(crate) fn begin(cx: &mut StepContext<'_>, fault: Fault) {
         _ if !suits(cx, fault) => refuse(cx, fault, Reason::WrongType),
         Fault::ServiceHang(target) => hang(cx, fault, target),
         Fault::ClusterServiceHang(node) => hangs::hang(cx, node),
-        Fault::DllHang(_) if is_on(cx, fault) => refuse(cx, fault, Reason::AlreadyInThatState),
+        Fault::DllHang(_) | Fault::NodeHang(_) if is_on(cx, fault) => {
+            refuse(cx, fault, Reason::AlreadyInThatState);
+        }
+        Fault::NodeHang(node) if cx.world.nodes[node].machine != Machine::On => {
+            refuse(cx, fault, Reason::MachineIsOff);
+        }
         _ => set(cx, fault, true),
     }
 }
@@ -46,6 +52,8 @@ pub(crate) fn end(cx: &mut StepContext<'_>, fault: Fault) {
         Fault::ClusterServiceHang(node) => hangs::forget(cx, node),
         _ => set(cx, fault, false),
     }
+    // It may have been the witness that waiting nodes lacked.
+    forming::try_to_form(cx);
 }
 
 fn is_on(cx: &StepContext<'_>, fault: Fault) -> bool {
@@ -63,6 +71,7 @@ fn is_on(cx: &StepContext<'_>, fault: Fault) -> bool {
         Fault::DiskPathLoss { disk, node: None } => !faults(disk).no_path.is_empty(),
         Fault::DiskCorrupt(disk) => faults(disk).corrupt,
         Fault::IpConflict(address) => faults(address).address_in_use,
+        Fault::NodeHang(node) => cx.world.links.frozen.contains(node),
         Fault::DnsLoss => cx.world.dns_lost,
         Fault::AdLoss => cx.world.ad_lost,
     }
@@ -92,6 +101,8 @@ fn set(cx: &mut StepContext<'_>, fault: Fault, on: bool) {
             health::recheck(cx, disk);
         }
         Fault::IpConflict(address) => cx.world.resources[address].faults.address_in_use = on,
+        Fault::NodeHang(node) if on => freeze::freeze(cx, node),
+        Fault::NodeHang(node) => freeze::thaw(cx, node),
         Fault::DnsLoss => cx.world.dns_lost = on,
         Fault::AdLoss => cx.world.ad_lost = on,
         Fault::ServiceHang(_) | Fault::ClusterServiceHang(_) => {
@@ -112,6 +123,7 @@ fn hang(cx: &mut StepContext<'_>, fault: Fault, target: ServiceTarget) {
             let state = &mut cx.world.resources[resource];
             let interval = cx.estate.resources[resource].sql_health().map(|health| health.repeat_interval());
             state.diagnostics.hang(state.since, interval.unwrap_or_default(), now);
+            lease::stop_renewing(cx, resource);
             health::recheck(cx, resource);
         }
         _ => refuse(cx, fault, Reason::ServiceDoesNotRun),
@@ -135,6 +147,7 @@ fn mend(cx: &mut StepContext<'_>, target: ServiceTarget) {
         && cx.world.resources[resource].diagnostics.hung
     {
         cx.world.resources[resource].diagnostics.mend(now);
+        lease::renew(cx, resource);
         health::recheck(cx, resource);
     }
     if let Some(resource) = by.or(resource) {

@@ -2,8 +2,9 @@
 
 use super::{faults, orders, settings};
 use crate::engine::groups::{drain, failback};
-use crate::engine::membership::{network, nodes, witness};
+use crate::engine::membership::{cluster_service, network, nodes, witness};
 use crate::engine::resources::{checkpoints, packages, services};
+use crate::world::event::Event;
 use std::sync::Arc;
 
 use crate::decisions::clients;
@@ -20,6 +21,19 @@ use crate::world::reason::Reason;
 pub(crate) fn on_script_step_due(cx: &mut StepContext<'_>, line: u16) {
     let scenario = cx.scenario;
     let action = &scenario.script[usize::from(line)].action;
+    if let Action::Interruption { lasts, .. } = action {
+        cx.after(*lasts, Event::InterruptionEnded(line));
+    }
+    perform(cx, action);
+}
+
+pub(crate) fn on_interruption_ended(cx: &mut StepContext<'_>, line: u16) {
+    if let Some(end) = cx.scenario.script[usize::from(line)].action.end() {
+        perform(cx, &end);
+    }
+}
+
+fn perform(cx: &mut StepContext<'_>, action: &Action) {
     if is_announced(action) {
         let (object, node) = action.target();
         let node = node.or_else(|| cx.node_of(object));
@@ -32,6 +46,9 @@ pub(crate) fn on_script_step_due(cx: &mut StepContext<'_>, line: u16) {
         Action::NodeReboot(node) => nodes::stop(cx, node, StopKind::Reboot),
         Action::NetworkCut(ref reach) => network::cut(cx, reach),
         Action::NetworkHeal(ref reach) => network::heal(cx, reach),
+        Action::OneWayCut(ref reach) => network::cut_one_way(cx, reach),
+        Action::ClusterServiceKill(node) => cluster_service::kill(cx, node),
+        Action::Interruption { ref fault, .. } => perform(cx, fault),
         Action::Pause(node) => drain::pause(cx, node),
         Action::Resume { node, failback } => drain::resume(cx, node, failback),
         Action::Drain { node, to, force } => drain::drain(cx, node, to, force),
@@ -70,6 +87,8 @@ fn is_announced(action: &Action) -> bool {
         | Action::NodeReboot(_)
         | Action::NetworkCut(_)
         | Action::NetworkHeal(_)
+        | Action::OneWayCut(_)
+        | Action::ClusterServiceKill(_)
         | Action::Pause(_)
         | Action::Resume { .. }
         | Action::Drain { .. }
@@ -85,6 +104,7 @@ fn is_announced(action: &Action) -> bool {
         | Action::Fail(_)
         | Action::Restart(_) => true,
         Action::FaultEnds(_)
+        | Action::Interruption { .. }
         | Action::Clock { .. }
         | Action::RegistryEdit { .. }
         | Action::FileEdit { .. }

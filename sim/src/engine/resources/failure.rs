@@ -1,6 +1,7 @@
 //! Resources fail, alone or with the process that hosts them (`wsfc.md` sections 5 and 8).
 
 use super::{offline, online, pending, restart, services};
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::model::ids::*;
 use crate::world::ResourceState;
@@ -19,11 +20,14 @@ pub(super) fn fail_alone(cx: &mut StepContext<'_>, resource: ResourceId, reason:
     after_failure(cx, resource);
 }
 
-fn become_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(super) fn become_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     cx.cancel_timer(resource);
     cx.world.resources[resource].process_is_gone();
     services::terminate_for(cx, resource);
     cx.set_resource_state(resource, ResourceState::Failed, reason);
+    if online::is_witness(cx, resource) {
+        cx.report(News::WitnessFailed);
+    }
 }
 
 /// A failed resource that was going offline anyway continues to; any other follows its restart policy.

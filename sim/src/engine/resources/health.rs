@@ -72,11 +72,16 @@ pub(crate) fn begin(cx: &mut StepContext<'_>, resource: ResourceId) {
 /// The process behind a resource has ended by itself. A type that is told of it fails at once (`wsfc:W-HP-03`).
 pub(crate) fn break_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = true;
+    tell(cx, resource, Reason::ToldAtOnce);
+}
+
+/// A resource that is not polled fails at once; any other at its next health check.
+pub(crate) fn tell(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let told = cx.estate.resources[resource].looks_alive_poll_interval.is_none();
     let online = cx.world.resources[resource].state == ResourceState::Online;
     let watched = cx.world.resources[resource].maintenance == MaintenanceMode::Off;
-    if told && online && watched {
-        return failure::fail(cx, resource, Reason::ToldAtOnce);
+    if told && online && watched && cx.world.is_alive(cx.world.owner_of(cx.estate, resource)) {
+        return failure::fail(cx, resource, reason);
     }
     arm(cx.estate, cx.world, resource);
 }

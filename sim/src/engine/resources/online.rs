@@ -104,6 +104,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
     checkpoints::restore(cx, resource, owner);
     cx.set_resource_state(resource, ResourceState::OnlinePending, reason);
     if is_witness(cx, resource) && !cx.world.witness_reachable {
+        cx.report(News::WitnessFailed);
         cx.world.resources[resource].parked = true;
         return cx.set_resource_state(resource, ResourceState::Failed, Reason::WitnessUnreachable);
     }
@@ -125,6 +126,14 @@ fn refused_at_once(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId
         ResourceKind::GenericService { .. } => services::start_for(cx, resource, owner),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Err(Reason::DiskMissing),
         ResourceKind::IpAddress { network: Some(network) } => address_allowed(cx, network, owner),
+        ResourceKind::IpAddress { network: None } => {
+            let tries =
+                || cx.estate.cluster.networks.ids().map(|network| address_allowed(cx, network, owner));
+            tries()
+                .find(Result::is_ok)
+                .or_else(|| tries().find(|tried| *tried == Err(Reason::InterfaceFailed)))
+                .unwrap_or(Err(Reason::NetworkNotForClients))
+        }
         _ => Ok(()),
     }
 }
@@ -163,6 +172,9 @@ fn refused_at_the_end(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reas
         _ if !cx.world.providers_online(cx.estate, resource) => Some(Reason::ProviderLost),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Some(Reason::DiskMissing),
         ResourceKind::PhysicalDisk if faults.corrupt => Some(Reason::FileSystemCorrupt),
+        ResourceKind::IpAddress { .. } if cx.world.lacks_interface(cx.estate, resource) => {
+            Some(Reason::InterfaceFailed)
+        }
         ResourceKind::IpAddress { .. } if faults.address_in_use => Some(Reason::AddressInUse),
         ResourceKind::NetworkName { .. } if cx.world.ad_lost => Some(Reason::NoDomainController),
         _ => None,

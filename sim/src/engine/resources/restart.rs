@@ -1,11 +1,13 @@
 //! Restart policy (`wsfc.md` section 7).
 
 use super::online;
+use crate::decisions::quorum;
 use crate::engine::context::{News, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
 use crate::model::resource::RestartAction;
+use crate::model::time::Millis;
 use crate::world::ResourceState;
 use crate::world::choices::Site;
 use crate::world::event::Event;
@@ -25,12 +27,7 @@ pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.resources[resource].retried && cx.assumed(Assumption::RetryMode, "once") {
         return give_up(cx, resource, Reason::RetryUsedUp);
     }
-    let (sliding, anchored) = restarts_in_window(cx, resource);
-    if (sliding < info.restart_threshold) != (anchored < info.restart_threshold) {
-        cx.assume(Assumption::RestartWindow);
-    }
-    let counted = if is_sliding(cx) { sliding } else { anchored };
-    if counted < info.restart_threshold && !node_is_closed(cx, resource) {
+    if is_left(cx, resource) && !node_is_closed(cx, resource) {
         let now = cx.world.now;
         cx.world.restarts.entry(resource).record(now, info.restart_period);
         return cx.set_timer(resource, info.restart_delay, Event::RestartDue(resource));
@@ -39,7 +36,7 @@ pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
 }
 
 /// No restart here: another node, or nothing. An alternative that nobody needs moves no group (`wsfc:W-DEP-06`).
-fn fail_over_or_give_up(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(super) fn fail_over_or_give_up(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     match info.restart_action {
         RestartAction::RestartNotify if is_spare(cx, resource) => {
@@ -53,6 +50,24 @@ fn fail_over_or_give_up(cx: &mut StepContext<'_>, resource: ResourceId) {
             let reason = why_no_restart(cx, resource);
             give_up(cx, resource, reason);
         }
+    }
+}
+
+/// Whether the restart threshold allows one more restart on this node.
+pub(super) fn is_left(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+    let threshold = cx.estate.resources[resource].restart_threshold;
+    let (sliding, anchored) = restarts_in_window(cx, resource);
+    if (sliding < threshold) != (anchored < threshold) {
+        cx.assume(Assumption::RestartWindow);
+    }
+    threshold > if is_sliding(cx) { sliding } else { anchored }
+}
+
+fn retry_period(cx: &StepContext<'_>, resource: ResourceId) -> Option<Millis> {
+    if online::is_witness(cx, resource) {
+        quorum::witness_retry(cx.estate)
+    } else {
+        cx.estate.resources[resource].retry_period_on_failure
     }
 }
 
@@ -101,10 +116,9 @@ fn is_sliding(cx: &StepContext<'_>) -> bool {
 
 /// It stays Failed until RetryPeriodOnFailure has passed or somebody acts (`wsfc:W-RST-05`, `W-RST-09`).
 pub(crate) fn give_up(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    let info = &cx.estate.resources[resource];
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.resources[resource].parked = true;
-    let period = match info.retry_period_on_failure {
+    let period = match retry_period(cx, resource) {
         Some(_)
             if cx.world.resources[resource].retried
                 && cx.estate.assumptions.is(Assumption::RetryMode, "once") =>
@@ -132,7 +146,7 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
 }
 
 pub(crate) fn on_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
-    let Some(period) = cx.estate.resources[resource].retry_period_on_failure else { return };
+    let Some(period) = retry_period(cx, resource) else { return };
     let state = &mut cx.world.resources[resource];
     state.parked = false;
     state.retried = true;

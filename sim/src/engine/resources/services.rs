@@ -70,7 +70,9 @@ fn end_for(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
         let runs_for_it = |service: &ServiceId| {
             cx.world.services[*service].is_some_and(|running| running.by == Some(resource))
         };
-        if let Some(service) = service.filter(runs_for_it) {
+        if let Some(service) =
+            service.filter(runs_for_it).filter(|_| cx.world.nodes[node].stale_roles.is_empty())
+        {
             end(cx, service, reason);
         }
     }
@@ -115,7 +117,10 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
         end(cx, service, Reason::ProcessEnded);
         schedule_recovery(cx, service);
     }
-    if let Some(by) = by {
+    // What ends on the side that has lost is nothing to the cluster.
+    let is_stale = service
+        .is_some_and(|service| !cx.world.nodes[cx.estate.services[service].node].stale_roles.is_empty());
+    if let Some(by) = by.filter(|_| !is_stale) {
         cx.world.resources[by].diagnostics.hung = false;
         health::break_resource(cx, by);
         pending::answer(cx, by);

@@ -13,6 +13,16 @@ impl LineReader<'_, '_> {
         Some(Step::Fault { fault, lasts })
     }
 
+    /// The same for a fault that otherwise lasts until another verb ends it.
+    pub(super) fn interruption(&mut self, fault: Step) -> Option<Step> {
+        match self.line.value.lasts.located() {
+            Some(written) => {
+                Some(Step::Interruption { fault: Box::new(fault), lasts: self.length(written)? })
+            }
+            None => Some(fault),
+        }
+    }
+
     pub(super) fn fault_of_resource(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
         let resource = self.resource(target)?;
         let node = match self.line.value.node.located() {

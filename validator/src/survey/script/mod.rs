@@ -12,6 +12,7 @@ mod words;
 pub mod written;
 
 use callboard_sim::model::scenario::{RequestAction, ResumeFailback, StartKind, StopKind, StoreName};
+use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::{TargetKind, VERBS, Verb};
 
@@ -31,9 +32,6 @@ use network::Cut;
 use words::{LineReader, Spelling};
 
 pub(crate) use lost_edits::lost_edits;
-
-/// The short name of the Cluster service.
-const CLUSTER_SERVICE: &str = "ClusSvc";
 
 /// The lines, in the order in which they are simulated.
 #[derive(Debug, Clone, Default)]
@@ -85,6 +83,9 @@ pub enum Step {
     PackageRun { service: ServiceRef, package: String, lasts: Millis },
     Client { client: usize, action: RequestAction, store: StoreName, package: Option<String> },
     Set(setting::Setting),
+    ClusterServiceKill(usize),
+    OneWayCut(Cut),
+    Interruption { fault: Box<Step>, lasts: Millis },
 }
 
 /// A fault that lasts.
@@ -99,6 +100,7 @@ pub enum FaultRef {
     IpConflict(usize),
     DnsLoss,
     AdLoss,
+    NodeHang(usize),
 }
 
 /// A service: behind a resource, or by its name on a node.
@@ -156,21 +158,31 @@ impl<'a> LineReader<'a, '_> {
         self.check_keys(verb);
         let target = self.target(verb)?;
         Some(match verb {
-            Verb::WitnessLoss => Step::WitnessLoss,
+            Verb::WitnessLoss => return self.interruption(Step::WitnessLoss),
             Verb::WitnessReturn => Step::WitnessReturn,
             Verb::Clock => Step::Clock { time_of_day: self.time_of_day()? },
             Verb::DnsLoss => return self.fault(FaultRef::DnsLoss),
             Verb::AdLoss => return self.fault(FaultRef::AdLoss),
             Verb::NetworkCut => return self.network_cut(),
             Verb::NetworkHeal => return self.network_heal(),
-            Verb::NodePowerOff => Step::NodePowerOff(self.node(target?)?),
+            Verb::NodePowerOff => {
+                return self.node(target?).and_then(|node| self.interruption(Step::NodePowerOff(node)));
+            }
+            Verb::NodeHang => {
+                return self.node(target?).and_then(|node| self.fault(FaultRef::NodeHang(node)));
+            }
             Verb::NodeStop => Step::NodeStop { node: self.node(target?)?, how: self.how()? },
             Verb::NodeStart => Step::NodeStart { node: self.node(target?)?, how: self.how_to_start()? },
             Verb::NodeReboot => Step::NodeReboot(self.node(target?)?),
             Verb::Pause => Step::Pause(self.node(target?)?),
             Verb::Resume => Step::Resume { node: self.node(target?)?, failback: self.failback()? },
             Verb::Drain => self.drain(target?)?,
-            Verb::ServiceKill => Step::ServiceKill(self.service(target?)?),
+            Verb::ServiceKill => match self.line.value.node.located() {
+                Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {
+                    Step::ClusterServiceKill(self.node(node)?)
+                }
+                _ => Step::ServiceKill(self.service(target?)?),
+            },
             Verb::ServiceHang => {
                 let hung = match self.line.value.node.located() {
                     Some(node) if crate::survey::same_name(target?.value, CLUSTER_SERVICE) => {

@@ -4,6 +4,7 @@ use super::{LineReader, Step};
 use crate::document::values::Side;
 use crate::reader::names::unknown_name;
 use crate::source::Located;
+use crate::words::keywords::same_word;
 
 /// What a line cuts or heals; nodes and networks are indexes in the survey.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,7 +38,17 @@ impl LineReader<'_, '_> {
             self.missing("target", "name a network, a node, or the two sides in `between`");
             return None;
         }
-        self.cut().map(Step::NetworkCut)
+        let step = match (self.cut()?, self.line.value.how.located()) {
+            (cut, None) => Step::NetworkCut(cut),
+            (cut @ Cut::Between { .. }, Some(how)) if same_word(how.value, "one-way") => Step::OneWayCut(cut),
+            (_, Some(how)) => {
+                self.wrong(how.place, format!("`{}` does not fit this cut", how.value)).help(
+                    "with `between`, `one-way` means that only the first side stops hearing the second",
+                );
+                return None;
+            }
+        };
+        self.interruption(step)
     }
 
     /// A line that heals; without a target everything.

@@ -10,10 +10,8 @@ use callboard_sim::model::ids::*;
 use callboard_sim::model::network::Reach;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::{Action, Fault, Scenario};
+use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::telling::object_name;
-
-/// The name of the Cluster service, as a target.
-const CLUSTER_SERVICE: &str = "ClusSvc";
 
 /// A scenario of faults on an estate file, named as the scenario's file sees it. Lines of `about` stand above it.
 ///
@@ -64,11 +62,14 @@ fn quoted(text: &str) -> String {
 /// When it is none.
 pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
     assert!(FaultClass::of(action).is_some(), "only faults are written");
+    if let Action::Interruption { fault, lasts } = action {
+        return [words(estate, fault), vec![("lasts", lasts.to_string())]].concat();
+    }
     let node = |node: NodeId| estate.cluster.nodes[node].name.clone();
     let mut keys = vec![("do", action.verb().info().name.to_owned())];
     let (target, on_node) = action.target();
     match (action, target) {
-        (Action::Fault(Fault::ClusterServiceHang(of)), _) => {
+        (Action::Fault(Fault::ClusterServiceHang(of)) | Action::ClusterServiceKill(of), _) => {
             keys.extend([("target", CLUSTER_SERVICE.to_owned()), ("node", node(*of))]);
         }
         (_, Object::Cluster) => {}
@@ -88,7 +89,7 @@ pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
 /// A fault on one line, for people: `node-power-off N1`.
 pub fn line(estate: &Estate, action: &Action) -> String {
     let words = words(estate, action).into_iter().map(|(key, value)| match key {
-        "node" | "on" => format!("{key} {value}"),
+        "node" | "on" | "lasts" => format!("{key} {value}"),
         _ => value,
     });
     words.collect::<Vec<_>>().join(" ")

@@ -1,0 +1,10 @@
+//! What real clusters were seen to do. Each observation is a shipped scenario.
+
+/// The id and the title of the observation that a source such as `observed:O-004` names.
+pub(super) fn named(source: &str) -> Option<(&'static str, &'static str)> {
+    let start = format!("observed/o-{}-", source.to_lowercase().strip_prefix("observed:o-")?);
+    let file = callboard_scenarios::files().into_iter().find(|file| file.path.starts_with(&start))?;
+    let text = std::str::from_utf8(file.bytes).ok()?;
+    let value = |key| Some(text.lines().find_map(|line| line.strip_prefix(key))?.trim_matches('"'));
+    value("id = ").zip(value("title = "))
+}

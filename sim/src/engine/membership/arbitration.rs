@@ -1,0 +1,104 @@
+//! Members that are one vote short ask the witness (`wsfc:W-RG-07`, `W-Q-15` to `W-Q-17`).
+
+use super::{regroup, votes};
+use crate::decisions::quorum::{self, VoteResult};
+use crate::engine::context::StepContext;
+use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
+use crate::model::cluster::{Witness, WitnessKind};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::time::Millis;
+use crate::world::event::Event;
+use crate::world::reason::Reason;
+use crate::world::{Partition, ResourceState};
+
+/// A witness that has failed can't be won before it is back (`wsfc:W-Q-11`).
+pub(super) fn count(cx: &StepContext<'_>, partition: Partition, members: NodeSet) -> VoteResult {
+    match quorum::count(cx.estate, cx.world, partition, members) {
+        VoteResult::OneShort
+            if cx.estate.cluster.witness.is_some_and(|witness| {
+                cx.world.resources[witness.resource].state == ResourceState::Failed
+            }) =>
+        {
+            VoteResult::Lost
+        }
+        result => result,
+    }
+}
+
+/// The challenge takes its time from when the witness is reached. Those who don't reach it try until
+/// QuorumArbitrationTimeMax.
+pub(super) fn begin(cx: &mut StepContext<'_>, leader: NodeId) {
+    let Some(witness) = cx.estate.cluster.witness else { return };
+    let members = regroup::component(cx, leader);
+    let core = cx.estate.resources[witness.resource].group;
+    if members.iter().any(|node| cx.world.nodes[node].stale_roles.contains(&core)) {
+        // They take the witness for their own, so they don't wait, and find its vote gone (`observed:O-004`).
+        return votes::lose_quorum(cx, members, Reason::WitnessDefended);
+    }
+    let limit = cx.estate.cluster.quorum_arbitration_time_max;
+    let wait = match quorum::reach_witness(cx.estate, cx.world, members) {
+        false => limit,
+        true if quorum::holds_witness(cx.estate, cx.world, members) => Millis::ZERO,
+        true => challenge_wait(cx, witness).min(limit),
+    };
+    cx.record(Some(leader), RecordKind::ArbitrationStarted { wait }, Reason::OneVoteShort);
+    cx.after(wait, Event::WitnessArbitrated(leader));
+}
+
+/// A node has an adapter again: if it has been trying to reach the witness over the network, it does now.
+pub(super) fn resume(cx: &mut StepContext<'_>, node: NodeId) {
+    let is_its_own = |event| event == Event::WitnessArbitrated(node);
+    if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::Disk)
+        && cx.world.queue.has(is_its_own)
+    {
+        cx.world.queue.cancel_all(is_its_own);
+        if cx.world.is_alive(node) {
+            begin(cx, node);
+        }
+    }
+}
+
+fn challenge_wait(cx: &mut StepContext<'_>, witness: Witness) -> Millis {
+    if witness.kind == WitnessKind::Disk {
+        cx.assume(Assumption::DiskChallengeWait);
+    }
+    witness.challenge
+}
+
+pub(crate) fn on_witness_arbitrated(cx: &mut StepContext<'_>, leader: NodeId) {
+    let members = regroup::component(cx, leader);
+    let (Some(partition), Some(witness)) = (cx.world.partition_of(leader), cx.estate.cluster.witness) else {
+        return;
+    };
+    let wait = challenge_wait(cx, witness);
+    let in_time = wait <= cx.estate.cluster.quorum_arbitration_time_max
+        && quorum::reach_witness(cx.estate, cx.world, members);
+    if !cx.world.view.contains(leader) {
+        return votes::lose_quorum(cx, members, Reason::WitnessDefended);
+    }
+    // The owner of a disk renews its reservation all the time. A share is defended only by an owner that knows of the split.
+    let is_defended =
+        witness.kind == WitnessKind::Disk && quorum::holds_witness(cx.estate, cx.world, partition.nodes);
+    match count(cx, partition, members) {
+        VoteResult::Held => regroup::commit(cx, partition, members, Reason::OtherSideHasQuorum),
+        VoteResult::OneShort if is_defended => votes::lose_quorum(cx, members, Reason::WitnessDefended),
+        VoteResult::OneShort if in_time => {
+            cx.record(Some(leader), RecordKind::WitnessTaken, Reason::ArbitrationWon { wait });
+            let waited_for = if witness.kind == WitnessKind::Disk {
+                partition.view.difference(members)
+            } else {
+                NodeSet::EMPTY
+            };
+            let theirs: Vec<_> =
+                waited_for.iter().flat_map(|node| cx.world.resources_on(cx.estate, node)).collect();
+            regroup::commit(cx, partition, members, Reason::OtherSideHasQuorum);
+            // The wait for a lost owner's disks counts once (measured: github.com/harvester/harvester/issues/11834).
+            for resource in theirs {
+                cx.world.resources[resource].seized = false;
+            }
+        }
+        VoteResult::OneShort => votes::lose_quorum(cx, members, Reason::ArbitrationTooSlow),
+        VoteResult::Lost => votes::lose_quorum(cx, members, Reason::NoMajority),
+    }
+}

@@ -1,0 +1,68 @@
+//! The process of the Cluster service on a machine that runs: it starts, crashes and is restarted.
+
+use super::{forced, heartbeats, joining, nodes, regroup};
+use crate::engine::context::StepContext;
+use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::object::Object;
+use crate::model::service::{CLUSTER_SERVICE, Service, StartType};
+use crate::model::verb::{StartKind, Verb};
+use crate::world::ClusterService;
+use crate::world::event::Event;
+use crate::world::reason::Reason;
+
+/// What the estate says of it, if anything.
+fn stated<'a>(cx: &StepContext<'a>, node: NodeId) -> Option<&'a Service> {
+    let estate = cx.estate;
+    estate
+        .services_on(node)
+        .map(|service| &estate.services[service])
+        .find(|service| service.name.eq_ignore_ascii_case(CLUSTER_SERVICE))
+}
+
+/// Nodes that are started within reach of a cluster that runs by force only join (`wsfc:W-Q-22`).
+pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
+    cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
+    let how = std::mem::take(&mut cx.world.nodes[node].start);
+    if stated(cx, node).is_some_and(|service| service.start_type == StartType::Disabled) {
+        let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
+        return cx.record(Some(node), what, Reason::ClusterServiceDisabled);
+    }
+    let knows_of_force = joining::reachable_partition(cx, node).is_some_and(|partition| partition.forced);
+    cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || knows_of_force;
+    cx.world.set_cluster_service(node, ClusterService::Joining);
+    match how {
+        StartKind::ForceQuorum => forced::force(cx, node),
+        _ => joining::look_for_cluster(cx, node),
+    }
+}
+
+pub(crate) fn kill(cx: &mut StepContext<'_>, node: NodeId) {
+    if cx.world.nodes[node].cluster == ClusterService::Stopped {
+        let what = RecordKind::Refused { verb: Verb::ServiceKill, object: Object::Node(node) };
+        return cx.record(Some(node), what, Reason::ServiceDoesNotRun);
+    }
+    cx.record(Some(node), RecordKind::ClusterServiceStopped { node }, Reason::ClusterServiceEnded);
+    end(cx, node, Reason::ClusterServiceEnded, Reason::ConnectionClosed);
+}
+
+/// The process ends. Its connections close, so those who reach the machine wait for no heartbeat, and the SCM starts it
+/// again (`observed:O-014`, `O-015`).
+pub(super) fn end(cx: &mut StepContext<'_>, node: NodeId, cause: Reason, noticed: Reason) {
+    let (was_member, heard_by) = (cx.world.is_alive(node), heartbeats::hearing(cx, node));
+    nodes::call_off_what_is_due(cx, node);
+    cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
+    regroup::stop_member(cx, node, cause);
+    cx.world.set_cluster_service(node, ClusterService::Stopped);
+    for observer in heard_by.iter() {
+        heartbeats::notice(cx, observer, node, noticed);
+    }
+    if was_member {
+        heartbeats::node_fell_silent(cx, node, NodeSet::EMPTY);
+    }
+    let wait = stated(cx, node)
+        .and_then(|service| service.recovery)
+        .unwrap_or_else(|| cx.assumed_time(Assumption::ClusterServiceRestart));
+    cx.after(wait, Event::ClusterServiceRestartDue(node));
+}

@@ -1,0 +1,66 @@
+//! The lease between an availability group and the cluster: it expires when SQL Server stands still for half of LeaseTimeout
+//! (`observed:O-026`).
+
+use super::{failure, restart};
+use crate::engine::context::StepContext;
+use crate::model::assumptions::Assumption;
+use crate::model::ids::ResourceId;
+use crate::model::time::Millis;
+use crate::world::ResourceState;
+use crate::world::event::Event;
+use crate::world::reason::Reason;
+
+/// SQL Server or its machine stands still from now on.
+pub(crate) fn stop_renewing(cx: &mut StepContext<'_>, resource: ResourceId) {
+    if let Some(timeout) = cx.estate.resources[resource].lease_timeout
+        && !cx.world.queue.has(|event| event == Event::LeaseExpired(resource))
+    {
+        cx.after(Millis(timeout.0 / 2), Event::LeaseExpired(resource));
+    }
+}
+
+/// It goes on, in time or not.
+pub(crate) fn renew(cx: &mut StepContext<'_>, resource: ResourceId) {
+    if cx.estate.resources[resource].lease_timeout.is_none() || is_frozen(cx, resource) {
+        return;
+    }
+    if cx.world.resources[resource].faults.lease_expired && is_watched(cx, resource) {
+        failure::fail(cx, resource, Reason::LeaseExpired);
+    }
+    if !cx.world.is_hung(cx.estate, resource) {
+        cx.world.queue.cancel_all(|event| event == Event::LeaseExpired(resource));
+    }
+}
+
+fn is_frozen(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    cx.world.links.frozen.contains(cx.world.owner_of(cx.estate, resource))
+}
+
+fn is_watched(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    cx.world.resources[resource].state == ResourceState::Online
+        && cx.world.is_alive(cx.world.owner_of(cx.estate, resource))
+}
+
+pub(crate) fn on_lease_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
+    match (is_watched(cx, resource), is_frozen(cx, resource), cx.world.is_hung(cx.estate, resource)) {
+        (false, ..) | (true, false, false) => {}
+        (true, true, _) => cx.world.resources[resource].faults.lease_expired = true,
+        (true, false, true) if cx.world.resources[resource].going_down || restart::is_left(cx, resource) => {
+            failure::fail(cx, resource, Reason::LeaseExpired);
+        }
+        // The role can't leave before SQL Server has answered, or the cluster has given up on it (`observed:O-036`).
+        (true, false, true) => {
+            failure::become_failed(cx, resource, Reason::LeaseExpired);
+            failure::terminate_orphans(cx, cx.estate.resources[resource].group);
+            let wait = cx.assumed_time(Assumption::FrozenFailoverDelay);
+            cx.set_timer(resource, wait, Event::TerminateEnded(resource));
+        }
+    }
+}
+
+pub(crate) fn on_terminate_ended(cx: &mut StepContext<'_>, resource: ResourceId) {
+    cx.world.resources[resource].timer = None;
+    if cx.world.resources[resource].state == ResourceState::Failed {
+        restart::fail_over_or_give_up(cx, resource);
+    }
+}

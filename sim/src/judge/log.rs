@@ -1,0 +1,51 @@
+//! Expectations about what a real cluster would show: its event log and its votes.
+
+use super::Judgement;
+use crate::history::record::Record;
+use crate::history::telling::votes_text;
+use crate::model::estate::Estate;
+use crate::model::expectation::{EventExpectation, VotesExpectation};
+use crate::model::time::SimTime;
+use crate::world::World;
+
+/// An event, and when it was logged nearest to its time.
+pub(super) struct EventWatch<'a> {
+    expected: &'a EventExpectation,
+    nearest: Option<SimTime>,
+}
+
+impl<'a> EventWatch<'a> {
+    pub(super) fn of(expected: &'a EventExpectation) -> Self {
+        EventWatch { expected, nearest: None }
+    }
+
+    pub(super) fn observe(&mut self, records: &[Record]) {
+        let EventExpectation { id, node, window, .. } = self.expected;
+        let logged = records
+            .iter()
+            .filter(|record| record.events.iter().any(|event| (event.id, event.node) == (*id, *node)));
+        self.nearest = self
+            .nearest
+            .into_iter()
+            .chain(logged.map(|record| record.at))
+            .min_by_key(|at| window.start().since(*at) + at.since(*window.end()));
+    }
+
+    pub(super) fn conclude(&self) -> Judgement {
+        Judgement {
+            text: self.expected.text.clone(),
+            held: self.nearest.is_some_and(|at| self.expected.window.contains(&at)),
+            at: self.nearest,
+            detail: self.nearest.map_or("never logged".to_owned(), |at| format!("logged at {}", at.spoken())),
+        }
+    }
+}
+
+pub(super) fn judge_votes(estate: &Estate, world: &World, expected: &VotesExpectation) -> Judgement {
+    Judgement {
+        text: expected.text.clone(),
+        held: (world.votes.nodes, world.votes.witness) == (expected.nodes, expected.witness),
+        at: None,
+        detail: votes_text(estate, world.votes),
+    }
+}

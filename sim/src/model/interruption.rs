@@ -1,0 +1,42 @@
+//! Faults that end by themselves.
+
+use super::cluster::Cluster;
+use super::time::Millis;
+use super::verb::{Action, Fault, StartKind};
+
+impl Action {
+    /// What ends a fault; `None` for what is over at once.
+    pub fn end(&self) -> Option<Action> {
+        match self {
+            Action::NodePowerOff(node) => Some(Action::NodeStart { node: *node, how: StartKind::Normal }),
+            Action::NetworkCut(reach) | Action::OneWayCut(reach) => Some(Action::NetworkHeal(reach.clone())),
+            Action::WitnessLoss => Some(Action::WitnessReturn),
+            Action::Fault(fault) => Some(Action::FaultEnds(*fault)),
+            Action::Interruption { fault, .. } => fault.end(),
+            _ => None,
+        }
+    }
+
+    /// How long a sweep lets a fault last that can end by itself. All but a frozen machine end before a heartbeat threshold is
+    /// reached.
+    pub(crate) fn short_length(&self, cluster: &Cluster) -> Option<Millis> {
+        let length = match self {
+            Action::Fault(Fault::NodeHang(_)) => return Some(Millis::seconds(30)),
+            // Long enough to miss one renewal of the reservation.
+            Action::Fault(Fault::DiskPathLoss { .. }) => cluster.disk_arb_interval,
+            // As in `observed:O-004`: the sooner a node is back, the sooner it can win the witness.
+            Action::NodePowerOff(_)
+            | Action::NetworkCut(_)
+            | Action::WitnessLoss
+            | Action::Fault(Fault::DnsLoss | Fault::AdLoss) => Millis::seconds(1),
+            _ => return None,
+        };
+        let heartbeats = [cluster.same_subnet, cluster.cross_subnet, cluster.cross_site];
+        Some(
+            heartbeats
+                .iter()
+                .map(|heartbeat| heartbeat.delay.times(heartbeat.threshold.saturating_sub(1)))
+                .fold(length, Millis::min),
+        )
+    }
+}

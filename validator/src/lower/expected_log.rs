@@ -1,0 +1,70 @@
+//! `event` and `votes` of `[expect]`.
+
+use callboard_sim::model::expectation::{EventExpectation, VotesExpectation};
+use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::time::SimTime;
+
+use super::Ids;
+use crate::document::scenario::EventDocument;
+use crate::reader::Reader;
+use crate::reader::names::unknown_name;
+use crate::source::Located;
+use crate::survey::script::moment;
+use crate::survey::{Survey, same_name};
+
+/// Adds the moments that it names to `moments`.
+pub(super) fn event(
+    written: &Located<EventDocument>,
+    survey: &Survey,
+    ids: &Ids,
+    moments: &mut Vec<SimTime>,
+    reader: &mut Reader<'_>,
+) -> Option<EventExpectation> {
+    let (Some(&id), Some(name)) = (written.value.id.value(), written.value.node.located()) else {
+        reader
+            .report("SYN005", "event", written.place, "an expectation of `event` needs an `id` and a `node`")
+            .help("for example { id = 1135, node = \"N1\" }");
+        return None;
+    };
+    let (from, to) = (moment(reader, &written.value.from), moment(reader, &written.value.to));
+    moments.extend(from.into_iter().chain(to));
+    let when: String = [("from", from), ("to", to)]
+        .iter()
+        .filter_map(|(word, at)| Some(format!(" {word} {}", (*at)?)))
+        .collect();
+    Some(EventExpectation {
+        id,
+        node: node(name, survey, ids, reader)?,
+        window: from.unwrap_or(SimTime::START)..=to.unwrap_or(SimTime(u64::MAX)),
+        text: format!("event: {} logs {id}{when}", name.value),
+    })
+}
+
+pub(super) fn votes(
+    written: &[Located<String>],
+    survey: &Survey,
+    ids: &Ids,
+    reader: &mut Reader<'_>,
+) -> Option<VotesExpectation> {
+    let is_witness =
+        |name: &Located<String>| same_name(&name.value, "witness") && survey.node(&name.value).is_none();
+    let nodes = written
+        .iter()
+        .filter(|name| !is_witness(name))
+        .filter_map(|name| node(name.as_ref(), survey, ids, reader))
+        .collect();
+    let names: Vec<&str> = written.iter().map(|name| name.value.as_str()).collect();
+    (!written.is_empty()).then(|| VotesExpectation {
+        nodes,
+        witness: written.iter().any(is_witness),
+        text: format!("votes: {}", names.join(", ")),
+    })
+}
+
+fn node(name: Located<&String>, survey: &Survey, ids: &Ids, reader: &mut Reader<'_>) -> Option<NodeId> {
+    let found = survey.node(name.value);
+    if found.is_none() {
+        unknown_name(reader, "node", name, survey.nodes.iter().map(|node| node.name.value.as_str()));
+    }
+    found.map(|node| ids.nodes[node])
+}
