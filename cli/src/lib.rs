@@ -90,6 +90,7 @@ enum Command {
     Compare(commands::compare::Args),
     Diff(commands::diff::Args),
     Hop(commands::hop::Args),
+    Redact(commands::redact::Args),
     Lesson(commands::lesson::Args),
     Explain(commands::explain::Args),
     Rules(commands::rules::Args),
@@ -99,6 +100,11 @@ enum Command {
 }
 
 impl Command {
+    /// Whether `--output` names a folder that the command fills itself.
+    fn writes_folder(&self) -> bool {
+        matches!(self, Command::Redact(args) if args.writes_folder())
+    }
+
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
             Command::Validate(args) => commands::validate::run(args, io),
@@ -110,6 +116,7 @@ impl Command {
             Command::Compare(args) => commands::compare::run(args, io),
             Command::Diff(args) => commands::diff::run(args, io),
             Command::Hop(args) => commands::hop::run(args, io),
+            Command::Redact(args) => commands::redact::run(args, io),
             Command::Lesson(args) => commands::lesson::run(args, io),
             Command::Explain(args) => commands::explain::run(args, io),
             Command::Rules(args) => commands::rules::run(args, io),
@@ -136,7 +143,8 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
         Ok(cli) => cli,
         Err(usage) => return tell_usage(&usage, &arguments, io),
     };
-    cli.files.run(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
+    let files = if cli.command.writes_folder() { cli.files.without_output() } else { cli.files };
+    files.run(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
         Error::ClosedPipe => Exit::CouldNot,
         error => {
             // Nowhere is left to say that standard error is closed too.

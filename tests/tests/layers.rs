@@ -31,8 +31,8 @@ const SIM: &[&str] = &[
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "check", "lower", "rules", "survey", "reader", "recorded", "finding", "document", "artefact", "syntax",
-    "source", "words",
+    "redact", "settings", "check", "lower", "rules", "survey", "reader", "recorded", "finding", "document",
+    "artefact", "syntax", "source", "words",
 ];
 
 #[test]
@@ -40,7 +40,8 @@ fn nothing_in_validator_calls_a_layer_above() {
     assert_layers("validator", VALIDATOR);
     // `rules` and `lower` stand side by side: either may be the upper one.
     let mut swapped = VALIDATOR.to_vec();
-    swapped.swap(1, 2);
+    let position = |folder| VALIDATOR.iter().position(|known| *known == folder).expect("it is in the list");
+    swapped.swap(position("lower"), position("rules"));
     assert_layers("validator", &swapped);
 }
 

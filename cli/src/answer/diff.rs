@@ -7,11 +7,12 @@ use callboard_sim::model::time::Millis;
 use super::wording::{simulated_from, states, yes_or_no};
 use crate::analysis::difference::estates::NOTHING;
 use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::diff::{ChangeV1, DiffV1, DifferenceV1};
-use crate::text::phrases::{cut, duration, list, name};
+use crate::output::diff::{ChangeV1, DiffV1, DifferenceV1, SettingV1};
+use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 
 const MOST_ROWS: usize = 14;
+const MOST_SETTINGS: usize = 5;
 
 /// What differs, the most important first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,6 +75,9 @@ pub(crate) fn of(diff: &DiffV1, is_service: &dyn Fn(&str) -> bool) -> AnswerV1 {
     let all = plural(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
     let (a, b) = (&diff.a, &diff.b);
     let mut answer = AnswerV1::new(match (cases.get("better"), cases.get("worse")) {
+        (None, None) if diff.differences.is_empty() && !diff.settings.is_empty() => {
+            format!("{b} has other settings than {a}, and the same results in {all}.")
+        }
         (None, None) if diff.differences.is_empty() => format!("No difference between {a} and {b} in {all}."),
         (None, None) => format!(
             "{b} is neither better nor worse than {a}; details differ in {} of {all}.",
@@ -102,6 +106,7 @@ pub(crate) fn of(diff: &DiffV1, is_service: &dyn Fn(&str) -> bool) -> AnswerV1 {
             list(named.chain((!faults.is_empty()).then(|| plural(faults.len(), "fault"))), "and")
         ));
     }
+    answer.sentences.extend(settings(&diff.settings));
     let row = |(change, when, count): (Change<'_>, &str, usize)| {
         let more = if count > 1 { format!(", and {} more", count - 1) } else { String::new() };
         vec![change.kind.word().to_owned(), name(change.object), change.a, change.b, cut(when, 60) + &more]
@@ -116,6 +121,29 @@ pub(crate) fn of(diff: &DiffV1, is_service: &dyn Fn(&str) -> bool) -> AnswerV1 {
     }
     answer.basis = simulated_from("both files");
     answer
+}
+
+/// How many settings differ, and the first of them.
+fn settings(changed: &[SettingV1]) -> Vec<String> {
+    let count = changed.len();
+    let heading = match count {
+        0 => return Vec::new(),
+        1..=MOST_SETTINGS => format!("{} {}:", plural(count, "setting"), agree(count, "differs", "differ")),
+        _ => format!("{count} settings differ (--show settings), such as:"),
+    };
+    let lines = changed.iter().take(MOST_SETTINGS).map(|one| format!("- {}", setting(one, 60)));
+    std::iter::once(heading).chain(lines).collect()
+}
+
+/// One setting on one line, with names and values cut to `most` characters.
+pub(crate) fn setting(SettingV1 { object, key, a, b }: &SettingV1, most: usize) -> String {
+    let object = cut(object, most);
+    let value = |value: &Option<String>| cut(value.as_deref().unwrap_or("not stated"), most);
+    match key {
+        Some(key) if a == b => format!("{object}: {} changes", cut(key, most)),
+        Some(key) => format!("{object}: {} = {} -> {}", cut(key, most), value(a), value(b)),
+        None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
+    }
 }
 
 /// A day without faults says most, then the loss of a node.

@@ -9,6 +9,7 @@ pub(crate) mod hops;
 mod impact;
 mod membership;
 mod obstacles;
+pub(crate) mod redact;
 mod risks;
 pub(crate) mod runs;
 pub(crate) mod sample;

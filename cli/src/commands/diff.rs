@@ -10,9 +10,9 @@ use crate::progress::Progress;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
-use callboard_validator::check;
 use callboard_validator::files::Origin;
 use callboard_validator::source::input::FileFormat;
+use callboard_validator::{check, settings};
 
 use super::{cannot_simulate, what_if};
 use crate::analysis::difference::{EndState, estates, runs};
@@ -24,12 +24,14 @@ use crate::output::diff::DiffV1;
 use crate::output::runs::RunsV1;
 use crate::render;
 
+const SECTIONS: &[&str] = &["settings", "differences"];
+
 /// Show what gets better or worse between two estates, or two runs
 ///
-/// Estates are compared in normal operation and after each single fault. Runs are scenarios, or the JSON output of `run`
-/// or `what-if`; they are paired by title or file name. The exit code is 0 whatever differs.
+/// Estates are compared by their settings, in normal operation and after each single fault. Runs are scenarios, or the JSON
+/// output of `run` or `what-if`; they are paired by title or file name. The exit code is 0 whatever differs.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", sections(&["differences"])))]
+#[command(mut_arg("show", sections(SECTIONS)))]
 pub struct Args {
     /// Before: an estate, a scenario, or the JSON of runs
     a: PathBuf,
@@ -53,6 +55,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let (a, b) = (inputs::file(&args.a, io)?, inputs::file(&args.b, io)?);
     let mut services = BTreeSet::new();
+    let mut changed = Vec::new();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
         (Compared::Estate(of_a), Compared::Estate(of_b)) => {
             services.extend(
@@ -61,6 +64,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     .flat_map(|role| impact::services(&of_a, role))
                     .map(|one| of_a.resources[one].name.clone()),
             );
+            changed = settings::differences(io.files.as_ref(), &a, &b);
             let _progress = Progress::start("trying each fault", io);
             estates::compare(*of_a, *of_b).map_err(|count| too_many(&a, count))?
         }
@@ -71,13 +75,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
-    let result = DiffV1::of(a, b, comparison);
+    let result =
+        DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
     let answer = answer::diff::of(&result, &|name| services.contains(name));
     args.view.write(
         args.format,
         &answer,
         || &result,
-        (&["differences"], &|_, out| render::diff::render(&result, out)),
+        (
+            if result.settings.is_empty() { &["differences"] } else { SECTIONS },
+            &|section, out| match section {
+                "settings" => render::diff::settings(&result, out),
+                _ => render::diff::render(&result, out),
+            },
+        ),
         io,
     )?;
     Ok(Exit::Ok)

@@ -8,6 +8,7 @@ pub mod lesson;
 pub(crate) mod manual;
 pub mod merge;
 pub mod options;
+pub(crate) mod redact;
 pub mod rules;
 pub mod run;
 pub mod sample;

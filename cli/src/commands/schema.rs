@@ -18,6 +18,7 @@ use crate::output::findings::FindingsV1;
 use crate::output::hops::HopsV1;
 use crate::output::lesson::LessonV1;
 use crate::output::placement::PlacementV1;
+use crate::output::redact::RedactV1;
 use crate::output::runs::RunsV1;
 use crate::output::sample::{LifeV1, RareV1, SampleV1};
 use crate::output::shard::ShardV1;
@@ -30,7 +31,7 @@ use crate::output::write_json;
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, lesson, sample, rare, `life`, shard or sweep
+    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, redact, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 
@@ -60,10 +61,13 @@ pub const SCHEMAS: [NamedSchema; 19] = [
     ("shard", schema_of::<ShardV1>),
 ];
 
+/// The length of [`SCHEMAS`] is part of its public type, so it can't take these.
+const FURTHER_SCHEMAS: &[NamedSchema] =
+    &[("answer", schema_of::<AnswerV1>), ("redact", schema_of::<Answered<'static, RedactV1>>)];
+
 /// Prints one.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    // It is part of the other outputs, and no file of its own.
-    let all = [&SCHEMAS[..], &[("answer", schema_of::<AnswerV1>)]].concat();
+    let all = [&SCHEMAS[..], FURTHER_SCHEMAS].concat();
     let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
     let wanted = args.name.trim();
     let (_, schema) = all

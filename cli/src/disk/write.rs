@@ -75,6 +75,18 @@ pub(crate) fn write(files: &[NewContent]) -> Result<(), NotWritten> {
     Ok(())
 }
 
+/// The same with one more new file, which on Unix only its owner can read. On Windows it has the rights of its folder.
+pub(crate) fn write_with_private(files: &[NewContent], path: &Path, bytes: &[u8]) -> Result<(), NotWritten> {
+    let about = |why| NotWritten { path: path.to_owned(), why };
+    let mut private = beside(path, NEW, true).map_err(about)?;
+    let filled = private.write_all(bytes).and_then(|()| private.as_file().sync_all());
+    filled
+        .and_then(|()| Ok(private.persist_noclobber(path)?))
+        .map_err(|error| about(reason(path, &error)))?;
+    // The error that is told is the first one.
+    write(files).inspect_err(|_| drop(fs::remove_file(path)))
+}
+
 /// Whether a file could be written now, with `force` also over one that is there. Asked before work that takes long.
 pub(crate) fn can_write(path: &Path, force: bool) -> Result<(), String> {
     let target = match fs::symlink_metadata(path) {
@@ -198,7 +210,7 @@ fn filled(path: &Path, ending: &str, bytes: &[u8], like: Option<&Path>) -> Resul
 
 /// An empty file of our own in the folder of another one.
 #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has a mask"))]
-fn beside(path: &Path, ending: &str, is_there: bool) -> Result<NamedTempFile, String> {
+fn beside(path: &Path, ending: &str, is_private: bool) -> Result<NamedTempFile, String> {
     let failed = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => "there is no such folder".to_owned(),
         _ => format!("no file can be created in its folder: {error}"),
@@ -209,7 +221,7 @@ fn beside(path: &Path, ending: &str, is_there: bool) -> Result<NamedTempFile, St
     // A new file is for whom the user's mask lets read it. What replaces another one is its owner's alone until it has
     // the rights of that one.
     #[cfg(unix)]
-    if !is_there {
+    if !is_private {
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     loop {
@@ -287,6 +299,10 @@ fn replace(new: NamedTempFile, target: &Path) -> io::Result<()> {
             .map_err(|error| io::Error::from_raw_os_error(error.raw().cast_signed())),
         None => Err(not_text()),
     };
+    // `ReplaceFile` can fail after it has removed the old file. The new one is then all there is.
+    if done.is_err() && matches!(fs::exists(target), Ok(false)) {
+        return fs::rename(&new, target);
+    }
     if done.is_err() {
         // The error that is told is the first one.
         let _ = fs::remove_file(&new);

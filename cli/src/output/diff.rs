@@ -1,5 +1,6 @@
 //! `diff/1`.
 
+use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -27,6 +28,28 @@ pub struct DiffV1 {
     pub only_in_b: Vec<String>,
     /// What differs; cases that differ in the same way stand together.
     pub differences: Vec<DifferenceV1>,
+    /// The settings that two estates state differently.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settings: Vec<SettingV1>,
+}
+
+/// A setting that differs.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct SettingV1 {
+    /// What has it, such as `cluster` or `resource SSIS`.
+    pub object: String,
+    /// Its key; null where only one estate has the object.
+    pub key: Option<String>,
+    /// In the first; null when it is not stated.
+    pub a: Option<String>,
+    /// In the second; null when it is not stated.
+    pub b: Option<String>,
+}
+
+impl From<ChangedSetting> for SettingV1 {
+    fn from(ChangedSetting { object, key, a, b }: ChangedSetting) -> Self {
+        SettingV1 { object, key, a, b }
+    }
 }
 
 /// What differs after a fault, or in a run.
@@ -82,6 +105,7 @@ impl DiffV1 {
             only_in_a: found.only_in_a,
             only_in_b: found.only_in_b,
             differences: differences.map(|(when, difference)| DifferenceV1::of(when, difference)).collect(),
+            settings: Vec::new(),
         }
     }
 }

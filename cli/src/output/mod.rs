@@ -12,6 +12,7 @@ mod json;
 pub mod lesson;
 pub mod overlaps;
 pub mod placement;
+pub(crate) mod redact;
 pub mod runs;
 pub mod sample;
 pub mod shard;

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
+use crate::answer::diff::setting;
 use crate::answer::wording::states;
 use crate::output::diff::{AwayV1, ChangeV1, DiffV1, DifferenceV1};
 use crate::text::phrases::duration;
@@ -20,6 +21,14 @@ pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
     answer.differences.iter().try_for_each(|difference| one(answer.kind, difference, out))?;
     let what = if answer.kind == "estates" { "case" } else { "run" };
     writeln!(out, "\nno difference in {} of {}", answer.same, plural(answer.compared, what))
+}
+
+/// Every setting that differs.
+pub(crate) fn settings(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
+    answer
+        .settings
+        .iter()
+        .try_for_each(|changed| writeln!(out, "{}", printable(&setting(changed, usize::MAX))))
 }
 
 fn one(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) -> io::Result<()> {

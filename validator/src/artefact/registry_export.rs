@@ -282,8 +282,8 @@ impl ExportParser<'_> {
     }
 }
 
-const VERSION_5: &str = "Windows Registry Editor Version 5.00";
-const VERSION_4: &str = "REGEDIT4";
+pub(crate) const VERSION_5: &str = "Windows Registry Editor Version 5.00";
+pub(crate) const VERSION_4: &str = "REGEDIT4";
 
 const BLANKS: [char; 3] = [' ', '\t', '\r'];
 

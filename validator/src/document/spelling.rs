@@ -62,7 +62,7 @@ pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<cha
     }
 }
 
-fn respell_value(table: &str, key: &str, value: &mut Tree) {
+pub(crate) fn respell_value(table: &str, key: &str, value: &mut Tree) {
     match (key, table) {
         ("type", "resource") | ("name", "resource-type") => word(value, &resource_types::display_name),
         ("user" | "account" | "service-account", _) | ("name", "account") => {

@@ -43,7 +43,7 @@ pub(crate) fn is_configuration(text: &str) -> bool {
 }
 
 /// By its header, or by a key.
-pub(super) fn is_export(text: &str) -> bool {
+pub(crate) fn is_export(text: &str) -> bool {
     let is_ours = |line: &str| {
         ["Windows Registry Editor", "REGEDIT", "[HK", "[-HK"]
             .iter()

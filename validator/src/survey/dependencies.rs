@@ -83,7 +83,7 @@ fn plain_names(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<Vec<V
 }
 
 /// `([a] or [b]) and [c]`; an empty text is no dependency.
-fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
+pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
     let mut tokens = tokens(text)?.into_iter().peekable();
     let mut parts = Vec::new();
     if tokens.peek().is_none() {

@@ -10,7 +10,7 @@ const USERS: &str = r"BUILTIN\Users";
 
 /// The accounts that Windows itself has: the English name, the SID, and the names on other installations.
 #[rustfmt::skip]
-const BUILT_IN: Synonyms = &[
+pub(crate) const BUILT_IN: Synonyms = &[
     &[EVERYONE, "S-1-1-0", "Jeder", "Tout le monde", "Todos", "Iedereen", "Wszyscy", "Все"],
     &[AUTHENTICATED_USERS, "S-1-5-11", "Authenticated Users", "Authentifizierte Benutzer", "Utilisateurs authentifiés",
         "Usuarios autentificados", "Usuarios autenticados", "Usuários autenticados", "Geverifieerde gebruikers",
@@ -30,14 +30,14 @@ const BUILT_IN: Synonyms = &[
 
 /// What stands before their names.
 #[rustfmt::skip]
-const AUTHORITIES: [&str; 10] = [
+pub(crate) const AUTHORITIES: [&str; 10] = [
     "", ".", "BUILTIN", "VORDEFINIERT", "INGEBOUWD", "NT AUTHORITY", "NT-AUTORITÄT", "AUTORITE NT", "AUTORIDADE NT",
     "ZARZĄDZANIE NT",
 ];
 
 /// The group that every user of a domain is in.
 #[rustfmt::skip]
-const DOMAIN_USERS: [&str; 8] = [
+pub(crate) const DOMAIN_USERS: [&str; 8] = [
     "Domain Users", "Domänen-Benutzer", "Utilisateurs du domaine", "Usuarios del dominio", "Usuários do domínio",
     "Domeingebruikers", "Użytkownicy domeny", "Пользователи домена",
 ];

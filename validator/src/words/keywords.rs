@@ -3,7 +3,7 @@
 use super::names::after;
 
 /// What tells a word from others: its letters and digits, in lower case.
-fn letters(word: &str) -> impl Iterator<Item = char> {
+pub(crate) fn letters(word: &str) -> impl Iterator<Item = char> {
     word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 

@@ -69,7 +69,7 @@ impl ResourceType {
 }
 
 /// Other names under which Windows and its documentation show a type.
-const OTHER_NAMES: Synonyms = &[
+pub(crate) const OTHER_NAMES: Synonyms = &[
     &["Physical Disk", "Physischer Datenträger", "Disque physique", "Disco físico"],
     &["IP Address", "IPv4 Address", "IP-Adresse", "Adresse IP", "Dirección IP"],
     &["Network Name", "SQL Network Name", "Netzwerkname", "Nom réseau", "Nombre de red"],

@@ -29,6 +29,11 @@ pub(crate) struct FileOptions {
 }
 
 impl FileOptions {
+    /// For a command that has its own use for `--output`.
+    pub(crate) fn without_output(self) -> FileOptions {
+        FileOptions { output: None, ..self }
+    }
+
     /// Runs a command with the files that it may read, and puts its result where it is wanted.
     pub(crate) fn run(
         &self,

@@ -1,0 +1,35 @@
+//! The answer of `redact`: what can be handed on, and what must not.
+
+use crate::output::answer::AnswerV1;
+use crate::output::redact::RedactV1;
+use crate::text::phrases::{argument, list};
+use crate::text::plural;
+
+pub(crate) fn of(result: &RedactV1) -> AnswerV1 {
+    let RedactV1 { folder, private_list, .. } = result;
+    let mut answer = AnswerV1::new(format!(
+        "The folder {folder} has the copy to hand on: {} with {} replaced.",
+        plural(result.files.len(), "file"),
+        plural(result.replaced, "name")
+    ));
+    answer.sentences.push(match (&result.rules_that_differ[..], result.findings) {
+        ([], 0) => "Like the original, it has no findings.".to_owned(),
+        ([], count) => format!("It has the same {} as the original.", plural(count, "finding")),
+        (rules, _) => format!(
+            "Its findings differ from the original's in {}: run `callboard validate` on both.",
+            list(rules.iter().map(|&code| code.to_owned()), "and")
+        ),
+    });
+    if !result.same_order {
+        answer
+            .sentences
+            .push("Its names sort differently, so a run can break a tie the other way.".to_owned());
+    }
+    answer.to_do = vec![
+        format!("Keep {private_list} to yourself: it has the real names."),
+        "Read the copy before you send it. Releases, layout, settings and times are still in it.".to_owned(),
+        format!("Translate an answer back: callboard redact --restore {} ANSWER", argument(private_list)),
+    ];
+    "Your own files were not changed.".clone_into(&mut answer.basis);
+    answer
+}

@@ -1,0 +1,72 @@
+//! `redact`.
+
+mod destination;
+mod restore;
+
+use std::path::{Path, PathBuf};
+
+use callboard_validator::redact::redact;
+
+use super::cannot_simulate;
+use super::options::view::{AnswerFormat, View};
+use crate::answer;
+use crate::disk::name_of;
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::inputs;
+use crate::io::Io;
+use crate::output::redact::RedactV1;
+use destination::Destination;
+
+/// Copy an estate without your names, to show it to others
+///
+/// Names, addresses, accounts, paths and comments are replaced, in the estate and in each file that it points at. Findings and
+/// results stay the same. `-o FOLDER` says where the copy goes (default: redacted). A private list translates an answer back.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard redact estate.toml -o redacted
+  callboard redact --restore redacted.private.json answer.txt")]
+pub(crate) struct Args {
+    /// The estate; with --restore, an answer about its copy
+    file: PathBuf,
+    /// Where the private list goes (default: FOLDER.private.json)
+    #[arg(long, value_name = "FILE")]
+    private_list: Option<PathBuf>,
+    /// Print an answer with your own names, from this private list
+    #[arg(long, value_name = "LIST", conflicts_with_all = ["private_list", "format"])]
+    restore: Option<PathBuf>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t)]
+    format: AnswerFormat,
+    #[arg(from_global)]
+    output: Option<PathBuf>,
+}
+
+impl Args {
+    /// Whether `--output` names the folder of the copy, and not a file for what is printed.
+    pub(crate) fn writes_folder(&self) -> bool {
+        self.restore.is_none()
+    }
+}
+
+/// Reads, redacts, writes the copy and the list, and says where they are.
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    io.keep_input();
+    let name = inputs::file(&args.file, io)?;
+    if let Some(list) = &args.restore {
+        return restore::run(&name, &name_of(list), io);
+    }
+    let folder = args.output.as_deref().unwrap_or(Path::new("redacted"));
+    let destination = Destination::new(folder, args.private_list.as_deref())?;
+    let redaction = redact(io.files.as_ref(), &name).map_err(|report| cannot_simulate(&report, &name, io))?;
+    let result = RedactV1::of(&redaction, name_of(&destination.folder), name_of(&destination.private_list));
+    destination.write(redaction)?;
+    View::default().write(
+        args.format,
+        &answer::redact::of(&result),
+        || &result,
+        (&[], &|_, _| Ok(())),
+        io,
+    )?;
+    Ok(Exit::Ok)
+}

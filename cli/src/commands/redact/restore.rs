@@ -1,0 +1,36 @@
+//! `redact --restore`.
+
+use callboard_validator::files::Origin;
+use callboard_validator::redact::PrivateList;
+use callboard_validator::source::input::FileFormat;
+
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::inputs;
+use crate::io::Io;
+use crate::output::write_json;
+use crate::text::{printable, printable_lines};
+
+/// Prints an answer about a redacted copy with the original names.
+pub(super) fn run(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let not_a_list = |_| Error::Unreadable {
+        name: list.to_owned(),
+        why: "it is not a private list; `callboard redact` writes one as FOLDER.private.json".to_owned(),
+    };
+    let list: PrivateList =
+        serde_json::from_str(&inputs::text(list, Origin::Typed, io)?).map_err(not_a_list)?;
+    let text = inputs::text(answer, Origin::Typed, io)?.replace("\r\n", "\n");
+    let restored = match FileFormat::of("", &text) {
+        FileFormat::Json => list.restore(&text, &inside_json_string),
+        _ => list.restore(&text, &|name| printable(name).into_owned()),
+    };
+    write!(io.out, "{}", printable_lines(&restored))?;
+    Ok(Exit::Ok)
+}
+
+fn inside_json_string(name: &str) -> String {
+    let mut json = Vec::new();
+    write_json(&name, &mut json).expect("memory can be written");
+    let quoted = json.trim_ascii_end();
+    String::from_utf8_lossy(&quoted[1..quoted.len() - 1]).into_owned()
+}

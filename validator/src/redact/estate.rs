@@ -1,0 +1,207 @@
+//! Rewrites the TOML of an estate token by token, so that nothing is copied unseen.
+
+use std::collections::HashMap;
+
+use toml_parser::lexer::TokenKind;
+
+use super::keys::Content;
+use super::pieces::{Kind, is_given};
+use super::stand_ins::StandIns;
+use super::{format_words, line_breaks};
+use crate::document::spelling::respell_value;
+use crate::syntax::tree::{Node, Tree};
+use crate::words::{lists, resource_types};
+
+/// One string, number or boolean, alone or in a list.
+pub(super) struct Value<'a> {
+    table: &'a str,
+    key: &'a str,
+    is_in_list: bool,
+    /// Whether the format has its key, and those of the tables around it.
+    is_known: bool,
+    pub(super) tree: &'a Tree,
+}
+
+impl Value<'_> {
+    pub(super) fn content(&self) -> Content {
+        Content::of(self.table, self.key)
+    }
+
+    /// As rules see it. One text may stand for a list.
+    fn in_plain_spelling(&self) -> Node {
+        let mut tree = self.tree.clone();
+        if self.is_in_list {
+            tree.node = Node::Array(vec![self.tree.clone()]);
+        }
+        respell_value(self.table, self.key, &mut tree);
+        match tree.node {
+            // The comma after an item stays, so the item must too.
+            Node::Array(items) if items.is_empty() && self.is_in_list => self.tree.node.clone(),
+            plain => plain,
+        }
+    }
+}
+
+/// Every value of an estate. Names come before the texts that contain them, so that `N1` becomes `node-1` and not `path-1`.
+pub(super) fn values(estate: &Tree) -> Vec<Value<'_>> {
+    let mut values = Vec::new();
+    collect(Value { table: "", key: "", is_in_list: false, is_known: true, tree: estate }, &mut values);
+    values.sort_by_key(|value| match value.content() {
+        Content::Pieces(kind) => (kind, value.key != "name"),
+        _ => (Kind::Other, true),
+    });
+    values
+}
+
+fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
+    match &at.tree.node {
+        Node::Table(entries) => {
+            let is_by_resource_type = at.table == "timings" && matches!(at.key, "online" | "offline");
+            for (key, tree) in entries {
+                let key = if is_by_resource_type { at.key } else { &key.value };
+                let is_known = at.is_known && format_words::is_key(key);
+                collect(Value { table: at.key, key, is_in_list: false, is_known, tree }, values);
+            }
+        }
+        Node::Array(items) => {
+            items.iter().for_each(|tree| collect(Value { is_in_list: true, tree, ..at }, values))
+        }
+        _ => values.push(at),
+    }
+}
+
+/// The text of the copy. `file_names` has the new name for each path of a file.
+pub(super) fn redact(
+    text: &str,
+    values: &[Value<'_>],
+    file_names: &HashMap<&str, String>,
+    stand_ins: &mut StandIns,
+) -> String {
+    let mut rewriter = Rewriter { file_names, stand_ins };
+    let mut by_start = HashMap::new();
+    for value in values {
+        let span = value.tree.place.span();
+        by_start.insert(span.start, (span.end, rewriter.value(value, &value.in_plain_spelling())));
+    }
+
+    let source = toml_parser::Source::new(text);
+    let (mut copy, mut owed_lines, mut done) = (String::new(), String::new(), 0);
+    for token in source.lex() {
+        let span = token.span().start()..token.span().end();
+        if let Some((end, redacted)) = by_start.get(&span.start) {
+            copy.push_str(redacted);
+            owed_lines.push_str(&line_breaks(&text[span.start..*end]));
+            done = *end;
+        }
+        match token.kind() {
+            _ if span.start < done => {}
+            TokenKind::Comment => copy.truncate(copy.trim_end_matches([' ', '\t']).len()),
+            TokenKind::Newline => copy.push_str(&(std::mem::take(&mut owed_lines) + &text[span])),
+            kind if kind == TokenKind::Atom || kind.encoding().is_some() => {
+                let mut key = String::new();
+                source.get(token).expect("the token is from this text").decode_key(&mut key, &mut ());
+                copy.push_str(&rewriter.key(&key));
+            }
+            _ => copy.push_str(&text[span]),
+        }
+    }
+    copy
+}
+
+struct Rewriter<'a> {
+    file_names: &'a HashMap<&'a str, String>,
+    stand_ins: &'a mut StandIns,
+}
+
+impl Rewriter<'_> {
+    /// The only keys that people choose are the resource types in `[timings]`.
+    fn key(&mut self, key: &str) -> String {
+        let (start, rest) = key.split_at(key.find('(').unwrap_or(key.len()));
+        let redacted = if format_words::is_key(start)
+            || start.is_ascii() && resource_types::display_name(start).is_some()
+        {
+            start.to_owned() + &self.stand_ins.text(rest, Kind::Type)
+        } else {
+            self.stand_ins.text(key, Kind::Type)
+        };
+        toml_edit::Key::new(redacted).to_string()
+    }
+
+    fn value(&mut self, value: &Value<'_>, plain: &Node) -> String {
+        let keeps_number = |number: &str| value.is_known && format_words::is_setting(value.key, number);
+        match plain {
+            Node::String(text) => quoted(&self.text(value, text)),
+            Node::Array(items) => {
+                let items: Vec<String> = items.iter().map(|item| self.value(value, &item.node)).collect();
+                if value.is_in_list { items.join(", ") } else { format!("[{}]", items.join(", ")) }
+            }
+            Node::Boolean(yes) => yes.to_string(),
+            Node::Integer(number) if keeps_number(&number.to_string()) => number.to_string(),
+            Node::Float(number) if keeps_number(&number.to_string()) => format!("{number:?}"),
+            // The key takes no number, so 0 is the same mistake.
+            Node::Integer(_) | Node::Float(_) | Node::Table(_) => "0".to_owned(),
+        }
+    }
+
+    fn text(&mut self, value: &Value<'_>, text: &str) -> String {
+        const SSIS_PROGRAM: &str = "MsDtsSrvr";
+        let stand_ins = &mut *self.stand_ins;
+        match value.content() {
+            _ if !value.is_known => stand_ins.secret(text),
+            Content::Pieces(kind) => stand_ins.text(text, kind),
+            Content::Dependencies if !value.is_in_list => dependencies(text, stand_ins),
+            Content::Reference | Content::Dependencies => stand_ins.reference(text),
+            Content::Volume if text.trim().len() == 1 => text.to_owned(),
+            Content::Volume => stand_ins.text(text, Kind::Path),
+            Content::Prose => stand_ins.prose(text),
+            // Rules know SSIS by its program.
+            Content::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {
+                format!("{SSIS_PROGRAM}.exe")
+            }
+            Content::CommandLine => stand_ins.secret(text),
+            Content::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
+            Content::Setting if format_words::is_setting(value.key, text) => text.to_owned(),
+            Content::Setting => match text.split_once('@') {
+                Some((state, node)) if format_words::is_setting(value.key, state) => {
+                    format!("{state}@{}", stand_ins.text(node, Kind::Node))
+                }
+                _ => stand_ins.reference(text),
+            },
+        }
+    }
+}
+
+/// `([a] or [b]) and [c]`, or names with commas between them.
+fn dependencies(text: &str, stand_ins: &mut StandIns) -> String {
+    let names = lists::names(text, |name| stand_ins.known(name).is_some());
+    // Brackets may also be part of a name, or stand around a whole list.
+    let is_resource = |name: &&str| stand_ins.known(name).is_some() || is_given(name, Kind::Other);
+    if !text.contains('[') || text.contains(',') && names.iter().all(is_resource) {
+        return names.into_iter().map(|name| stand_ins.reference(name)).collect::<Vec<_>>().join(", ");
+    }
+    let mut redacted = String::new();
+    for part in text.split_inclusive(']') {
+        let (operator, name) =
+            part.split_once('[').map_or((part, None), |(operator, name)| (operator, Some(name)));
+        let mut words = operator.split(|c: char| c.is_whitespace() || "()".contains(c));
+        if words.all(|word| ["", "and", "or"].iter().any(|known| known.eq_ignore_ascii_case(word))) {
+            redacted.push_str(operator);
+        } else {
+            redacted.push_str(&stand_ins.text(operator, Kind::Other));
+        }
+        if let Some(name) = name {
+            let (name, close) = name.split_at(name.trim_end_matches(']').len());
+            redacted.push_str(&format!("[{}{close}", stand_ins.reference(name)));
+        }
+    }
+    redacted
+}
+
+/// A TOML string on one line.
+fn quoted(text: &str) -> String {
+    if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
+        return format!("'{text}'");
+    }
+    // TOML has JSON's escapes, and one more character that needs them.
+    serde_json::Value::from(text).to_string().replace('\u{7f}', r"\u007f")
+}

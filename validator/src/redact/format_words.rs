@@ -1,0 +1,115 @@
+//! The keys and fixed words of the estate format. They are read from its schema, so that a new key needs no entry here.
+
+use std::collections::HashSet;
+use std::sync::LazyLock;
+
+use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::model::assumptions::{AllowedValues, KNOBS};
+use callboard_sim::model::verb::VERBS;
+use jiff::civil::Date;
+use serde_json::Value;
+
+use crate::document::estate::EstateDocument;
+use crate::rules;
+use crate::words::names::after;
+use crate::words::{keywords, releases, times};
+
+/// Words that the schema does not quote.
+#[rustfmt::skip]
+const FURTHER_WORDS: [&str; 14] = [
+    "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
+    "ReFS", "FAT", "FAT32", "exFAT", "RAW", "CSVFS_NTFS", "CSVFS_ReFS",
+];
+
+const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps", "Gbps"];
+
+#[derive(Default)]
+struct Format {
+    keys: HashSet<String>,
+    keys_of_numbers: HashSet<String>,
+    /// As [`keywords::letters`] has them.
+    words: HashSet<String>,
+}
+
+static FORMAT: LazyLock<Format> = LazyLock::new(|| {
+    let mut format = Format::default();
+    format.read(schemars::schema_for!(EstateDocument).as_value());
+    let synonyms =
+        [keywords::RIGHTS, keywords::RESTART_ACTIONS, keywords::FAILBACK_TYPES, keywords::QUORUM_TYPES];
+    let mut words = synonyms.concat().concat();
+    words.extend(FURTHER_WORDS);
+    words.extend(VERBS.iter().map(|verb| verb.name));
+    words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
+    for assumption in KNOBS {
+        format.keys.insert(assumption.name.to_owned());
+        format.keys_of_numbers.insert(assumption.name.to_owned());
+        if let AllowedValues::Words(allowed) = assumption.domain {
+            words.extend(allowed);
+        }
+    }
+    format.words.extend(words.into_iter().map(letters));
+    format
+});
+
+impl Format {
+    fn read(&mut self, schema: &Value) {
+        for (key, property) in schema["properties"].as_object().into_iter().flatten() {
+            self.keys.insert(key.clone());
+            if ["\"integer\"", "\"number\"", "\"enum\""]
+                .iter()
+                .any(|kind| property.to_string().contains(kind))
+            {
+                self.keys_of_numbers.insert(key.clone());
+            }
+            let quoted = property["description"].as_str().unwrap_or_default().split('"').skip(1).step_by(2);
+            // What has digits or punctuation is an example, and may be somebody's name too.
+            let is_word = |text: &&str| text.chars().all(|c| c.is_ascii_alphabetic() || " -_".contains(c));
+            self.words.extend(quoted.filter(is_word).map(letters));
+        }
+        match schema {
+            Value::Object(parts) => parts.values().for_each(|part| self.read(part)),
+            Value::Array(parts) => parts.iter().for_each(|part| self.read(part)),
+            _ => {}
+        }
+    }
+}
+
+fn letters(word: &str) -> String {
+    keywords::letters(word).collect()
+}
+
+/// Whether some table has this key, also in Microsoft's spelling.
+pub(super) fn is_key(key: &str) -> bool {
+    FORMAT.keys.contains(&keywords::key(key))
+}
+
+/// Whether a value in its plain spelling is one that the format provides, rather than one that somebody made up.
+pub(super) fn is_setting(key: &str, text: &str) -> bool {
+    let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
+    match key {
+        "windows-server" => releases::windows(text).is_some_and(|release| release.name() == text),
+        "sql-server" => is_sql_release(text),
+        "profile" if after(text, "sql").is_some_and(is_sql_release) => true,
+        "rule" => rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some(),
+        "unknown" => is_key(text),
+        // It takes a NodeID or a name, and a name may look like anything else.
+        "default-owner" => text.parse::<u32>().is_ok(),
+        _ if FORMAT.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
+        _ => text.is_ascii() && FORMAT.words.contains(&letters(text)) || is_date(text),
+    }
+}
+
+fn is_quantity(text: &str) -> bool {
+    let number = text.trim().trim_end_matches(|c: char| c.is_ascii_alphabetic() || c == '%');
+    let unit = &text.trim()[number.len()..];
+    let has_unit = UNITS.iter().any(|known| known.eq_ignore_ascii_case(unit));
+    has_unit && number.trim().replace(',', ".").parse::<f64>().is_ok()
+        || keywords::number(text).is_some()
+        || keywords::yes_or_no(text).is_some()
+        || times::parse_time(text).is_some()
+}
+
+/// A time zone in brackets would name a place.
+fn is_date(text: &str) -> bool {
+    text.contains('-') && !text.contains('[') && text.parse::<Date>().is_ok()
+}

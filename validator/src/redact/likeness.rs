@@ -1,0 +1,48 @@
+//! Holds a copy against its original. Some findings are about the spelling of a name, and go away with it.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::estate::Estate;
+
+use super::private_list::PrivateList;
+use crate::finding::Report;
+use crate::words::names::folded;
+
+/// How far a copy answers as its original does.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Likeness {
+    /// How many findings the original has.
+    pub findings: usize,
+    /// The rules that find more, less or worse in the copy.
+    pub rules_that_differ: Vec<&'static str>,
+    /// Whether the names sort alike, which decides ties in a run.
+    pub has_same_order: bool,
+}
+
+impl Likeness {
+    pub(super) fn of(original: &Report, copy: &Report, list: &PrivateList) -> Likeness {
+        let mut surplus = BTreeMap::new();
+        for (report, weight) in [(original, 1), (copy, -1)] {
+            for finding in &report.findings {
+                *surplus.entry((finding.code, finding.severity)).or_insert(0) += weight;
+            }
+        }
+        surplus.retain(|_, count| *count != 0);
+        let mut rules_that_differ: Vec<&str> = surplus.into_keys().map(|(code, _)| code).collect();
+        rules_that_differ.dedup();
+        let has_same_order =
+            original.estate.as_ref().zip(copy.estate.as_ref()).is_none_or(|(original, copy)| {
+                folded(&names_in_order(original))
+                    == folded(&list.restore(&names_in_order(copy), &str::to_owned))
+            });
+        Likeness { findings: original.findings.len(), rules_that_differ, has_same_order }
+    }
+}
+
+fn names_in_order(estate: &Estate) -> String {
+    let mut names: Vec<&str> = estate.groups.iter().map(|role| role.name.trim()).collect();
+    names.extend(estate.resources.iter().map(|resource| resource.name.trim()));
+    names.extend(estate.cluster.networks.iter().map(|network| network.name.trim()));
+    names.extend(estate.services.iter().map(|service| service.name.trim()));
+    names.join("\n")
+}

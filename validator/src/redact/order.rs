@@ -1,0 +1,108 @@
+//! Stand-ins that sort as their names do.
+//!
+//! The engine breaks ties between roles, resources, networks, services and clients by the order of their names. A stand-in
+//! such as `d07-disk` keeps it: the letter gives its place among the names that stay, and the number its place among the others.
+
+use std::collections::BTreeMap;
+
+use super::pieces::{Kind, Piece, SEPARATORS, is_given, pieces};
+use super::stand_ins::StandIns;
+use crate::syntax::tree::{Node, Tree};
+use crate::words::names::folded;
+use crate::words::resource_types::ResourceType;
+
+/// A name that is replaced, and a word for what it is.
+type Chosen<'a> = (&'a str, &'static str);
+
+/// By the folded name; nothing for a name that stays.
+type Sorted<'a> = BTreeMap<String, Option<Chosen<'a>>>;
+
+/// Gives a stand-in to each name whose place in the alphabet counts.
+pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
+    let sorted = sorted_names(estate);
+    let digits = sorted.len().to_string().len();
+    let sorted: Vec<_> = sorted.into_iter().collect();
+    let (mut lower, mut rank) = ("", 0);
+    for run in sorted.split_inclusive(|(_, chosen)| chosen.is_none()) {
+        let upper = run.last().filter(|(_, chosen)| chosen.is_none()).map(|(name, _)| name.as_str());
+        let start = start_between(lower, upper);
+        for (name, word) in run.iter().filter_map(|(_, chosen)| *chosen) {
+            rank += 1;
+            let mut candidates =
+                (0..).map(|extra| format!("{start}{rank:0digits$}{}-{word}", "x".repeat(extra)));
+            let stand_in = candidates.find(|one| !stand_ins.is_taken(one)).expect("there is no end to them");
+            stand_ins.assign(name, stand_in);
+        }
+        lower = upper.unwrap_or_default();
+    }
+}
+
+fn sorted_names(estate: &Tree) -> Sorted<'_> {
+    let mut things: Vec<(&Tree, &str)> = Vec::new();
+    for (key, word) in [("group", "role"), ("network", "network"), ("client", "client")] {
+        things.extend(tables(estate, key).iter().map(|thing| (thing, word)));
+    }
+    things.extend(tables(estate, "resource").iter().map(|resource| (resource, word_for(resource))));
+    for node in tables(estate, "node") {
+        things.extend(tables(node, "service").iter().map(|service| (service, "service")));
+    }
+
+    let mut sorted = Sorted::new();
+    for (thing, word) in things {
+        let Some(name) =
+            thing.get("name").and_then(Tree::text).map(str::trim).filter(|name| !name.is_empty())
+        else {
+            continue;
+        };
+        let (name, word) = match named_by_setup(name) {
+            Some((start, own)) => {
+                sorted.insert(folded(start), None);
+                (own, "name")
+            }
+            None => (name, word),
+        };
+        sorted.entry(folded(name)).or_insert((!is_given(name, Kind::Other)).then_some((name, word)));
+    }
+    sorted
+}
+
+fn tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
+    match parent.get(key).map(|list| &list.node) {
+        Some(Node::Array(tables)) => tables,
+        _ => &[],
+    }
+}
+
+fn word_for(resource: &Tree) -> &'static str {
+    match ResourceType::named(resource.get("type").and_then(Tree::text).unwrap_or_default()) {
+        ResourceType::PhysicalDisk => "disk",
+        ResourceType::IpAddress => "address",
+        ResourceType::NetworkName | ResourceType::DistributedNetworkName => "host",
+        ResourceType::FileShareWitness | ResourceType::CloudWitness => "witness",
+        ResourceType::GenericService => "service",
+        _ => "resource",
+    }
+}
+
+/// The start that stays and the instance or host, of `SQL Server (SALES)` or `MSSQL$SALES`.
+fn named_by_setup(name: &str) -> Option<(&str, &str)> {
+    let (start, rest) = name.split_at(name.find(['(', '$'])? + 1);
+    let own = if start.ends_with('(') { rest.strip_suffix(')')? } else { rest };
+    let is_one_piece = matches!(pieces(own, Kind::Other)[..], [Piece::Chosen(..) | Piece::Given(_)]);
+    (is_one_piece && own.contains(char::is_alphanumeric) && is_given(start, Kind::Other))
+        .then_some((start, own))
+}
+
+/// The shortest start that sorts between two names that stay, whatever digits follow it. It is made from these two alone.
+fn start_between(lower: &str, upper: Option<&str>) -> String {
+    let stem = lower.split(SEPARATORS).next().unwrap_or_default();
+    let fits = |start: &String| {
+        *lower < *format!("{start}0") && upper.is_none_or(|upper| *format!("{start}:") < *upper)
+    };
+    let stems = || stem.char_indices().map(|(end, _)| &stem[..end]).chain([stem]);
+    let with_letter = stems().flat_map(|stem| ('a'..='z').map(move |letter| format!("{stem}{letter}")));
+    let with_sign =
+        stems().skip(1).flat_map(|stem| ["-", "_", " ", " #"].map(|sign| format!("{stem}{sign}")));
+    // Where nothing fits, `Likeness` finds that the order differs.
+    with_letter.chain(with_sign).chain(["0".to_owned()]).find(fits).unwrap_or_default()
+}

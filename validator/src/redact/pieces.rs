@@ -1,0 +1,130 @@
+//! Cuts a text where its parts have a meaning of their own: `N1` is one computer in `\\N1\share`, `HOST/n1.example` and `N1$`.
+
+use std::net::IpAddr;
+
+use callboard_sim::delegation::spn::ALIASES_OF_HOST;
+
+use super::windows_names;
+
+/// The punctuation of paths, accounts, server names and lists. Any other character is part of a name.
+pub(super) const SEPARATORS: [char; 17] =
+    ['\\', '/', '.', ',', ';', ':', '@', '$', '%', '=', '(', ')', '[', ']', '"', '\r', '\n'];
+
+/// What a text names.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    Node,
+    Host,
+    Domain,
+    Site,
+    Instance,
+    Package,
+    Type,
+    Account,
+    /// A host with a protocol, a class of service, an instance or a port.
+    Endpoint,
+    Path,
+    Other,
+}
+
+/// A part of a text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Piece<'a> {
+    /// Punctuation, or a name that Windows gives.
+    Given(&'a str),
+    /// A name that somebody chose, and a word for what it is.
+    Chosen(&'a str, &'static str),
+    Address(&'a str, IpAddr),
+}
+
+/// The pieces that make up a text.
+pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
+    let mut pieces = Vec::new();
+    let mut at = 0;
+    while let Some(first) = text[at..].chars().next() {
+        let (before, rest) = text.split_at(at);
+        let piece = if let Some(address) = address(rest) {
+            address
+        } else if SEPARATORS.contains(&first) || first.is_whitespace() {
+            Piece::Given(&rest[..first.len_utf8()])
+        } else {
+            let name = rest[..rest.find(SEPARATORS).unwrap_or(rest.len())].trim_end();
+            let after = &rest[name.len()..];
+            let is_prefix_length = matches!(pieces[..], [.., Piece::Address(..), Piece::Given("/")])
+                && name.parse::<u8>().is_ok();
+            if is_prefix_length || windows_names::contains(name) || kind.gives(before, name, after) {
+                Piece::Given(name)
+            } else {
+                Piece::Chosen(name, kind.word(before, after))
+            }
+        };
+        let (Piece::Given(taken) | Piece::Chosen(taken, _) | Piece::Address(taken, _)) = piece;
+        at += taken.len();
+        pieces.push(piece);
+    }
+    pieces
+}
+
+/// Whether nobody chose any part of a text.
+pub(super) fn is_given(text: &str, kind: Kind) -> bool {
+    text.contains(char::is_alphanumeric)
+        && pieces(text, kind).iter().all(|piece| matches!(piece, Piece::Given(_)))
+}
+
+/// The address with which a text begins. Masks and the loopback address are nobody's.
+fn address(text: &str) -> Option<Piece<'_>> {
+    const LONGEST: usize = 45;
+    let is_part = |byte: &u8| byte.is_ascii_hexdigit() || b".:".contains(byte);
+    let run = &text[..text.bytes().take(LONGEST).take_while(is_part).count()];
+    let without_port = run.split(':').next()?;
+    let (written, address) =
+        [run, without_port].into_iter().find_map(|one| Some((one, one.parse::<IpAddr>().ok()?)))?;
+    if text[written.len()..].starts_with(|c: char| !c.is_whitespace() && !SEPARATORS.contains(&c)) {
+        return None;
+    }
+    let is_nobodys = address.is_loopback() || address.is_unspecified() || written.starts_with("255.");
+    Some(if is_nobodys { Piece::Given(written) } else { Piece::Address(written, address) })
+}
+
+impl Kind {
+    /// Words that are Windows' own only in their place: a computer may be called `WWW` or `S`.
+    fn gives(self, before: &str, name: &str, after: &str) -> bool {
+        let is_among = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(name));
+        match (self, after.chars().next()) {
+            (Kind::Path, Some(':' | '$')) => {
+                matches!(name.as_bytes(), [drive] if drive.is_ascii_alphabetic())
+            }
+            (Kind::Endpoint, Some('/')) => {
+                before.is_empty() && (is_among(&["HOST"]) || is_among(&ALIASES_OF_HOST))
+            }
+            (Kind::Endpoint, Some(':')) => {
+                before.trim().is_empty() && is_among(&["tcp", "np", "lpc", "admin"])
+            }
+            (Kind::Endpoint, _) => before.trim_end().ends_with([':', ',']) && name.parse::<u16>().is_ok(),
+            (Kind::Account, Some('=')) => is_among(&["CN", "OU", "DC"]),
+            (Kind::Type, _) => windows_names::is_mistyped_type(name),
+            // The display name of the SSIS service ends with its version, such as 13.0.
+            (Kind::Other, None) => name == "0" && before.ends_with('.'),
+            _ => false,
+        }
+    }
+
+    fn word(self, before: &str, after: &str) -> &'static str {
+        match self {
+            Kind::Account if after.starts_with('\\') || before.ends_with('@') => "domain",
+            Kind::Node | Kind::Host | Kind::Endpoint if before.ends_with('.') => "domain",
+            Kind::Endpoint if before.ends_with('\\') => "instance",
+            Kind::Path if before == r"\\" => "host",
+            Kind::Node => "node",
+            Kind::Host | Kind::Endpoint => "host",
+            Kind::Domain => "domain",
+            Kind::Site => "site",
+            Kind::Instance => "instance",
+            Kind::Package => "package",
+            Kind::Type => "type",
+            Kind::Account => "account",
+            Kind::Path => "path",
+            Kind::Other => "name",
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Rewrites a registry export. Only what its reader understood is carried over.
+
+use std::ops::Range;
+
+use super::line_breaks;
+use super::pieces::{Kind, is_given};
+use super::stand_ins::StandIns;
+use crate::artefact::registry_export::{self, ExportedData, HeaderVersion, VERSION_4, VERSION_5};
+use crate::source::SourceId;
+use crate::survey::keys;
+
+pub(super) fn redact(id: SourceId, text: &str, stand_ins: &mut StandIns) -> String {
+    let (export, _) = registry_export::read(id, text);
+    let mut copy = Rewriter { original: text, done: 0, text: String::new() };
+    for key in &export.keys {
+        let path = key.path.place.span();
+        copy.replace(path.clone(), &stand_ins.text(&text[path], Kind::Path));
+        for value in &key.values {
+            if let Some(name) = &value.name {
+                copy.replace(name.place.span(), &stand_ins.text(&text[name.place.span()], Kind::Path));
+            }
+            // Rules read the path of the configuration file, also in a wrong place. All other data are only compared.
+            let is_path = keys::is_attempt(&key.path.value)
+                && value.name.as_ref().is_none_or(|name| is_given(&name.value, Kind::Path));
+            let span = value.data.place.span();
+            let mut data = Data { version: export.version, is_path, stand_ins };
+            copy.replace(span.clone(), &data.redacted(&value.data.value, &text[span]));
+        }
+    }
+    copy.replace(text.len()..text.len(), "");
+    copy.text
+}
+
+struct Rewriter<'a> {
+    original: &'a str,
+    done: usize,
+    text: String,
+}
+
+impl Rewriter<'_> {
+    /// Goes on to the end of `span`. On the way there are punctuation, comments, and lines that can't be read.
+    fn replace(&mut self, span: Range<usize>, redacted: &str) {
+        for line in self.original[self.done..span.start].split_inclusive('\n') {
+            let content = line.split([';', '\r', '\n']).next().unwrap_or_default();
+            let rest = content.trim_start_matches(['[', ']', '-', '@', '=', ' ', '\t', '\u{feff}', '\u{1a}']);
+            self.text.push_str(&content[..content.len() - rest.len()]);
+            self.text.push_str(if matches!(rest.trim_end(), "" | VERSION_4 | VERSION_5) {
+                rest
+            } else {
+                "unreadable"
+            });
+            self.text.push_str(&line_breaks(line));
+        }
+        self.text.push_str(redacted);
+        if line_breaks(redacted).is_empty() {
+            self.text.push_str(&line_breaks(&self.original[span.clone()]));
+        }
+        self.done = span.end;
+    }
+}
+
+/// Writes what stands right of a `=`.
+struct Data<'a> {
+    version: HeaderVersion,
+    is_path: bool,
+    stand_ins: &'a mut StandIns,
+}
+
+impl Data<'_> {
+    fn redacted(&mut self, data: &ExportedData, written: &str) -> String {
+        match data {
+            // As written, because a backslash that is not doubled is a finding.
+            ExportedData::Sz(_) if self.is_path && written.starts_with('"') => self.string(written),
+            ExportedData::Sz(text) => {
+                format!("\"{}\"", self.string(text).replace('\\', r"\\").replace('"', "\\\""))
+            }
+            ExportedData::ExpandSz(text) => self.strings(2, std::slice::from_ref(text)),
+            ExportedData::MultiSz(texts) => self.strings(7, &[texts, &[String::new()][..]].concat()),
+            ExportedData::Dword(flag @ (0 | 1)) => format!("dword:{flag:08x}"),
+            ExportedData::Dword(number) => {
+                format!("dword:{:08x}", 1 + self.stand_ins.secret_number(&number.to_le_bytes()))
+            }
+            ExportedData::Binary { kind, bytes } => {
+                hex(*kind, &(self.stand_ins.secret_number(bytes) as u64).to_le_bytes())
+            }
+            ExportedData::Deleted => "-".to_owned(),
+        }
+    }
+
+    fn string(&mut self, text: &str) -> String {
+        if self.is_path || text.contains(":\\") && is_given(text, Kind::Path) {
+            self.stand_ins.text(text, Kind::Path)
+        } else {
+            self.stand_ins.secret(text)
+        }
+    }
+
+    fn strings(&mut self, kind: u32, texts: &[String]) -> String {
+        let joined: String = texts.iter().map(|text| self.string(text) + "\0").collect();
+        let bytes = match self.version {
+            HeaderVersion::Version5 => joined.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            HeaderVersion::Regedit4 => encoding_rs::WINDOWS_1252.encode(&joined).0.into_owned(),
+        };
+        hex(kind, &bytes)
+    }
+}
+
+fn hex(kind: u32, bytes: &[u8]) -> String {
+    let digits: Vec<String> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
+    format!("hex({kind:x}):{}", digits.join(","))
+}

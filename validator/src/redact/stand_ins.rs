@@ -1,0 +1,135 @@
+//! Gives each name one stand-in. Stand-ins are counted and not computed from the name, so nobody can test a guess.
+
+use std::collections::{HashMap, HashSet};
+
+use super::identifiers::{self, Addresses};
+use super::pieces::{Kind, Piece, pieces};
+use super::private_list::{PrivateList, Replacement};
+use crate::source::Sources;
+use crate::words::names::{after, folded};
+
+/// The stand-ins that were given so far.
+#[derive(Default)]
+pub(super) struct StandIns {
+    /// By the folded name.
+    of_names: HashMap<String, String>,
+    of_prose: HashMap<String, String>,
+    of_secrets: HashMap<Vec<u8>, usize>,
+    addresses: Addresses,
+    /// Words of the originals that look like stand-ins. As one, such a word would be a leak.
+    taken: HashSet<String>,
+    counts: HashMap<&'static str, usize>,
+    replacements: Vec<Replacement>,
+}
+
+impl StandIns {
+    pub(super) fn avoiding(originals: &Sources) -> StandIns {
+        let mut stand_ins = StandIns::default();
+        for source in originals.iter() {
+            let words = source.text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+            stand_ins.taken.extend(words.filter(|word| word.contains('-')).map(folded));
+            stand_ins.addresses.avoid_those_in(&source.text);
+        }
+        stand_ins
+    }
+
+    /// A text with each chosen piece replaced.
+    pub(super) fn text(&mut self, text: &str, kind: Kind) -> String {
+        let mut redacted = String::new();
+        for piece in pieces(text, kind) {
+            match piece {
+                Piece::Given(given) => redacted.push_str(given),
+                Piece::Chosen(name, word) => redacted.push_str(&self.name(name, word)),
+                Piece::Address(written, address) => {
+                    redacted.push_str(&self.known(written).unwrap_or_else(|| {
+                        let stand_in = self.addresses.stand_in(address).to_string();
+                        self.assign(written, stand_in)
+                    }));
+                }
+            }
+        }
+        redacted
+    }
+
+    /// The same for a text that may be the name of a role or a resource, which are replaced as a whole.
+    pub(super) fn reference(&mut self, text: &str) -> String {
+        if let Some(stand_in) = self.known(text) {
+            return stand_in;
+        }
+        let exact =
+            ["role:", "resource:"].into_iter().find_map(|kind| Some((kind, after(text.trim(), kind)?)));
+        let (prefix, name) = exact.unwrap_or(("", text));
+        prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, Kind::Other))
+    }
+
+    /// The stand-in of one name. A new one is made from `word`.
+    pub(super) fn name(&mut self, name: &str, word: &'static str) -> String {
+        self.known(name).unwrap_or_else(|| {
+            let stand_in = self.unused(identifiers::form_of(name).unwrap_or(word));
+            self.assign(name, stand_in)
+        })
+    }
+
+    /// One word for a whole sentence. An empty one stays empty, because that can be a finding.
+    pub(super) fn prose(&mut self, text: &str) -> String {
+        if text.trim().is_empty() {
+            return String::new();
+        }
+        self.of_prose.get(text).cloned().unwrap_or_else(|| {
+            let stand_in = self.unused("text");
+            self.note(&stand_in, text);
+            self.of_prose.insert(text.to_owned(), stand_in.clone());
+            stand_in
+        })
+    }
+
+    /// For what may be a password or a key: equal data get the same number, and not even the private list has them.
+    pub(super) fn secret_number(&mut self, data: &[u8]) -> usize {
+        let next = self.of_secrets.len() + 1;
+        *self.of_secrets.entry(data.to_vec()).or_insert(next)
+    }
+
+    pub(super) fn secret(&mut self, text: &str) -> String {
+        if text.is_empty() {
+            String::new()
+        } else {
+            format!("removed-{}", self.secret_number(text.as_bytes()))
+        }
+    }
+
+    pub(super) fn known(&self, name: &str) -> Option<String> {
+        self.of_names.get(&folded(name)).cloned()
+    }
+
+    pub(super) fn is_taken(&self, stand_in: &str) -> bool {
+        self.taken.contains(&folded(stand_in))
+    }
+
+    /// The next of `node-1`, `node-2` and so on.
+    pub(super) fn unused(&mut self, word: &'static str) -> String {
+        let digits = if word == identifiers::GUID { 12 } else { 1 };
+        loop {
+            let count = self.counts.entry(word).or_default();
+            *count += 1;
+            let stand_in = format!("{word}-{count:0digits$}");
+            if !self.is_taken(&stand_in) {
+                return stand_in;
+            }
+        }
+    }
+
+    pub(super) fn assign(&mut self, name: &str, stand_in: String) -> String {
+        self.note(&stand_in, name);
+        self.of_names.insert(folded(name), stand_in.clone());
+        stand_in
+    }
+
+    /// Adds a line to the private list.
+    pub(super) fn note(&mut self, stand_in: &str, original: &str) {
+        self.replacements.push(Replacement { stand_in: stand_in.to_owned(), original: original.to_owned() });
+    }
+
+    pub(super) fn into_list(self) -> PrivateList {
+        PrivateList::of(self.replacements)
+    }
+}

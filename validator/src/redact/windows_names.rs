@@ -1,0 +1,97 @@
+//! Names that Windows and SQL Server give. They are the same everywhere, and rules look for them.
+
+use std::collections::HashSet;
+use std::sync::LazyLock;
+
+use callboard_sim::model::version::LITERALS;
+
+use super::pieces::SEPARATORS;
+use crate::words::accounts::{AUTHORITIES, BUILT_IN, DOMAIN_USERS};
+use crate::words::names::folded;
+use crate::words::resource_types::{OTHER_NAMES, ResourceType};
+
+#[rustfmt::skip]
+const OF_THE_CLUSTER: &[&str] = &[
+    "Cluster Group", "Clustergruppe", "Groupe du cluster", "Available Storage", "Cluster Name", "Cluster IP Address",
+    "Storage Qos Resource", "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
+    "Generic Script", "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
+    "Task Scheduler", "DHCP Service", "MSMQ", "Network File System", "iSCSI Target Server", "Print Spooler", "SQL Server CEIP",
+    "SQL Server FILESTREAM Share", "Analysis Services", "ClusterAwareUpdatingResource",
+];
+
+#[rustfmt::skip]
+const SERVICES: &[&str] = &[
+    "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "SQLTELEMETRY", "MSOLAP",
+    "MSSQLServerOLAPService", "MSSQLSvc", "RestrictedKrbHost", "MSServerCluster", "MSClusterVirtualServer", "TERMSRV", "WSMAN",
+    "MSServerClusterMgmtAPI", "Integration Services", "SQL Server Integration Services", "MSDB", "File System", "local", "localhost",
+];
+
+const ACCOUNTS: &[&str] =
+    &["NT SERVICE", "Protected Users", "Domain Admins", "Domain Computers", "ANONYMOUS LOGON"];
+
+#[rustfmt::skip]
+const IN_PATHS: &[&str] = &[
+    "Program Files", "x86", "ProgramFiles", "ProgramW6432", "ProgramData", "SystemDrive", "SystemRoot", "Windows", "System32",
+    "ClusterStorage", "DTS", "Binn", "Packages", "MsDtsSrvr", "ini", "xml", "exe", "txt", "dtsx", "?",
+];
+
+#[rustfmt::skip]
+const IN_THE_REGISTRY: &[&str] = &[
+    "HKEY_LOCAL_MACHINE", "HKEY_CURRENT_USER", "HKEY_USERS", "HKEY_CLASSES_ROOT", "HKLM", "HKCU", "HKU", "HKCR", "HKCC",
+    "Computer", "Registry", "Wow6432Node", "CurrentControlSet", "CurrentVersion", "Services", "Parameters", "Setup", "DTSPath",
+    "Default", "ServiceConfig", "ServiceConfigurationFile",
+];
+
+/// Windows counts these: `Cluster Disk 3`.
+const NUMBERED: [&str; 7] = [
+    "cluster disk ",
+    "cluster network ",
+    "cluster pool ",
+    "sql ip address ",
+    "volume",
+    "msdtsserver",
+    "sql server integration services ",
+];
+
+/// A slip of the finger in one of these is a finding, and must stay one.
+const OFTEN_MISTYPED: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
+
+static NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
+    let mut names = [OF_THE_CLUSTER, SERVICES, ACCOUNTS, IN_PATHS, IN_THE_REGISTRY].concat();
+    names.extend(OTHER_NAMES.concat());
+    names.extend(ResourceType::NAMED.map(|(_, name)| name));
+    names.extend(LITERALS.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]));
+    let accounts = [&BUILT_IN.concat()[..], &AUTHORITIES, &DOMAIN_USERS].concat();
+    let pieces = names.iter().chain(&accounts).flat_map(|name| name.split(SEPARATORS)).map(folded);
+    pieces.chain(accounts.iter().map(|name| folded(name).replace(' ', ""))).collect()
+});
+
+/// Whether a piece of a text is such a name.
+pub(super) fn contains(piece: &str) -> bool {
+    let piece = folded(piece);
+    let is_count = |digits: &str| digits.len() <= 3 && digits.parse::<u16>().is_ok();
+    NAMES.contains(&piece)
+        || NUMBERED.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
+        || ["s-1-5-32-", "s-1-5-", "s-1-3-"].iter().any(|sid| piece.strip_prefix(sid).is_some_and(is_count))
+        || OFTEN_MISTYPED.iter().any(|name| is_slip_for(&piece, name))
+        || LITERALS.iter().any(|row| is_slip_for(&piece, row.service_name))
+}
+
+/// Whether a type of resource is a known one with a slip of the finger.
+pub(super) fn is_mistyped_type(piece: &str) -> bool {
+    ResourceType::NAMED.iter().any(|(_, name)| is_slip_for(piece, name))
+}
+
+/// Whether at most one character is added, missing or wrong, or two are swapped: too little to hold a name.
+pub(super) fn is_slip_for(written: &str, known: &str) -> bool {
+    let is_same = |(a, b): &(&u8, &u8)| a.eq_ignore_ascii_case(b);
+    let (written, known) = (written.as_bytes(), known.as_bytes());
+    let start = written.iter().zip(known).take_while(is_same).count();
+    let (written, known) = (&written[start..], &known[start..]);
+    let end = written.iter().rev().zip(known.iter().rev()).take_while(is_same).count();
+    match (&written[..written.len() - end], &known[..known.len() - end]) {
+        ([] | [b' ' | b'-' | b'_' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z'], [] | [_]) => true,
+        ([first, second], known) => [*second, *first].eq_ignore_ascii_case(known),
+        _ => false,
+    }
+}
