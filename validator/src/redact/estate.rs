@@ -64,7 +64,7 @@ fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
             }
         }
         Node::Array(items) => {
-            items.iter().for_each(|tree| collect(Value { is_in_list: true, tree, ..at }, values))
+            items.iter().for_each(|tree| collect(Value { is_in_list: true, tree, ..at }, values));
         }
         _ => values.push(at),
     }
