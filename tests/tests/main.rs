@@ -39,6 +39,7 @@ mod membership_laws;
 mod memory;
 mod observed;
 mod oracle;
+mod ordinary_clusters;
 mod outputs;
 mod peers;
 mod placement;

@@ -8,6 +8,7 @@ use callboard_sim::event::Event;
 use callboard_sim::impact::{self, Aftermath, Risk, RoleImpact};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
+use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
@@ -16,9 +17,10 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
 use callboard_sim::world::World;
+use callboard_validator::finding::Finding;
 
 use super::wording::{self, node, resource, role};
-use super::{actions, membership, obstacles, risks, standing, timeline};
+use super::{actions, flaws, membership, obstacles, risks, standing, timeline, unknown};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
@@ -36,6 +38,7 @@ pub(super) struct Simulated<'a> {
     pub(super) before: &'a World,
     pub(super) run: &'a Run,
     pub(super) aftermath: &'a Aftermath,
+    pub(super) findings: &'a [Finding],
 }
 
 /// What `--fail-on` can ask about.
@@ -46,11 +49,23 @@ pub(crate) struct Harm {
     pub(crate) wrong: bool,
     pub(crate) at_risk: bool,
     pub(crate) unknown: bool,
+    /// Even the harm that the run shows rests on an unknown fact.
+    pub(super) is_open: bool,
 }
 
 impl Simulated<'_> {
     pub(super) fn estate(&self) -> &Estate {
         self.scenario.in_force(self.run.last.estate)
+    }
+
+    /// The nodes on which a role starts, other than the one that had it.
+    pub(super) fn new_owners(&self, role: GroupId) -> impl Iterator<Item = NodeId> {
+        self.aftermath
+            .owners
+            .get(&role)
+            .into_iter()
+            .flat_map(|owners| owners.iter())
+            .filter(move |node| *node != self.before.groups[role].owner)
     }
 
     pub(super) fn is_unfinished(&self) -> bool {
@@ -72,7 +87,9 @@ impl Simulated<'_> {
         draft.add_wrong_configurations();
         draft.add_refusals();
         draft.add_lost_access();
+        draft.effects.extend(flaws::after_moves(self, &mut draft.answer, &mut draft.harm));
         draft.add_interruptions();
+        draft.add_overloads();
         draft.add_requests();
         draft.add_risks();
         membership::add_overlaps(self, &mut draft.answer);
@@ -80,6 +97,7 @@ impl Simulated<'_> {
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
+        unknown::add_needed(self, &roles, &mut draft.answer, &mut draft.harm);
         draft.add_limits();
         draft.finish()
     }
@@ -186,18 +204,17 @@ impl Draft<'_> {
     fn add_wrong_configurations(&mut self) {
         let estate = self.of.estate();
         for (service, (on, effective)) in &self.of.aftermath.wrong_starts {
-            if let Some(unknown) = standing::unknown_configuration(estate, *service, *on, *effective) {
-                self.harm.unknown = true;
-                self.answer.unknown.push(unknown);
-            } else {
-                self.harm.wrong = true;
-                self.effects.push(format!(
-                    "{} comes online on {} with the wrong configuration: {}",
-                    resource(estate, *service),
-                    node(estate, *on),
-                    wording::configuration(effective.name())
-                ));
-            }
+            self.harm.wrong = true;
+            self.effects.push(format!(
+                "{} comes online on {} with the wrong configuration: {}",
+                resource(estate, *service),
+                node(estate, *on),
+                wording::configuration(effective.name())
+            ));
+        }
+        for (service, gap) in &self.of.aftermath.unknown_starts {
+            self.harm.unknown = true;
+            self.answer.unknown.push(unknown::configuration(estate, *service, *gap));
         }
         if self.harm.wrong {
             self.answer.to_do.push(format!("Correct the configuration first; the cluster will show no error. Start with: callboard validate {}", argument(self.of.path)));
@@ -232,6 +249,7 @@ impl Draft<'_> {
             (host(&estate.clients[told.client].name), actions::request(estate, told.request));
         match told.verdict {
             clients::Verdict::Allowed => format!("client {client} can {request}"),
+            clients::Verdict::Unknown => format!("it is unknown whether client {client} can {request}"),
             verdict => format!("client {client} can't {request} ({})", wording::refusal(verdict.name())),
         }
     }
@@ -284,6 +302,21 @@ impl Draft<'_> {
         self.effects.push(effect);
     }
 
+    fn add_overloads(&mut self) {
+        let estate = self.of.estate();
+        for (_, overload) in self.of.aftermath.overloads.iter().take(MOST_TOLD) {
+            self.answer.sentences.push(format!(
+                "{} is overloaded: {} {} {} {}, and its capacity is {}.",
+                node(estate, overload.node),
+                list(overload.resources.iter().map(|one| resource(estate, *one)), "and"),
+                agree(overload.resources.len(), "needs", "need"),
+                overload.load,
+                overload.unit,
+                overload.capacity
+            ));
+        }
+    }
+
     /// The last answer to each request of a client.
     fn add_requests(&mut self) {
         let mut last: Vec<&ClientAnswer> = Vec::new();
@@ -297,8 +330,18 @@ impl Draft<'_> {
         last.sort_by_key(|told| told.verdict == clients::Verdict::Allowed);
         for told in last.into_iter().take(MOST_TOLD) {
             self.effects.push(self.client(told));
-            if told.verdict != clients::Verdict::Allowed {
+            if told.verdict.is_refusal() {
                 self.harm.offline = true;
+            } else if told.verdict == clients::Verdict::Unknown {
+                self.harm.unknown = true;
+                let (estate, world) = (self.of.estate(), &self.of.run.last);
+                self.answer.unknown.extend(estate.intended.iter().filter_map(|one| {
+                    Some(unknown::configuration(
+                        estate,
+                        one.resource,
+                        ssis::gap(estate, world, one.resource)?,
+                    ))
+                }));
             } else if let Some(on) = told.node.filter(|_| told.dcom_not_stated) {
                 self.harm.unknown = true;
                 self.answer.unknown.push(format!(
@@ -446,6 +489,7 @@ impl Draft<'_> {
             .sentences
             .splice(..1, [first].into_iter().chain(effects.iter().skip(1).map(|effect| sentence(effect))));
         answer.verdict = Some(match harm {
+            Harm { is_open: true, .. } => Verdict::Unknown,
             Harm { offline: true, .. } | Harm { wrong: true, .. } => Verdict::No,
             Harm { unknown: true, .. } => Verdict::Unknown,
             Harm { at_risk: true, .. } => Verdict::YesIf,

@@ -5,6 +5,7 @@ pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod explain;
 pub(crate) mod findings;
+pub(crate) mod flaws;
 pub(crate) mod hops;
 mod impact;
 mod membership;
@@ -15,7 +16,8 @@ pub(crate) mod sample;
 mod standing;
 pub(crate) mod sweep;
 mod timeline;
+mod unknown;
 pub(crate) mod what_if;
 pub(crate) mod wording;
 
-pub(crate) use standing::add_problems_of_estate;
+pub(crate) use standing::{add_problems_of_estate, caveats};

@@ -4,7 +4,7 @@ use callboard_sim::impact::{self, RoleImpact};
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::verb::Action;
+use callboard_sim::model::verb::{Action, Settable};
 use callboard_sim::record::RecordKind;
 use callboard_sim::why;
 use callboard_sim::world::ResourceState;
@@ -180,6 +180,14 @@ pub(super) fn of_role(of: &Simulated<'_>, hit: &RoleImpact) -> (String, String) 
         return (
             failure,
             format!("Remove what makes {} fail, then bring {name} online.", list(failed, "and")),
+        );
+    }
+    let changes_account = |(_, action): &(_, &Action)| matches!(action, Action::Set(setting) if setting.property == "service-account" && hit.resources.iter().any(|one| setting.of == Settable::Resource(*one)));
+    if of.steps.iter().any(changes_account) {
+        return (
+            "a new account or password stops a clustered SQL Server, on whichever node you change it"
+                .to_owned(),
+            format!("Plan an outage, and bring {name} online afterwards."),
         );
     }
     let subjects = [Subject::Resource(hit.resources[0]), Subject::Group(hit.role)];

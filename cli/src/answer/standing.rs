@@ -2,27 +2,42 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeId, ResourceId};
+use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
-use callboard_sim::ssis::Effective;
+use callboard_sim::ssis;
 use callboard_sim::world::World;
-use callboard_validator::finding::{Report, Severity};
+use callboard_validator::finding::Report;
 
-use super::wording::{configuration, node, resource};
+use super::wording::{configuration, resource};
+use super::{flaws, unknown};
 use crate::output::answer::AnswerV1;
-use crate::text::phrases::{agree, argument, list};
-use crate::text::plural;
+use crate::text::phrases::{agree, list};
 
 /// Adds the errors of an estate, and what doesn't work in it as it stands.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
-    add_problems(answer, estate, &World::new(&Scenario::of_nothing(estate.clone())), &|_| true);
-    if let errors @ 1.. = report.count(Severity::Error) {
-        answer.to_do.push(format!(
-            "The estate also has {}: callboard validate {}",
-            plural(errors, "error"),
-            argument(path)
-        ));
+    let world = World::new(&Scenario::of_nothing(estate.clone()));
+    add_problems(answer, estate, &world, &|_| true);
+    for service in estate.intended.iter().map(|intended| intended.resource) {
+        answer.unknown.extend(
+            ssis::gap_on_any_owner(estate, &world, service)
+                .map(|gap| unknown::configuration(estate, service, gap)),
+        );
     }
+    unknown::add_all(answer, estate);
+    flaws::add_unseen(answer, &report.findings);
+    flaws::add_errors(answer, path, estate, &report.findings, &|_| true);
+}
+
+/// The same as sentences that name no path, for a result that is stored and merged elsewhere.
+pub(crate) fn caveats(estate: &Estate, report: &Report) -> Vec<String> {
+    const MOST_UNKNOWN: usize = 3;
+    let mut answer = AnswerV1::default();
+    add_problems_of_estate(&mut answer, "", estate, report);
+    answer
+        .sentences
+        .into_iter()
+        .chain(answer.unknown.iter().take(MOST_UNKNOWN).map(|fact| format!("Unknown: {fact}")))
+        .collect()
 }
 
 /// Adds what doesn't work in a state, of the resources that nothing else is said about.
@@ -35,14 +50,11 @@ pub(super) fn add_problems(
     for (service, effective) in
         impact::wrong_configurations(estate, world).into_iter().filter(|(service, _)| is_untold(*service))
     {
-        match unknown_configuration(estate, service, world.owner_of(estate, service), effective) {
-            Some(unknown) => answer.unknown.push(unknown),
-            None => answer.sentences.push(format!(
-                "{} already runs with the wrong configuration: {}.",
-                resource(estate, service),
-                configuration(effective.name())
-            )),
-        }
+        answer.sentences.push(format!(
+            "{} already runs with the wrong configuration: {}.",
+            resource(estate, service),
+            configuration(effective.name())
+        ));
     }
     let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
     let offline: Vec<String> = services
@@ -53,20 +65,4 @@ pub(super) fn add_problems(
         let verb = agree(offline.len(), "is", "are");
         answer.sentences.push(format!("{} {verb} offline from the start.", list(offline, "and")));
     }
-}
-
-/// A service that finds no registry value on a node without an export may well be right.
-pub(super) fn unknown_configuration(
-    estate: &Estate,
-    service: ResourceId,
-    on: NodeId,
-    effective: Effective,
-) -> Option<String> {
-    (effective == Effective::DefaultFile && !estate.cluster.nodes[on].registry_known).then(|| {
-        format!(
-            "which configuration {} reads on {}; add that node's registry export as `registry`",
-            resource(estate, service),
-            node(estate, on)
-        )
-    })
 }

@@ -4,11 +4,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact;
-use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::model::object::Object;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
-use callboard_sim::ssis::Effective;
+
 use callboard_validator::written;
 
 use super::actions::{phrase, sequence};
@@ -35,6 +37,8 @@ struct Hit<'a> {
     alike: usize,
     cost: Cost,
     roles: BTreeSet<GroupId>,
+    /// The one service that is hit, where the database of its role goes on.
+    only: Option<ResourceId>,
 }
 
 pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
@@ -83,12 +87,11 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
 
 fn hits(swept: &SweepResult) -> Vec<Hit<'_>> {
     let estate = &swept.vocabulary.estate;
-    let all_exported = estate.cluster.nodes.iter().all(|node| node.registry_known);
+
     let mut by_fault: BTreeMap<(u16, Cost), Hit<'_>> = BTreeMap::new();
     let any_outage = Cost::Outage(Reverse(Millis::ZERO));
     for point in swept.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
-        let wrong =
-            point.wrong.filter(|wrong| all_exported || *wrong != Effective::DefaultFile).map(|_| Cost::Wrong);
+        let wrong = point.wrong.map(|_| Cost::Wrong);
         for cost in
             wrong.into_iter().chain([point.outage.map_or(Cost::Offline, |time| Cost::Outage(Reverse(time)))])
         {
@@ -99,8 +102,10 @@ fn hits(swept: &SweepResult) -> Vec<Hit<'_>> {
                 alike: point.alike,
                 cost,
                 roles: BTreeSet::new(),
+                only: Some(point.resource).filter(|one| is_beside_a_database(estate, *one)),
             });
             hit.cost = hit.cost.min(cost);
+            hit.only = hit.only.filter(|one| *one == point.resource);
             hit.roles.insert(estate.resources[point.resource].group);
         }
     }
@@ -110,6 +115,11 @@ fn hits(swept: &SweepResult) -> Vec<Hit<'_>> {
         (hit.cost, !matches!(hit.fault, Action::NodePowerOff(_)), Reverse(hit.roles.len()))
     });
     hits
+}
+
+fn is_beside_a_database(estate: &Estate, service: ResourceId) -> bool {
+    let services = impact::services(estate, estate.resources[service].group);
+    services.iter().any(|other| *other != service && estate.resources[*other].is_database())
 }
 
 fn count(hits: &[Hit<'_>], cost: Cost) -> usize {
@@ -135,17 +145,23 @@ fn headline(swept: &SweepResult, hits: &[Hit<'_>]) -> String {
     }
 }
 
+/// Nobody expects an outage from a short interruption of a node that runs none of the roles: it gets a row of its own.
+fn hits_a_bystander(estate: &Estate, hit: &Hit<'_>) -> bool {
+    matches!((hit.fault, hit.fault.target().0), (Action::Interruption { .. }, Object::Node(node)) if hit.roles.iter().all(|role| estate.groups[*role].owner_node != node))
+}
+
 /// Faults with the same result share a row.
 fn rows(swept: &SweepResult, hits: &[Hit<'_>]) -> Vec<Vec<String>> {
     let estate = &swept.vocabulary.estate;
     let mut faults: BTreeMap<_, usize> = BTreeMap::new();
     for hit in hits {
-        *faults.entry((hit.cost, &hit.roles)).or_default() += hit.alike;
+        *faults.entry((hit.cost, &hit.roles, hit.only, hits_a_bystander(estate, hit))).or_default() +=
+            hit.alike;
     }
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     let row = |hit| {
-        let &Hit { fault, cost, ref roles, .. } = hit;
-        let others = match faults.remove(&(cost, roles))? - 1 {
+        let &Hit { fault, cost, ref roles, only, .. } = hit;
+        let others = match faults.remove(&(cost, roles, only, hits_a_bystander(estate, hit)))? - 1 {
             0 => String::new(),
             more => format!(", or {}", plural(more, "other fault")),
         };
@@ -153,6 +169,8 @@ fn rows(swept: &SweepResult, hits: &[Hit<'_>]) -> Vec<Vec<String>> {
             count @ 3.. if count == all_roles => format!("all {count}"),
             _ => list(roles.iter().map(|one| role(estate, *one)), "and"),
         };
+        let roles = only
+            .map_or_else(|| roles.clone(), |one| format!("{} in {roles}", wording::resource(estate, one)));
         let result = match cost {
             Cost::Wrong => "online, wrong configuration".to_owned(),
             Cost::Offline => "offline until repaired".to_owned(),

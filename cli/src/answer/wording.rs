@@ -55,7 +55,11 @@ pub(super) fn refusal(verdict: &str) -> &str {
 
 /// A client's verdict as yes, or no with the reason.
 pub(crate) fn yes_or_no(verdict: &str) -> String {
-    if verdict == "allowed" { "yes".to_owned() } else { format!("no ({})", refusal(verdict)) }
+    match verdict {
+        "allowed" => "yes".to_owned(),
+        "unknown" => verdict.to_owned(),
+        _ => format!("no ({})", refusal(verdict)),
+    }
 }
 
 /// What is wrong with a configuration, from its word in `effective`.

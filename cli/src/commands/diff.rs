@@ -12,6 +12,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
 use callboard_validator::check;
 use callboard_validator::files::Origin;
+use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 
 use super::{cannot_simulate, what_if};
@@ -44,7 +45,7 @@ pub struct Args {
 
 /// What a file is.
 enum Compared {
-    Estate(Box<Estate>),
+    Estate(Box<Estate>, Vec<Finding>),
     Runs(BTreeMap<String, EndState>),
 }
 
@@ -53,8 +54,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let (a, b) = (inputs::file(&args.a, io)?, inputs::file(&args.b, io)?);
     let mut services = BTreeSet::new();
+    let mut unseen = answer::flaws::Unseen::default();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
-        (Compared::Estate(of_a), Compared::Estate(of_b)) => {
+        (Compared::Estate(of_a, in_a), Compared::Estate(of_b, in_b)) => {
+            unseen = answer::flaws::Unseen::between((&of_a, &in_a), (&of_b, &in_b));
             services.extend(
                 of_a.groups
                     .ids()
@@ -62,17 +65,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     .map(|one| of_a.resources[one].name.clone()),
             );
             let _progress = Progress::start("trying each fault", io);
-            estates::compare(*of_a, *of_b).map_err(|count| too_many(&a, count))?
+            estates::compare_without(*of_a, *of_b, &unseen.left_out).map_err(|count| too_many(&a, count))?
         }
         (Compared::Runs(of_a), Compared::Runs(of_b)) => runs::compare(of_a, of_b),
-        (Compared::Estate(_), Compared::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (Compared::Runs(_), Compared::Estate(_)) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (Compared::Estate(..), Compared::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (Compared::Runs(_), Compared::Estate(..)) => return Err(Error::NotOfAKind { estate: b, run: a }),
     };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
     let result = DiffV1::of(a, b, comparison);
-    let answer = answer::diff::of(&result, &|name| services.contains(name));
+    let mut answer = answer::diff::of(&result, &|name| services.contains(name));
+    unseen.add_to(&mut answer, &result);
     args.view.write(
         args.format,
         &answer,
@@ -93,8 +97,8 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
     if check::is_scenario_text(&text) {
         return scenario(name, io).map(Compared::Runs);
     }
-    let chain = what_if::question(name, &[], None, io)?.chain;
-    Ok(Compared::Estate(Box::new(chain.scenario.estate)))
+    let question = what_if::question(name, &[], None, io)?;
+    Ok(Compared::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
 }
 
 /// A scenario is simulated, and its result read as `run` would write it.

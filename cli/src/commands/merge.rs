@@ -54,7 +54,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write(
         args.format,
-        &answer::sample::of(&sample),
+        &answer::sample::of(&sample).and(&study.caveats),
         || &sample,
         (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
         io,

@@ -135,13 +135,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         precision: args.precision.map(|percent| percent / 100.0),
         confidence: args.confidence.into(),
     };
+
     if args.rare {
         let drawn = simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
         let rare = RareV1::of(&described, options.confidence, &drawn.sum, drawn.complete)
             .ok_or_else(|| no_runs(path, io))?;
         args.view.write(
             format,
-            &answer::sample::of_rare(&rare),
+            &answer::sample::of_rare(&rare).and(&described.caveats),
             || &rare,
             (&["statistics"], &|_, out| render::sample::rare(&rare, out)),
             io,
@@ -163,7 +164,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write(
         format,
-        &answer::sample::of(&sample),
+        &answer::sample::of(&sample).and(&described.caveats),
         || &sample,
         (render::sample::SECTIONS, &|name, out| render::sample::section(&sample, name, out)),
         io,
@@ -273,6 +274,7 @@ fn describe(
         parts: study.watch.parts(estate),
         failures: study.causes().map(str::to_owned).collect(),
         packages: estate.rates.package_runs.iter().map(|runs| names_of(estate, runs)).collect(),
+        caveats: answer::caveats(estate, report),
     }
 }
 

@@ -91,7 +91,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     refuse_verb_as_estate(args)?;
     let name = inputs::file(&args.estate, io)?;
-    let Question { mut chain, asked: verbs, .. } =
+    let Question { mut chain, asked: verbs, report } =
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
     let played = play(&chain, &verbs, args.seed)?;
@@ -101,7 +101,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(seed) => Aftermath::of_chain(&mut chain, &played, &mut Seeded::new(seed)),
     };
     drop(progress);
-    let (answer, harm) = answer::what_if::of(&name, &chain, &played, &aftermath);
+    let (answer, harm) = answer::what_if::of(&name, &chain, &played, &aftermath, &report);
     let requested = asked(&verbs, &chain, &played);
     if let Some(format) = args.format.of_answer() {
         let section = |name: &str, out: &mut dyn Write| {
@@ -176,7 +176,7 @@ pub(super) fn question(
             WhatIfError::Words(said) => Error::Misspoken { said },
             WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
         })?;
-    warn_of_misreadings(&question.warnings, &question.chain.scenario.estate, io)?;
+    warn_of_misreadings(&question.report, &question.chain.scenario.estate, io)?;
     Ok(question)
 }
 

@@ -113,6 +113,12 @@ impl AnswerV1 {
     pub fn new(sentence: String) -> AnswerV1 {
         AnswerV1 { schema: "answer/1", sentences: vec![sentence], ..AnswerV1::default() }
     }
+
+    /// With further sentences.
+    pub(crate) fn and(mut self, sentences: &[String]) -> AnswerV1 {
+        self.sentences.extend_from_slice(sentences);
+        self
+    }
 }
 
 /// A result with its answer in front.

@@ -1,6 +1,7 @@
 //! `hops/1`.
 
 use callboard_sim::clients::{Connect, Verdict};
+use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::delegation::message;
 use callboard_sim::delegation::mode::Mode;
 use callboard_sim::delegation::step::HopStep;
@@ -155,9 +156,15 @@ impl HopsV1 {
             hops: rows.iter().map(|row| hop(estate, row)).collect(),
             dcom: dcom(estate, rows),
             conditions: conditions(estate, mode, rows),
-            assumed: domain::known(estate).assumed.clone(),
+            assumed: domain::known(estate).assumed.iter().cloned().chain(credential_guard(rows)).collect(),
         }
     }
+}
+
+/// Unconstrained delegation that works in the simulation fails from a new computer (`delegation:D-62`).
+fn credential_guard(rows: &[Row]) -> Option<String> {
+    let mut ways = rows.iter().filter_map(|row| row.followed.way.as_ref());
+    ways.any(|way| way.played.mechanism == Some(Mechanism::ForwardedTgt)).then(|| "Credential Guard is off on the client. It is on by default from Windows 11 22H2 and Windows Server 2025, and stops unconstrained delegation: set `credential-guard = 1`".to_owned())
 }
 
 /// For each instance that is asked about, with the groups in the first place that is.

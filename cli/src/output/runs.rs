@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::overlaps::OverlapV1;
 use crate::analysis::outcome::{Course, Outcome};
 use callboard_sim::clients::Answer;
+use callboard_sim::impact;
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -59,6 +60,9 @@ pub struct RunV1<'a> {
     pub clients: Vec<ClientV1>,
     /// Interruptions of resources.
     pub outages: Vec<OutageV1>,
+    /// When clients could not use a role, or one of its services.
+    #[serde(default)]
+    pub role_outages: Vec<RoleOutageV1>,
     /// Packages lost while they ran.
     pub lost_work: Vec<LostWorkV1>,
     /// Named choices that influenced this run.
@@ -127,6 +131,19 @@ pub struct ClientV1 {
 pub struct OutageV1 {
     /// Of which resource.
     pub object: String,
+    /// From when.
+    pub from_ms: u64,
+    /// Until when; null when it had not ended.
+    pub to_ms: Option<u64>,
+}
+
+/// An interruption of a role.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct RoleOutageV1 {
+    /// Of which role.
+    pub role: String,
+    /// Its services that were hit.
+    pub resources: Vec<String>,
     /// From when.
     pub from_ms: u64,
     /// Until when; null when it had not ended.
@@ -256,6 +273,19 @@ impl<'a> RunV1<'a> {
                 .iter()
                 .map(|outage| OutageV1 {
                     object: estate.resources[outage.resource].name.clone(),
+                    from_ms: outage.from.0,
+                    to_ms: outage.to.map(|to| to.0),
+                })
+                .collect(),
+            role_outages: impact::role_outages(estate, run)
+                .into_iter()
+                .map(|outage| RoleOutageV1 {
+                    role: estate.groups[outage.role].name.clone(),
+                    resources: outage
+                        .resources
+                        .iter()
+                        .map(|one| estate.resources[*one].name.clone())
+                        .collect(),
                     from_ms: outage.from.0,
                     to_ms: outage.to.map(|to| to.0),
                 })

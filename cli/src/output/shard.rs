@@ -113,6 +113,9 @@ pub struct StudyV1 {
     pub failures: Vec<String>,
     /// Packages that run again and again, and through what.
     pub packages: Vec<[String; 2]>,
+    /// What is wrong or unknown in the estate, and so in the result.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub caveats: Vec<String>,
 }
 
 impl StudyV1 {

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::promise::Promise;
+use callboard_sim::promise::rests_on_unknown;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::ssis::Effective;
 use callboard_sim::sweep::Mode;
@@ -65,7 +66,7 @@ pub struct SweepV1 {
 pub struct PromiseV1 {
     /// What is promised.
     pub promise: String,
-    /// Whether it held; null when it was not broken and not everything that it covers was tried.
+    /// Whether it held; null when it was not broken and not everything that it covers was tried or is known.
     pub held: Option<bool>,
     /// Up to how many faults it was tried.
     pub tried: usize,
@@ -200,6 +201,14 @@ fn promise(swept: &SweepResult, index: usize) -> PromiseV1 {
         promise: stated.text.clone(),
         held: match broken {
             Some(_) => Some(false),
+            None if swept
+                .found
+                .starts
+                .iter()
+                .any(|start| rests_on_unknown(&swept.vocabulary.estate, &start.world, stated)) =>
+            {
+                None
+            }
             None => whole.then_some(true),
         },
         tried,

@@ -44,10 +44,16 @@ pub enum Verdict {
     Unavailable,
     WrongStore,
     MissingPackage,
+    Unknown,
 }
 
 impl Verdict {
-    /// Every verdict.
+    /// Whether the client is known not to get what it asks for.
+    pub fn is_refusal(self) -> bool {
+        !matches!(self, Verdict::Allowed | Verdict::Unknown)
+    }
+
+    /// Every verdict but [`Verdict::Unknown`].
     pub const ALL: [Verdict; 7] = [
         Verdict::Allowed,
         Verdict::DeniedDoubleHop,
@@ -68,6 +74,7 @@ impl Verdict {
             Verdict::Unavailable => "unavailable",
             Verdict::WrongStore => "wrong-store",
             Verdict::MissingPackage => "missing-package",
+            Verdict::Unknown => "unknown",
         }
     }
 
@@ -81,6 +88,7 @@ impl Verdict {
             Verdict::Unavailable => "unavailable",
             Verdict::WrongStore => "wrong package store",
             Verdict::MissingPackage => "package not found",
+            Verdict::Unknown => "unknown",
         }
     }
 }
@@ -207,7 +215,7 @@ impl Attempt<'_> {
             _ => return self.answer,
         };
         self.answer.node = Some(node);
-        let Some((service, running)) = ssis_on(self.estate, self.world, node) else {
+        let Some((service, running)) = ssis_for(self.estate, self.world, self.answer.client, node) else {
             return self.end(
                 Verdict::Unavailable,
                 "the server answers, but no SSIS service runs on that node",
@@ -229,6 +237,15 @@ impl Attempt<'_> {
             }
         }
         self.answer.connect = Connect::Ok;
+        let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_unlisted(self.estate, loaded))
+            || running.by.is_some_and(|by| ssis::gap(self.estate, self.world, by).is_some());
+        if is_unknown && self.meant == RequestedStore::AsConfigured {
+            return self.end(
+                Verdict::Unknown,
+                "the estate does not show the configuration that SSIS reads",
+                &[],
+            );
+        }
         match self.answer.request.store {
             StoreName::Msdb => self.msdb(node, service, running),
             StoreName::FileSystem => self.file_system(node, running),
@@ -254,8 +271,9 @@ impl Attempt<'_> {
             RequestedStore::Instance(target) => Some(target),
             _ => None,
         };
-        let intended = meant.or_else(|| self.intended_sql(running.by));
         let named = self.instances(node, running);
+        let listed: Vec<_> = named.iter().map(|(_, target)| (*target, target.store())).collect();
+        let intended = meant.or_else(|| self.opened(&listed, self.intended_sql(service, running.by)));
         let right = named.iter().find(|(_, target)| Some(*target) == intended);
         let (server_name, target) = match (right.or(named.first()), meant) {
             (_, Some(meant)) => (right.map(|(name, _)| name.clone()), meant),
@@ -332,18 +350,36 @@ impl Attempt<'_> {
         }
     }
 
-    fn intended_sql(&self, by: Option<ResourceId>) -> Option<SqlTarget> {
-        match by {
-            Some(resource) => self.estate.intended(resource)?.sql,
-            None => self.estate.intended.first()?.sql,
-        }
+    /// A service that runs outside the cluster is held to the intention of a resource only if it is that resource's service.
+    fn intended_sql(&self, service: ServiceId, by: Option<ResourceId>) -> Option<SqlTarget> {
+        let node = self.estate.services[service].node;
+        let is_its = |resource| {
+            by.map_or(self.estate.service_of(resource, node) == Some(service), |by| by == resource)
+        };
+        self.estate
+            .intended
+            .iter()
+            .find(|one| is_its(one.resource))
+            .map_or(self.estate.stand_alone_sql, |one| one.sql)
+    }
+
+    /// The folder that the user opens: the intended one, unless it is listed beside another that has the package.
+    fn opened<T: Copy + PartialEq>(&self, listed: &[(T, Option<StoreId>)], intended: Option<T>) -> Option<T> {
+        let has_package = |store: Option<StoreId>| {
+            store.zip(self.answer.request.package).is_some_and(|pair| self.world.packages.contains(&pair))
+        };
+        let looks_further = intended.is_none_or(|intended| {
+            self.answer.request.action != RequestAction::Save
+                && listed.iter().any(|(one, store)| *one == intended && !has_package(*store))
+        });
+        listed
+            .iter()
+            .find(|(_, store)| looks_further && has_package(*store))
+            .map(|(one, _)| *one)
+            .or(intended)
     }
 
     fn file_system(mut self, node: NodeId, running: RunningService) -> Answer {
-        let intended = match self.meant {
-            RequestedStore::Folder(store) => Some(store),
-            _ => running.by.and_then(|resource| self.estate.intended(resource)).and_then(|right| right.store),
-        };
         let places: Vec<(String, Option<StoreId>)> = self
             .folders(running)
             .iter()
@@ -354,6 +390,11 @@ impl Attempt<'_> {
                 FolderStore::SqlServer { .. } => None,
             })
             .collect();
+        let listed: Vec<_> = places.iter().filter_map(|(_, store)| Some(((*store)?, *store))).collect();
+        let intended = match self.meant {
+            RequestedStore::Folder(store) => Some(store),
+            _ => self.opened(&listed, running.by.and_then(|resource| self.estate.intended(resource)?.store)),
+        };
         let right = places.iter().find(|(_, store)| store.is_some() && *store == intended);
         let meant = match self.meant {
             RequestedStore::Folder(store) if right.is_none() => {
@@ -441,19 +482,48 @@ impl Attempt<'_> {
     }
 }
 
+/// The SSIS service that a client reaches on a node: that of the role whose name it types, where the role has one.
+pub(crate) fn ssis_for(
+    estate: &Estate,
+    world: &World,
+    client: ClientId,
+    node: NodeId,
+) -> Option<(ServiceId, RunningService)> {
+    let of_role = || {
+        let NameTarget::NetworkName(name) = estate.clients[client].connects_to.as_ref()?.target else {
+            return None;
+        };
+        let role = estate.resources[name].group;
+        answering(estate, world, node, &|running| {
+            running.by.is_some_and(|by| estate.resources[by].group == role)
+        })
+    };
+    of_role().or_else(|| ssis_on(estate, world, node))
+}
+
 /// The SSIS service that runs on a node, of the estate's release where several do.
 pub fn ssis_on(estate: &Estate, world: &World, node: NodeId) -> Option<(ServiceId, RunningService)> {
+    answering(estate, world, node, &|_| true)
+}
+
+fn answering(
+    estate: &Estate,
+    world: &World,
+    node: NodeId,
+    is_meant: &dyn Fn(&RunningService) -> bool,
+) -> Option<(ServiceId, RunningService)> {
     let of_release = |service: &ServiceId| match (&estate.services[*service].kind, estate.sql_server) {
         (ServiceKind::Ssis(version), Some(wanted)) => version.literals().number != wanted.literals().number,
         _ => true,
     };
     estate
-        .services
-        .ids()
-        .filter(|service| estate.services[*service].node == node && estate.is_ssis(*service))
+        .services_on(node)
+        .filter(|service| estate.is_ssis(*service))
         .filter_map(|service| world.services[service].map(|running| (service, running)))
         .filter(|(_, running)| {
-            !running.hung && running.by.is_none_or(|by| world.resources[by].state == ResourceState::Online)
+            is_meant(running)
+                && !running.hung
+                && running.by.is_none_or(|by| world.resources[by].state == ResourceState::Online)
         })
         .min_by_key(|(service, _)| of_release(service))
 }

@@ -4,7 +4,7 @@
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::ssis::{Configuration, FolderStore, ServiceConfig, SqlTarget, built_in_defaults};
+use crate::model::ssis::{Configuration, FolderStore, Intended, ServiceConfig, SqlTarget, built_in_defaults};
 use crate::world::reason::Reason;
 use crate::world::{Loaded, LoadedFrom, ResourceState, World};
 
@@ -45,7 +45,7 @@ fn read(estate: &Estate, world: &World, node: NodeId, file: FileId) -> Result<Co
     match world.files[file].filter(|_| reachable) {
         None => Err((FILE_MISSING, Reason::ConfigurationFileMissing)),
         Some(content) => match estate.contents[content] {
-            ServiceConfig::Valid(_) => Ok(content),
+            ServiceConfig::Valid(_) | ServiceConfig::Unknown => Ok(content),
             ServiceConfig::Invalid { .. } => Err((FILE_INVALID, Reason::ConfigurationFileInvalid)),
         },
     }
@@ -64,6 +64,8 @@ pub enum Effective {
     Defaults,
     /// The file setup installed, after event 274.
     DefaultFile,
+    /// The estate lacks the file or the registry export that would tell.
+    Unknown,
 }
 
 impl Effective {
@@ -75,10 +77,16 @@ impl Effective {
             Effective::WrongValues => "wrong-values",
             Effective::Defaults => "defaults",
             Effective::DefaultFile => "default-file",
+            Effective::Unknown => "unknown",
         }
     }
 
-    /// Every value.
+    /// Whether it is known not to be the intended one.
+    pub fn is_wrong(self) -> bool {
+        !matches!(self, Effective::AsIntended | Effective::Unknown)
+    }
+
+    /// Every value but [`Effective::Unknown`].
     pub const ALL: [Effective; 5] = [
         Effective::AsIntended,
         Effective::WrongFile,
@@ -101,19 +109,85 @@ pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(
 pub fn effective(estate: &Estate, world: &World, resource: ResourceId) -> Option<Effective> {
     let intended = estate.intended(resource)?;
     let (service, loaded) = running(estate, world, resource)?;
+    Some(judge(estate, intended, service, loaded))
+}
+
+fn judge(estate: &Estate, intended: &Intended, service: ServiceId, loaded: Loaded) -> Effective {
+    let resource = intended.resource;
     let configuration = estate.configuration(loaded.content);
     let node = estate.services[service].node;
     let values_right = intended.sql.is_none_or(|sql| serves_sql(estate, configuration, resource, node, sql))
         && intended.store.is_none_or(|store| serves_folder(configuration, node, store));
-    Some(match loaded.source {
+    let found = match loaded.source {
         LoadedFrom::BuiltIn { .. } => Effective::Defaults,
         LoadedFrom::DefaultFile(_) => Effective::DefaultFile,
         LoadedFrom::Configured(file) if intended.configuration_file.is_some_and(|right| right != file) => {
             Effective::WrongFile
         }
+        LoadedFrom::Configured(_) if is_unlisted(estate, loaded) => Effective::Unknown,
         LoadedFrom::Configured(_) if values_right => Effective::AsIntended,
         LoadedFrom::Configured(_) => Effective::WrongValues,
-    })
+    };
+    if found.is_wrong() && entry_gap(estate, resource, node, loaded).is_some() {
+        Effective::Unknown
+    } else {
+        found
+    }
+}
+
+/// What an estate would have to state for the configuration of a service to be known.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Gap {
+    /// The content of this file.
+    File(FileId),
+    /// The registry of this node.
+    Registry(NodeId),
+    /// The registry checkpoints.
+    Checkpoints,
+}
+
+/// Whether the file that was loaded lies where the estate lists no files.
+pub(crate) fn is_unlisted(estate: &Estate, loaded: Loaded) -> bool {
+    matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
+}
+
+/// Why the registry entry on a node may be another than the simulated one.
+fn entry_gap(estate: &Estate, resource: ResourceId, node: NodeId, loaded: Loaded) -> Option<Gap> {
+    let info = &estate.resources[resource];
+    let first_owner = estate.groups[info.group].owner_node;
+    if node != first_owner && estate.unknown.iter().any(|fact| fact.key == "checkpoint") {
+        return Some(Gap::Checkpoints);
+    }
+    let entries = &estate.configuration_entries[estate.service_of(resource, node)?];
+    let mut checkpoints = info.checkpoints.iter().map(|checkpoint| &estate.checkpoints[*checkpoint]);
+    // A checkpoint without a copy of its own begins with the values of the role's owner.
+    let origin =
+        match checkpoints.find(|checkpoint| entries.iter().any(|entry| checkpoint.covers.contains(entry))) {
+            Some(checkpoint) if checkpoint.copy.is_some() => return None,
+            Some(_) => first_owner,
+            None => node,
+        };
+    let has_no_entry = matches!(loaded.source, LoadedFrom::DefaultFile(_));
+    (has_no_entry && !estate.cluster.nodes[origin].registry_known).then_some(Gap::Registry(origin))
+}
+
+/// Why the effective configuration is [`Effective::Unknown`], if it is.
+pub fn gap(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> {
+    effective(estate, world, resource).filter(|found| *found == Effective::Unknown)?;
+    let (service, loaded) = running(estate, world, resource)?;
+    match loaded.source {
+        LoadedFrom::Configured(file) if is_unlisted(estate, loaded) => Some(Gap::File(file)),
+        _ => entry_gap(estate, resource, estate.services[service].node, loaded),
+    }
+}
+
+/// The same, or why it would be unknown after a failover.
+pub fn gap_on_any_owner(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> {
+    let on = |node| {
+        let (loaded, _) = would_read(estate, world, estate.service_of(resource, node)?);
+        entry_gap(estate, resource, node, loaded)
+    };
+    gap(estate, world, resource).or_else(|| estate.resources[resource].possible_owners.iter().find_map(on))
 }
 
 /// Whether a restart would read something else than what the service works with.

@@ -1,7 +1,7 @@
 //! Why something is in the state it is in: what keeps it there, derived from the current world. What brought it there
 //! is in the trace.
 
-use crate::decisions::ssis::{self, Effective};
+use crate::decisions::ssis;
 use crate::decisions::status::GroupStatus;
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
@@ -181,7 +181,7 @@ impl Reasons<'_> {
         let going = self.world.resources[resource].going_down;
         self.because(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
         if let Some(wrong) =
-            ssis::effective(self.estate, self.world, resource).filter(|found| *found != Effective::AsIntended)
+            ssis::effective(self.estate, self.world, resource).filter(|found| found.is_wrong())
         {
             let text = format!("it is online with the wrong configuration ({})", wrong.name());
             self.because(true, text, &["tension:T13", "tension:T14"]);

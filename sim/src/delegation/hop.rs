@@ -74,6 +74,8 @@ pub struct MiddleService {
     pub lets_in: bool,
     /// Whether it uses the client's identity for the next connection (`delegation:D-53`).
     pub impersonates: bool,
+    /// Whether its account has an identity in the domain. Without one it can neither open a ticket nor get one.
+    pub in_domain: bool,
 }
 
 impl MiddleService {
@@ -89,6 +91,7 @@ impl MiddleService {
             resource_based: true,
             lets_in: true,
             impersonates: true,
+            in_domain: true,
         }
     }
 

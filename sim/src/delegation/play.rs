@@ -108,6 +108,7 @@ impl HopInProgress<'_> {
         match (client.first_hop, self.hop.negotiates) {
             (FirstHop::Ntlm, false) => return Ok(ClientLogon::ByNtlm),
             (FirstHop::Ntlm, true) => return self.come_by_ntlm(&["delegation:D-40", "delegation:D-41"]),
+            (FirstHop::Negotiate, _) if !self.hop.front.in_domain => return self.fall_back(),
             (FirstHop::Kerberos | FirstHop::Negotiate, _) => {}
         }
         let reply = self.kdc.as_exchange(&user, client.asks_forwardable);
@@ -124,7 +125,8 @@ impl HopInProgress<'_> {
             }
             Err(Stop) => return Err(Stop),
         };
-        self.accept(StepKind::FrontAccept, &ticket, &self.hop.front.keys)?;
+        let keys = if self.hop.front.in_domain { self.hop.front.keys.as_slice() } else { &[] };
+        self.accept(StepKind::FrontAccept, &ticket, keys)?;
         Ok(ClientLogon::WithTicket { tgt, ticket })
     }
 
@@ -240,7 +242,14 @@ impl HopInProgress<'_> {
 
     fn own_tgt(&mut self) -> Result<Ticket, Stop> {
         let account = &self.hop.front.acts_as;
-        let reply = self.kdc.as_exchange(account, true);
+        let reply = match self.hop.front.in_domain {
+            true => self.kdc.as_exchange(account, true),
+            false => Refusal::of_unknown_code(
+                "the service runs as LocalService or a local user, which have no identity in the domain",
+                &["delegation:D-37"],
+            )
+            .into(),
+        };
         self.exchange(StepKind::FrontAs, [account, "krbtgt", account], reply)
     }
 

@@ -80,6 +80,9 @@ pub fn votes_text(estate: &Estate, votes: Votes) -> String {
 
 /// The server names and store paths of a configuration, as written.
 pub fn values_text(configuration: &Configuration) -> String {
+    if configuration.folders.is_empty() {
+        return "no known folder".to_owned();
+    }
     let values = configuration.folders.iter().map(|folder| match &folder.store {
         FolderStore::SqlServer { server_name, .. } => format!("ServerName {server_name}"),
         FolderStore::FileSystem { store_path, .. } => format!("StorePath {store_path}"),

@@ -4,22 +4,23 @@ use std::collections::BTreeMap;
 
 use super::coin_toss::{self, Tosses};
 use super::next_failure::{self, Risk};
+use super::overload::{self, Overload};
 use super::roles::{is_used, wrong_configurations};
 use crate::chain::{Chain, ChainOutcome};
-use crate::decisions::ssis::Effective;
+use crate::decisions::ssis::{self, Effective, Gap};
 use crate::engine::step::step_into;
-use crate::history::record::{Detail, Step};
+use crate::history::record::{Detail, RecordKind, Step};
 use crate::judge::Judgement;
 use crate::judge::promise::PromiseWatch;
-use crate::model::ids::NodeSet;
-use crate::model::ids::{NodeId, ResourceId};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Run, step_limit};
-use crate::world::World;
 use crate::world::choices::Stated;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
+use crate::world::{ResourceState, World};
 
 /// How long the cluster's own retries are waited for.
 const PATIENCE: Millis = Millis::hours(6);
@@ -31,8 +32,14 @@ pub struct Aftermath {
     pub broken_promises: Vec<Judgement>,
     /// Each SSIS service that starts with a wrong configuration, at any time: where, and with which.
     pub wrong_starts: BTreeMap<ResourceId, (NodeId, Effective)>,
+    /// Each SSIS service that starts with a configuration that the estate doesn't show.
+    pub unknown_starts: BTreeMap<ResourceId, Gap>,
+    /// The highest overload of each node and unit, with its moment.
+    pub overloads: Vec<(SimTime, Overload)>,
     /// When resources that are offline at the end come back without anybody's help.
     pub back_later: BTreeMap<ResourceId, SimTime>,
+    /// The nodes on which resources of each role come online.
+    pub owners: BTreeMap<GroupId, NodeSet>,
     /// What must not fail meanwhile.
     pub risks: Vec<Risk>,
     /// Whether it depends on a coin toss for a vote that the cluster runs at the end.
@@ -67,6 +74,15 @@ impl Aftermath {
         if run.given_up {
             return (aftermath, Vec::new());
         }
+        for record in &run.trace {
+            if let (
+                RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. },
+                Some(node),
+            ) = (&record.what, record.node)
+            {
+                aftermath.owners.entry(scenario.estate.resources[*resource].group).or_default().insert(node);
+            }
+        }
         scenario.horizon = run.last.now;
         let mut tosses = Tosses::of(choices);
         let mut states = vec![aftermath.replay(scenario, &mut tosses)];
@@ -94,6 +110,7 @@ impl Aftermath {
         let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
         let mut promises = PromiseWatch::of(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
+        let mut unknown = gaps(&scenario.estate, &world);
         let (mut states, mut kept_at) = (Vec::new(), None);
         loop {
             if let Some((at, Event::ScriptStepDue(_) | Event::NodeBooted(_))) = world.queue.peek()
@@ -108,6 +125,9 @@ impl Aftermath {
             self.lost = self.lost.union(members.difference(world.alive()));
             let estate = scenario.in_force(world.estate);
             promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
+            overload::note_peaks(&mut self.overloads, estate, &world);
+            let earlier = std::mem::replace(&mut unknown, gaps(estate, &world));
+            self.unknown_starts.extend(unknown.iter().copied().filter(|one| !earlier.contains(one)));
             let earlier = std::mem::replace(&mut wrong, wrong_configurations(estate, &world));
             for (resource, effective) in wrong.iter().filter(|one| !earlier.contains(one)) {
                 self.wrong_starts.insert(*resource, (world.owner_of(estate, *resource), *effective));
@@ -116,7 +136,7 @@ impl Aftermath {
         self.broken_promises = promises
             .into_iter()
             .map(|watch| watch.conclude(world.now))
-            .filter(|promise| !promise.held)
+            .filter(|promise| promise.at.is_some())
             .collect();
         states.push(world);
         states
@@ -146,4 +166,12 @@ impl Aftermath {
             }
         }
     }
+}
+
+fn gaps(estate: &Estate, world: &World) -> Vec<(ResourceId, Gap)> {
+    estate
+        .intended
+        .iter()
+        .filter_map(|one| Some((one.resource, ssis::gap(estate, world, one.resource)?)))
+        .collect()
 }

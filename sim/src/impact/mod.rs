@@ -3,8 +3,12 @@
 mod aftermath;
 mod coin_toss;
 mod next_failure;
+mod overload;
 mod roles;
 
 pub use aftermath::Aftermath;
 pub use next_failure::Risk;
-pub use roles::{RoleImpact, is_used, lost_access, roles, services, wrong_configurations};
+pub use overload::{Overload, overloads, overloads_during};
+pub use roles::{
+    RoleImpact, RoleOutage, is_used, lost_access, role_outages, roles, services, wrong_configurations,
+};

@@ -53,14 +53,60 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
 
 /// The roles that a run interrupts, the worst first.
 pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
+    let mut all: Vec<RoleImpact> =
+        by_role(estate, run).into_iter().map(|(role, outages)| of_role(estate, role, outages)).collect();
+    all.sort_by_key(|impact| impact.offline.map(std::cmp::Reverse));
+    all
+}
+
+/// A time in which clients can't use a role, or one of its services.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RoleOutage {
+    /// The role.
+    pub role: GroupId,
+    /// Its services that are hit.
+    pub resources: Vec<ResourceId>,
+    /// From when.
+    pub from: SimTime,
+    /// Until when; `None` when they are not back at the end.
+    pub to: Option<SimTime>,
+}
+
+/// Every outage of every role, in the order of their start.
+pub fn role_outages(estate: &Estate, run: &Run) -> Vec<RoleOutage> {
+    let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
+        let services = services(estate, role);
+        outages.retain(|outage| services.contains(&outage.resource));
+        merged(role, &outages)
+    };
+    let mut all: Vec<RoleOutage> = by_role(estate, run).into_iter().flat_map(of_role).collect();
+    all.sort_by_key(|outage| outage.from);
+    all
+}
+
+fn by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>> {
     let mut by_role: BTreeMap<GroupId, Vec<Outage>> = BTreeMap::new();
     for outage in run.outages.iter().filter(|outage| is_used(estate, outage.resource)) {
         by_role.entry(estate.resources[outage.resource].group).or_default().push(*outage);
     }
-    let mut all: Vec<RoleImpact> =
-        by_role.into_iter().map(|(role, outages)| of_role(estate, role, outages)).collect();
-    all.sort_by_key(|impact| impact.offline.map(std::cmp::Reverse));
-    all
+    by_role
+}
+
+/// Outages are in the order of their start; those that overlap are one.
+fn merged(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
+    let mut spans: Vec<RoleOutage> = Vec::new();
+    for &Outage { resource, from, to } in outages {
+        match spans.last_mut() {
+            Some(last) if last.to.is_none_or(|end| from <= end) => {
+                last.to = last.to.zip(to).map(|(one, other)| one.max(other));
+                if !last.resources.contains(&resource) {
+                    last.resources.push(resource);
+                }
+            }
+            _ => spans.push(RoleOutage { role, resources: vec![resource], from, to }),
+        }
+    }
+    spans
 }
 
 fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpact {
@@ -75,16 +121,9 @@ fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpa
     let mut resources: Vec<ResourceId> = outages.iter().map(|outage| outage.resource).collect();
     resources.sort();
     resources.dedup();
-    // Outages are in the order of their start; those that overlap are one.
-    let mut spans: Vec<(SimTime, SimTime)> = Vec::new();
-    for (from, to) in outages.iter().filter_map(|outage| Some((outage.from, outage.to?))) {
-        match spans.last_mut() {
-            Some((_, end)) if from <= *end => *end = to.max(*end),
-            _ => spans.push((from, to)),
-        }
-    }
-    let offline = spans.iter().map(|(from, to)| to.since(*from)).reduce(|sum, one| sum + one);
-    RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len().max(1) }
+    let spans = merged(role, &outages);
+    let offline = spans.iter().try_fold(Millis::ZERO, |sum, span| Some(sum + span.to?.since(span.from)));
+    RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len() }
 }
 
 /// The SSIS services that run with another configuration than the intended one.
@@ -93,7 +132,7 @@ pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, 
         .intended
         .iter()
         .filter_map(|intended| Some((intended.resource, ssis::effective(estate, world, intended.resource)?)));
-    running.filter(|(_, effective)| *effective != Effective::AsIntended).collect()
+    running.filter(|(_, effective)| effective.is_wrong()).collect()
 }
 
 /// What clients are told who could list the packages of a store in the first state, and can't in the second.
@@ -107,6 +146,6 @@ pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<A
     });
     could
         .map(|(client, request)| clients::ask(after.0, after.1, client, request))
-        .filter(|answer| answer.verdict != Verdict::Allowed)
+        .filter(|answer| answer.verdict.is_refusal())
         .collect()
 }

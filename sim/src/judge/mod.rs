@@ -196,6 +196,7 @@ pub fn state_text(estate: &Estate, world: &World, subject: Subject) -> String {
             let state = world.resources[resource].state.name();
             match ssis::effective(estate, world, resource) {
                 Some(Effective::AsIntended) | None => format!("{state}@{owner}"),
+                Some(Effective::Unknown) => format!("{state}@{owner} (configuration unknown)"),
                 Some(wrong) => format!("{state}@{owner} (wrong configuration: {})", wrong.name()),
             }
         }
@@ -228,8 +229,8 @@ pub(crate) fn matches(estate: &Estate, world: &World, expected: &StateExpectatio
 fn configuration_matches(pattern: ConfigurationPattern, seen: Option<Effective>) -> bool {
     match (pattern, seen) {
         (ConfigurationPattern::Any, _) => true,
-        (ConfigurationPattern::AsIntended, seen) => seen.is_none_or(|seen| seen == Effective::AsIntended),
-        (ConfigurationPattern::Wrong, seen) => seen.is_some_and(|seen| seen != Effective::AsIntended),
+        (ConfigurationPattern::AsIntended, seen) => !seen.is_some_and(Effective::is_wrong),
+        (ConfigurationPattern::Wrong, seen) => seen.is_some_and(Effective::is_wrong),
         (ConfigurationPattern::Exactly(name), seen) => seen.is_some_and(|seen| seen.name() == name),
     }
 }

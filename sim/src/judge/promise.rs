@@ -4,13 +4,17 @@
 //! until everything is at rest; one without a limit when they hold once everything has come to rest. What completes
 //! at the very moment of the limit is in time.
 
-use crate::decisions::clients::{self, Verdict};
+use crate::decisions::clients;
 use crate::decisions::quiescence::{self, Quiescence};
+use crate::decisions::ssis;
 use crate::judge::{Judgement, matches, state_text};
 use crate::model::estate::Estate;
+use crate::model::expectation::{ConfigurationPattern, StateExpectation, Subject};
 use crate::model::fault_class::FaultClass;
+use crate::model::ids::{GroupId, ResourceId};
 use crate::model::promise::{Condition, Promise};
 use crate::model::scenario::Scenario;
+use crate::model::states::GroupState;
 use crate::model::time::SimTime;
 use crate::world::World;
 use crate::world::event::Event;
@@ -23,10 +27,43 @@ pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
 fn is_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
     match condition {
         Condition::Can { client, request } => {
-            clients::ask(estate, world, *client, *request).verdict == Verdict::Allowed
+            !clients::ask(estate, world, *client, *request).verdict.is_refusal()
         }
-        Condition::Is(expected) => matches(estate, world, expected),
+        Condition::Is(expected) => match promised_role(estate, expected) {
+            Some(role) => {
+                expected.pattern.node.is_none_or(|node| node == world.groups[role].owner)
+                    && lacking(estate, world, role).is_none()
+            }
+            None => matches(estate, world, expected),
+        },
     }
+}
+
+/// The role that is promised to be Online. That is about its clients: its own state is PartialOnline with an address in each
+/// subnet, and Online with a service that hangs.
+fn promised_role(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
+    let Subject::Group(role) = expected.subject else { return None };
+    (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
+        .then_some(role)
+}
+
+fn lacking(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
+    estate.needed_in(role).find(|one| !world.serving(estate, *one))
+}
+
+/// Whether a promise is about a configuration of SSIS that the estate doesn't show. It can be found broken, but not kept.
+pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bool {
+    let has_gap = |resource| ssis::gap_on_any_owner(estate, world, resource).is_some();
+    promise.conditions.iter().any(|condition| match condition {
+        Condition::Can { client, request } => {
+            clients::ask(estate, world, *client, *request).verdict == clients::Verdict::Unknown
+                || estate.intended.iter().any(|intended| has_gap(intended.resource))
+        }
+        Condition::Is(StateExpectation { subject: Subject::Resource(resource), pattern, .. }) => {
+            pattern.configuration == ConfigurationPattern::AsIntended && has_gap(*resource)
+        }
+        Condition::Is(_) => false,
+    })
 }
 
 /// What keeps a promise from holding at this moment, for people.
@@ -40,7 +77,12 @@ pub fn what_instead(estate: &Estate, world: &World, promise: &Promise) -> String
         }
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
-            format!("{name} is {}", state_text(estate, world, expected.subject))
+            let looks_well = |role: &GroupId| world.group_state(estate, *role) == GroupState::Online;
+            let but = promised_role(estate, expected)
+                .filter(looks_well)
+                .and_then(|role| lacking(estate, world, role))
+                .map_or(String::new(), |one| format!(", but {} does not answer", estate.resources[one].name));
+            format!("{name} is {}{but}", state_text(estate, world, expected.subject))
         }
     });
     told.collect::<Vec<_>>().join("; ")
@@ -150,12 +192,18 @@ impl<'a> PromiseWatch<'a> {
             None if !self.rested => self.missing.map(|(since, instead)| (since.max(end), instead)),
             _ => self.broken,
         };
+        let is_open = rests_on_unknown(&self.scenario.estate, &World::new(self.scenario), self.promise);
+        let unbroken = if is_open {
+            "unknown, because the estate does not show the configuration of SSIS"
+        } else {
+            "kept"
+        };
         Judgement {
             text: format!("promise: {}", self.promise.text),
-            held: broken.is_none(),
+            held: broken.is_none() && !is_open,
             at: broken.as_ref().map(|(at, _)| *at),
             detail: broken
-                .map_or("kept".to_owned(), |(at, instead)| format!("broken at {}: {instead}", at.spoken())),
+                .map_or(unbroken.to_owned(), |(at, instead)| format!("broken at {}: {instead}", at.spoken())),
         }
     }
 }

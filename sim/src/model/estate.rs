@@ -14,9 +14,10 @@ use super::rates::Rates;
 use super::registry::{Checkpoint, Entry};
 use super::resource::{Resource, ResourceKind};
 use super::service::{Service, ServiceKind};
-use super::ssis::{Configuration, Intended, ServiceConfig};
+use super::ssis::{Configuration, Intended, ServiceConfig, SqlTarget};
 use super::storage::{File, FilePath, Store};
 use super::transfer::Transfer;
+use super::unknown::UnknownFact;
 use super::version::SqlVersion;
 
 /// Everything a run reads and never changes.
@@ -78,6 +79,10 @@ pub struct Estate {
     pub domain: Domain,
     /// How often things break.
     pub rates: Rates,
+    /// The instance that SSIS services outside the cluster should serve, where the estate says so.
+    pub stand_alone_sql: Option<SqlTarget>,
+    /// What was not read.
+    pub unknown: Vec<UnknownFact>,
 }
 
 /// Every group but the core group, highest priority first (`wsfc:W-START-01`).
@@ -121,6 +126,19 @@ impl Estate {
         !dependents.is_empty() && !dependents.iter().any(alone)
     }
 
+    /// The resources that must work for clients to use a role. They need neither each address of a name that has several, nor
+    /// an agent or other helper of a database that the estate has switched off.
+    pub fn needed_in(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
+        let members = &self.groups[role].resources;
+        let is_switched_off = |one: ResourceId| {
+            !self.resources[one].starts_online
+                && !self.resources[one].is_database()
+                && self.intended(one).is_none()
+                && members.iter().any(|other| self.resources[*other].is_database())
+        };
+        members.iter().copied().filter(move |one| !self.is_alternative(*one) && !is_switched_off(*one))
+    }
+
     /// What a resource cannot be online without, from its own provider down to `provider`; empty when it can be
     /// online without that one.
     pub fn requirement(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
@@ -162,10 +180,13 @@ impl Estate {
         matches!(self.services[service].kind, ServiceKind::Ssis(_))
     }
 
-    /// The configuration a content stands for: its own when valid, else the built-in defaults.
+    /// The configuration a content stands for: its own when valid, no folders when unknown, else the built-in defaults.
     pub fn configuration(&self, content: ContentId) -> &Configuration {
+        static NO_FOLDERS: Configuration =
+            Configuration { stop_executing_packages_on_shutdown: true, folders: Vec::new() };
         match (&self.contents[content], &self.contents[super::ssis::built_in_defaults()]) {
             (ServiceConfig::Valid(own), _) => own,
+            (ServiceConfig::Unknown, _) => &NO_FOLDERS,
             (_, ServiceConfig::Valid(defaults)) => defaults,
             _ => unreachable!("lowering puts the valid built-in defaults first"),
         }

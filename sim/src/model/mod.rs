@@ -29,5 +29,6 @@ pub mod states;
 pub mod storage;
 pub mod time;
 pub mod transfer;
+pub mod unknown;
 pub mod verb;
 pub mod version;

@@ -209,6 +209,16 @@ impl Resource {
         }
     }
 
+    /// Whether it is a failover cluster instance or an availability group.
+    pub fn is_database(&self) -> bool {
+        matches!(self.kind, ResourceKind::SqlServer { .. }) || self.is_availability_group()
+    }
+
+    /// Whether it is an availability group, the only type with a lease.
+    pub fn is_availability_group(&self) -> bool {
+        self.lease_timeout.is_some()
+    }
+
     /// Whether the resource takes or loses a disk reservation (`wsfc:W-DISK-01`).
     pub fn is_disk(&self) -> bool {
         matches!(self.kind, ResourceKind::PhysicalDisk)

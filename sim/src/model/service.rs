@@ -48,6 +48,18 @@ impl NetworkIdentity {
         if is_local { NetworkIdentity::Machine } else { NetworkIdentity::Account(name.to_owned()) }
     }
 
+    /// Whether an account has no identity in the domain, not even the machine's. LocalService is anonymous on the network
+    /// (learn.microsoft.com/windows/win32/services/localservice-account), and a local user is known to its own node only.
+    pub fn is_outside_domain(account: &str) -> bool {
+        let account = account.replace(' ', "").to_ascii_lowercase();
+        let (domain, name) = account.split_once('\\').unwrap_or(("", &account));
+        match domain {
+            "" | "ntauthority" => name == "localservice",
+            "." => !["localsystem", "system", "networkservice"].contains(&name),
+            _ => false,
+        }
+    }
+
     /// The account, for a process on a node of that name.
     pub fn on(&self, node: &str) -> String {
         match self {

@@ -14,6 +14,8 @@ pub enum ServiceConfig {
         /// Why.
         reason: String,
     },
+    /// The estate does not say what the file holds, or whether it exists.
+    Unknown,
 }
 
 /// `DtsServiceConfiguration`.
@@ -74,6 +76,16 @@ pub enum SqlTarget {
     },
     /// No instance of the estate has that name.
     Nothing,
+}
+
+impl SqlTarget {
+    /// Its msdb.
+    pub fn store(self) -> Option<StoreId> {
+        match self {
+            SqlTarget::Clustered { store, .. } | SqlTarget::Local { store, .. } => Some(store),
+            SqlTarget::Nothing => None,
+        }
+    }
 }
 
 /// What right means for one clustered SSIS service, with how it was found.

@@ -62,9 +62,8 @@ fn of_part(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
     if !resources.iter().all(|resource| world.serving(estate, *resource)) {
         return Level { lacking: 1, looks_well: false };
     }
-    let wrong = |resource: &ResourceId| {
-        ssis::effective(estate, world, *resource).is_some_and(|effective| effective != Effective::AsIntended)
-    };
+    let wrong =
+        |resource: &ResourceId| ssis::effective(estate, world, *resource).is_some_and(Effective::is_wrong);
     let looks_well = resources.iter().any(wrong);
     Level { lacking: u16::from(looks_well), looks_well }
 }

@@ -99,7 +99,7 @@ fn way_to(
         return Some(CredentialPath { hop, kind, played, over_the_name: None });
     }
     let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
-    let front = front(estate, world, node, typed)?;
+    let front = front(estate, world, answer.client, node, typed)?;
     let hop = Hop::new(client.credentials.clone(), front, back);
     let played = play(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
@@ -116,8 +116,14 @@ fn way_to(
 }
 
 /// The SSIS service on a node, as a client that typed a name finds it.
-fn front(estate: &Estate, world: &World, node: NodeId, typed: &str) -> Option<MiddleService> {
-    let (service, _) = clients::ssis_on(estate, world, node)?;
+fn front(
+    estate: &Estate,
+    world: &World,
+    client: ClientId,
+    node: NodeId,
+    typed: &str,
+) -> Option<MiddleService> {
+    let (service, _) = clients::ssis_for(estate, world, client, node)?;
     let machine = format!("{}$", estate.cluster.nodes[node].name);
     let names: Vec<String> = names_online_on(estate, world, node).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -128,7 +134,8 @@ fn front(estate: &Estate, world: &World, node: NodeId, typed: &str) -> Option<Mi
     };
     // Clients and services announce resource-based delegation from 2012 on (`delegation:D-22`, `D-24`).
     let resource_based = estate.cluster.windows >= WindowsVersion::Ws2012;
-    Some(MiddleService { resource_based, ..front })
+    let in_domain = !NetworkIdentity::is_outside_domain(&estate.services[service].account);
+    Some(MiddleService { resource_based, in_domain, ..front })
 }
 
 /// The accounts of the network names that are online on a node.

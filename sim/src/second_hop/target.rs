@@ -127,7 +127,7 @@ fn is_named(estate: &Estate, store: StoreId) -> bool {
                 ServiceConfig::Valid(configuration) => {
                     configuration.folders.iter().any(|folder| names(&folder.store))
                 }
-                ServiceConfig::Invalid { .. } => false,
+                ServiceConfig::Invalid { .. } | ServiceConfig::Unknown => false,
             }
         })
 }

@@ -49,12 +49,13 @@ pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
     });
 }
 
-/// The resources that people wait for: SQL Server and services; in a group that has none of them, whatever nothing
-/// depends on.
+/// The resources that people wait for: databases, file servers and other services; in a group that has none of them,
+/// whatever nothing depends on.
 pub fn watched(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
         let kind = &estate.resources[*resource].kind;
         matches!(kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
+            || *kind == ResourceKind::Other && !estate.groups[estate.resources[*resource].group].core
     };
     let tops = |resource: &ResourceId| estate.resources[*resource].dependents.is_empty();
     let of_group = |group: GroupId| -> Vec<ResourceId> {
@@ -84,7 +85,7 @@ impl<'a> OutageWatch<'a> {
     /// Begins before the fault.
     pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
         let state = |resource: &ResourceId| Watched {
-            was_right: ssis::effective(estate, world, *resource) == Some(Effective::AsIntended),
+            was_right: ssis::effective(estate, world, *resource).is_some_and(|found| !found.is_wrong()),
             served: world.serving(estate, *resource),
             since: None,
             longest: Millis::ZERO,
@@ -112,7 +113,7 @@ impl<'a> OutageWatch<'a> {
     pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, course: &Course<'_>) -> Vec<WeakPoint> {
         let told = self.resources.iter().zip(&self.state).map(|(resource, state)| {
             let effective = ssis::effective(estate, &course.world, *resource);
-            let wrong = effective.filter(|effective| state.was_right && *effective != Effective::AsIntended);
+            let wrong = effective.filter(|effective| state.was_right && effective.is_wrong());
             let outage = if state.since.is_some() { None } else { Some(state.longest) };
             WeakPoint { fault, resource: *resource, outage, alike, wrong }
         });

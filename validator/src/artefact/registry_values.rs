@@ -1,6 +1,6 @@
 //! The values that a registry export leaves in a registry.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
@@ -41,7 +41,23 @@ pub fn relative_to_hklm(key: &str) -> Option<&str> {
 
 /// The values of one export, shared by every node and checkpoint that names it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct RegistryValues(Arc<Vec<RegistryValue>>);
+pub struct RegistryValues {
+    values: Arc<Vec<RegistryValue>>,
+    /// Every key, also one without values, in lower case.
+    keys: Arc<BTreeSet<String>>,
+}
+
+impl RegistryValues {
+    /// Whether a key exists; `None` when the export holds no key around it, and so can't tell.
+    pub(crate) fn has_key(&self, key: &str) -> Option<bool> {
+        let key = key.to_ascii_lowercase();
+        if self.keys.contains(&key) || self.keys.range(format!("{key}\\")..format!("{key}]")).next().is_some()
+        {
+            return Some(true);
+        }
+        key.match_indices('\\').any(|(end, _)| self.keys.contains(&key[..end])).then_some(false)
+    }
+}
 
 /// The former name of [`RegistryValues`].
 #[deprecated = "use `RegistryValues`"]
@@ -51,13 +67,13 @@ impl Deref for RegistryValues {
     type Target = Vec<RegistryValue>;
 
     fn deref(&self) -> &Self::Target {
-        &self.0
+        &self.values
     }
 }
 
 impl DerefMut for RegistryValues {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        Arc::make_mut(&mut self.0)
+        Arc::make_mut(&mut self.values)
     }
 }
 
@@ -66,7 +82,7 @@ impl<'a> IntoIterator for &'a RegistryValues {
     type IntoIter = std::slice::Iter<'a, RegistryValue>;
 
     fn into_iter(self) -> Self::IntoIter {
-        self.0.iter()
+        self.values.iter()
     }
 }
 
@@ -101,10 +117,11 @@ pub fn values(export: &RegistryExport) -> RegistryValues {
             }
         }
     }
+    let keys = Arc::new(values.keys().cloned().collect());
     let mut values: Vec<(usize, RegistryValue)> =
         values.into_values().flat_map(BTreeMap::into_values).collect();
     values.sort_by_key(|(line, _)| *line);
-    RegistryValues(Arc::new(values.into_iter().map(|(_, value)| value).collect()))
+    RegistryValues { values: Arc::new(values.into_iter().map(|(_, value)| value).collect()), keys }
 }
 
 /// Deletes a key and everything below it.

@@ -4,6 +4,7 @@ mod acknowledge;
 mod artefacts;
 mod expected;
 mod rehearsal;
+mod unknown;
 pub mod what_if;
 
 use callboard_sim::model::scenario::Scenario;
@@ -418,6 +419,7 @@ fn report(
     findings.retain(|finding| !reader.misses_refused_key(finding));
     let Reader { sources, mut not_checked, today, .. } = reader;
     if let Some(survey) = survey {
+        unknown::withdraw(survey, &mut findings, &mut not_checked);
         for finding in &mut findings {
             acknowledge::apply(survey, today, finding);
         }

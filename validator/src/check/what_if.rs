@@ -79,7 +79,7 @@ pub fn read(
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
 ) -> Result<Chain, WhatIfError> {
-    question(files, name, asked, until).map(|question| question.chain)
+    read_question(files, name, asked, until, false).map(|question| question.chain)
 }
 
 /// A what-if that can be simulated.
@@ -89,16 +89,26 @@ pub struct Question {
     pub chain: Chain,
     /// The words of each turn of the chain: `patch` has become three.
     pub asked: Vec<RequestedAction>,
-    /// What was read although it may not be what was meant.
-    pub warnings: Report,
+    /// What the rules find in the estate, as the steps leave it.
+    pub report: Report,
 }
 
-/// The same as [`read`], with all that reading has found.
+/// The same as [`read`], with the findings that an answer should mention.
 pub fn question(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
     until: Option<Until<'_>>,
+) -> Result<Question, WhatIfError> {
+    read_question(files, name, asked, until, true)
+}
+
+fn read_question(
+    files: &dyn Files,
+    name: &str,
+    asked: &[RequestedAction],
+    until: Option<Until<'_>>,
+    applies_rules: bool,
 ) -> Result<Question, WhatIfError> {
     let mut reader = Reader::new(files);
     let Some((source, tree)) = estate_tree(&mut reader, name) else {
@@ -130,10 +140,15 @@ pub fn question(
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    let chain = spoken
-        .chain(estate, settings.unwrap_or_default(), &lowered, until)
-        .map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
-    Ok(Question { chain, asked, warnings: check::report(reader, None, None) })
+    let mut settings = settings.unwrap_or_default();
+    let mut survey = settings.last.take().unwrap_or(survey);
+    if applies_rules {
+        spoken.script.lines.iter().for_each(|line| survey.apply(&line.step));
+        check::check_estate(&survey, &mut reader);
+    }
+    let chain =
+        spoken.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
+    Ok(Question { chain, asked, report: check::report(reader, Some(&survey), None) })
 }
 
 fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {

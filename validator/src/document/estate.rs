@@ -61,6 +61,8 @@ pub struct EstateDocument {
     pub acknowledge: Vec<Located<AcknowledgeDocument>>,
     /// What the estate promises its clients.
     pub promise: Vec<Located<PromiseDocument>>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// Cluster-wide properties, with Microsoft's names and units.
@@ -135,6 +137,8 @@ pub struct ClusterDocument {
     pub cluster_group_wait_delay: Field<Quantity>,
     /// GroupDependencyTimeout in s, 2016 and later: how long a group set waits for the sets it depends on. Default 600.
     pub group_dependency_timeout: Field<Quantity>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// The quorum configuration.
@@ -147,6 +151,8 @@ pub struct QuorumDocument {
     pub quorum_resource: Field<String>,
     /// ArbitrationDelay of a file share or cloud witness, 0 to 60 s. Default 6.
     pub arbitration_delay: Field<Quantity>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// A cluster network: nodes that are in it reach each other over it.
@@ -159,6 +165,8 @@ pub struct NetworkDocument {
     pub role: Field<Quantity>,
     /// The nodes that have an adapter in it. Default: every node.
     pub nodes: Field<Vec<Located<String>>>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// Defaults for all nodes.
@@ -209,6 +217,8 @@ pub struct NodeDocument {
     pub file: Vec<Located<FileDocument>>,
     /// Folders on the node's own disks.
     pub folder: Vec<Located<FolderDocument>>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// A Windows service on a node.
@@ -293,6 +303,8 @@ pub struct GroupDocument {
     pub resiliency_period: Field<Quantity>,
     /// PreferredSite, 2016 and later: the site in which it starts.
     pub preferred_site: Field<String>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// A group set: its roles start after the sets it depends on.
@@ -451,6 +463,8 @@ pub struct ResourceDocument {
     pub file: Vec<Located<FileDocument>>,
     /// Physical Disk: folders on it.
     pub folder: Vec<Located<FolderDocument>>,
+    /// Keys of this table that were not read. Answers that need one of them say so.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// A registry checkpoint.

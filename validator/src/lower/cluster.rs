@@ -78,9 +78,23 @@ impl Lowering<'_, '_> {
         );
         let arbitration = self.time(&document.quorum_arbitration_time_max, Unit::Seconds, 1..=3600);
         let shutdown = self.time(&document.shutdown_timeout_in_minutes, Unit::Minutes, 0..=1440);
-        let group_wait = self.time(&document.cluster_group_wait_delay, Unit::Seconds, 0..=3600);
-        let dependency_timeout =
-            self.time(&document.group_dependency_timeout, Unit::Seconds, 0..=u64::from(u32::MAX));
+        let group_wait =
+            self.time(&document.cluster_group_wait_delay, Unit::Seconds, 0..=3600).filter(|_| {
+                self.since(
+                    WindowsVersion::Ws2012,
+                    document.cluster_group_wait_delay.place(),
+                    "cluster-group-wait-delay",
+                )
+            });
+        let dependency_timeout = self
+            .time(&document.group_dependency_timeout, Unit::Seconds, 0..=u64::from(u32::MAX))
+            .filter(|_| {
+                self.since(
+                    WindowsVersion::Ws2016,
+                    document.group_dependency_timeout.place(),
+                    "group-dependency-timeout",
+                )
+            });
         let boot = self.timing(self.survey.document.timings.node_boot.located());
         let witness = self.witness(assumptions);
         let disk_only = self.disk_only();

@@ -229,14 +229,17 @@ impl ExpectationReader<'_, '_> {
         written: Located<&String>,
     ) -> Option<ConfigurationPattern> {
         let Some(words) = words else { return Some(ConfigurationPattern::AsIntended) };
-        let exact = Effective::ALL.iter().find(|effective| same_word(effective.name(), words));
+        let exact = Effective::ALL
+            .iter()
+            .chain(&[Effective::Unknown])
+            .find(|effective| same_word(effective.name(), words));
         match (words.to_lowercase().as_str(), exact) {
             ("wrong configuration", _) => Some(ConfigurationPattern::Wrong),
             ("any configuration", _) => Some(ConfigurationPattern::Any),
             (_, Some(effective)) => Some(ConfigurationPattern::Exactly(effective.name())),
             _ => {
                 let message = format!("`{words}` is not a configuration status");
-                let help = "one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file";
+                let help = "one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown";
                 self.reader.report("SYN003", words, written.place, message).help(help);
                 None
             }
@@ -289,7 +292,9 @@ impl ExpectationReader<'_, '_> {
             Some(store) => Some(store_name(self.reader, store)?),
             None => None,
         };
-        let verdict = self.one_of(verdict, &Verdict::ALL.map(Verdict::name))?;
+        let known: Vec<&str> =
+            Verdict::ALL.into_iter().chain([Verdict::Unknown]).map(Verdict::name).collect();
+        let verdict = self.one_of(verdict, &known)?;
         let connect = match document.connect.located() {
             Some(connect) => Some(self.one_of(connect, &CONNECTS)?),
             None => None,

@@ -74,7 +74,9 @@ impl Lowering<'_, '_> {
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
         let threshold = document.failover_threshold.value().copied();
         let period = self.time(&document.failover_period, Unit::Hours, 0..=1193);
-        let delay = self.time(&document.group_start_delay, Unit::Milliseconds, 0..=1_800_000);
+        let delay = self.time(&document.group_start_delay, Unit::Milliseconds, 0..=1_800_000).filter(|_| {
+            self.since(WindowsVersion::Ws2012R2, document.group_start_delay.place(), "group-start-delay")
+        });
         let mut own: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         own.sort();
@@ -96,7 +98,9 @@ impl Lowering<'_, '_> {
             priority: self.priority(document),
             persistent_state: self.flag(&document.persistent_state, was_online),
             cold_start_setting: self.cold_start_setting(document),
-            default_owner: self.default_owner(document),
+            default_owner: self.default_owner(document).filter(|_| {
+                self.since(WindowsVersion::Ws2012, document.default_owner.place(), "default-owner")
+            }),
             group_start_delay: delay.unwrap_or(Millis::ZERO),
             failback: self.failback(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),

@@ -6,10 +6,11 @@ use callboard_sim::model::storage::Located;
 use super::Lowering;
 use super::storage::Msdb;
 use crate::artefact::service_configuration::FolderKind;
+use crate::finding::Severity;
 use crate::reader::names::unknown_name;
 use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
 use crate::survey::paths::file_name;
-use crate::survey::server_names::server_name_means;
+
 use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
@@ -19,8 +20,28 @@ impl Lowering<'_, '_> {
         ssis.into_iter().map(|resource| self.intended_for(resource, msdb)).collect()
     }
 
+    /// Where no resource runs SSIS, `[ssis.intended]` is about the services of the nodes, and only its server can be.
+    pub(super) fn stand_alone_sql(&mut self, msdb: &Msdb) -> Option<SqlTarget> {
+        if !self.survey.ssis_resources().is_empty() {
+            return None;
+        }
+        let stated = &self.survey.document.ssis.intended;
+        let sql = stated.server_name.text().and_then(|name| self.survey.sql_named(name));
+        let unused = [
+            stated.configuration_file.located(),
+            stated.store_path.located(),
+            stated.server_name.located().filter(|_| sql.is_none()),
+        ];
+        for written in unused.into_iter().flatten() {
+            self.reader.report("SYN003", written.value, written.place, format!("`{}` is not checked, because no resource runs SSIS", written.value))
+   .severity(Severity::Info).help("for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate");
+        }
+        let resource = self.ids.resources[sql?];
+        Some(SqlTarget::Clustered { resource, store: msdb.clustered[&resource] })
+    }
+
     fn intended_for(&mut self, ssis: usize, msdb: &Msdb) -> Intended {
-        let stated = self.survey.document.ssis.intended.clone();
+        let stated = self.survey.stated_for(ssis).cloned().unwrap_or_default();
         let mut derivation = Vec::new();
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
@@ -80,7 +101,7 @@ impl Lowering<'_, '_> {
     fn check_server_name(&mut self, field: &Field<String>) {
         let Some(written) = field.located() else { return };
         let servers = self.survey.sql_servers();
-        if !servers.iter().any(|(_, name, instance)| server_name_means(written.value, name, instance)) {
+        if self.survey.sql_named(written.value).is_none() {
             let names: Vec<&str> = servers.iter().map(|(_, name, _)| name.as_str()).collect();
             unknown_name(self.reader, "SQL Server failover cluster instance", written, names.iter().copied());
         }
@@ -91,8 +112,8 @@ impl Lowering<'_, '_> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
         let named = shared.iter().copied().find(|file| own_disk(file));
-        let is_configuration = |file: &&FileFacts| file.path.value.to_lowercase().ends_with(".ini.xml");
-        let lying_there = self.survey.files.iter().filter(own_disk).find(is_configuration);
+        let lying_there =
+            self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));
         named.or(lying_there).or(shared.first().copied())
     }
 
@@ -103,11 +124,16 @@ impl Lowering<'_, '_> {
         let packages =
             folders.iter().find(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"));
         let only = if folders.len() == 1 { folders.first() } else { None };
-        packages.or(only).map(|folder| folder.path.value.clone()).or_else(|| {
-            let file = self.derived_file(ssis)?.content.as_ref()?;
-            let location =
-                file.folders(FolderKind::FileSystem).find_map(|folder| folder.location.as_ref())?;
-            Some(location.value.clone())
-        })
+        // With two services in the role, only its own file tells which folder is whose.
+        packages
+            .or(only)
+            .filter(|_| self.survey.ssis_beside(ssis).next().is_none())
+            .map(|folder| folder.path.value.clone())
+            .or_else(|| {
+                let file = self.derived_file(ssis)?.content.as_ref()?;
+                let location =
+                    file.folders(FolderKind::FileSystem).find_map(|folder| folder.location.as_ref())?;
+                Some(location.value.clone())
+            })
     }
 }

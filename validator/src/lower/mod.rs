@@ -21,6 +21,7 @@ pub mod scenario;
 pub(crate) mod settings;
 mod storage;
 mod transfer;
+mod unknown;
 mod values;
 
 use callboard_sim::model::estate::{Estate, in_priority_order, virtual_machines};
@@ -193,12 +194,13 @@ impl Lowering<'_, '_> {
         if registry.full || self.storage.full {
             return None;
         }
-        let contents = self.contents(&services, &resources, &msdb);
+        let mut contents = self.contents(&services, &resources, &msdb);
         let configuration_paths = registry.data.iter().map(|data| self.configuration_path(data)).collect();
         let intended = self.intended(&msdb);
         if self.storage.full {
             return None;
         }
+        self.mark_unlisted_files(&mut contents);
         let cluster = self.cluster(&registry, &assumptions);
         let group_sets = self.group_sets();
         let affinity_rules = self.affinity_rules();
@@ -245,6 +247,8 @@ impl Lowering<'_, '_> {
             assumptions,
             domain,
             rates: Rates::default(),
+            stand_alone_sql: self.stand_alone_sql(&msdb),
+            unknown: self.unknown_facts(),
         })
     }
 

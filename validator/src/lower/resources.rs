@@ -11,6 +11,7 @@ use super::{Lowering, in_id_order};
 use crate::document::estate::ResourceDocument;
 use crate::document::values::Spread;
 use crate::document::values::{Quantity, Unit};
+use crate::survey::unknown::Table;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
 
@@ -156,6 +157,12 @@ impl Lowering<'_, '_> {
                 }
             }
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
+            // Without its name, the service behind it can't be looked for.
+            ResourceType::GenericService
+                if self.survey.is_unknown(Table::Resource(index), "service-name") =>
+            {
+                ResourceKind::Other
+            }
             ResourceType::GenericService => {
                 let service_name = document.service_name.text().unwrap_or("").to_owned();
                 let mut installed: IdVec<NodeId, Option<ServiceId>> =

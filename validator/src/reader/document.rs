@@ -7,7 +7,7 @@ use crate::document::spelling::respell;
 use crate::finding::{Finding, Severity};
 use crate::source::Located;
 use crate::syntax::decode::decode_in_detail;
-use crate::syntax::tree::Tree;
+use crate::syntax::tree::{Node, Tree};
 
 impl Reader<'_> {
     /// Decodes a document, however its values are spelled.
@@ -15,10 +15,33 @@ impl Reader<'_> {
         let mut unseen = Vec::new();
         respell("", &mut tree, &mut unseen);
         unseen.into_iter().for_each(|character| self.report_unseen(character));
+        self.note_what_is_stated(&mut tree);
         let (document, mut complaints) = decode_in_detail(tree);
         self.refused_keys.append(&mut complaints.refused_keys);
         self.complain(complaints.into_list());
         document
+    }
+
+    /// Takes out of `unknown` what has been filled in since. A list of tables stays there: it may be incomplete.
+    fn note_what_is_stated(&mut self, tree: &mut Tree) {
+        if tree.get("file").or_else(|| tree.get("folder")).is_some() {
+            self.tables_with_files.insert(tree.place);
+        }
+        if let Some(Tree { node: Node::Array(keys), place }) = tree.get("unknown") {
+            let is_open =
+                |key: &&Tree| match key.text().and_then(|key| tree.get(key)).map(|value| &value.node) {
+                    Some(Node::Array(items)) => items.iter().any(|item| matches!(item.node, Node::Table(_))),
+                    stated => stated.is_none(),
+                };
+            let open =
+                Tree { place: *place, node: Node::Array(keys.iter().filter(is_open).cloned().collect()) };
+            tree.put(Located::new("unknown".to_owned(), open.place), open);
+        }
+        match &mut tree.node {
+            Node::Table(entries) => entries.iter_mut().for_each(|(_, value)| self.note_what_is_stated(value)),
+            Node::Array(items) => items.iter_mut().for_each(|item| self.note_what_is_stated(item)),
+            _ => {}
+        }
     }
 
     fn report_unseen(&mut self, Located { value: character, place }: Located<char>) {

@@ -41,6 +41,8 @@ pub struct Reader<'a> {
     registry_values: BTreeMap<String, Option<RegistryValues>>,
     bytes_left: usize,
     refused_keys: BTreeSet<&'static str>,
+    /// The tables that have `file` or `folder`: a decoded document can't tell an empty list from none.
+    pub(crate) tables_with_files: BTreeSet<Place>,
     configurations: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
@@ -57,6 +59,7 @@ impl<'a> Reader<'a> {
             registry_values: BTreeMap::new(),
             bytes_left: MOST_BYTES,
             refused_keys: BTreeSet::new(),
+            tables_with_files: BTreeSet::new(),
             configurations: BTreeMap::new(),
         }
     }

@@ -10,6 +10,7 @@ mod configuration_file_off_group_disk;
 mod configuration_key_not_replicated;
 mod configurations_differ;
 mod deprecated_service;
+mod disks_outside_the_role;
 mod double_hop;
 mod failback_without_sense;
 mod failed_expectation;
@@ -48,17 +49,20 @@ mod preferred_owner_cannot_own;
 mod quorum_lost_by_planned_fault;
 mod refused_checkpoint;
 mod registry_copies_disagree;
+mod registry_differs_between_nodes;
 mod registry_entry_misses_file;
 mod registry_export_syntax;
 mod remote_client_without_dcom;
 mod required_provider_missing;
 mod retry_before_restart_period;
+mod role_without_usable_address;
 pub mod rule;
 mod same_subnet_tolerates_more;
 mod server_name_is_not_virtual;
 mod service_accounts_differ;
 mod service_not_installed;
 mod service_starts_by_itself;
+mod side_service_fails_the_role_over;
 mod sql_server_not_required;
 mod sql_server_rather_than_agent;
 mod ssis_fails_sql_server_over;
@@ -148,6 +152,10 @@ pub static RULES: &[&Rule] = &[
     &lease_outlasts_heartbeats::RULE,
     &key_shared_by_resources::RULE,
     &own_resource_in_core_group::RULE,
+    &disks_outside_the_role::RULE,
+    &role_without_usable_address::RULE,
+    &registry_differs_between_nodes::RULE,
+    &side_service_fails_the_role_over::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

@@ -73,13 +73,14 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
         } else {
             "add a witness or give more nodes a vote, so that a majority remains without any one node"
         };
-        report(rehearsed, &facts.join(": "), help, findings);
+        report(rehearsed, &facts.join(": "), help, 1, findings);
     }
     if at_risk.stops(NodeSet::EMPTY, true) {
         report(
             rehearsed,
             "the cluster stops if the witness fails",
             "give the nodes votes: use a node majority with a witness",
+            1,
             findings,
         );
     }
@@ -95,7 +96,7 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
                 true => "move the witness to a separate site",
                 false => "spread the votes so that the other sites or subnets keep a majority",
             };
-            report(rehearsed, &fact, help, findings);
+            report(rehearsed, &fact, help, part.members.len() as usize, findings);
         }
     }
 }
@@ -106,10 +107,11 @@ fn place_of_quorum(rehearsed: &Rehearsed<'_>) -> Place {
     place.unwrap_or(rehearsed.survey.place)
 }
 
-fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, findings: &mut Findings<'_>) {
+/// It is an error if the estate promises something after that many losses.
+fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, losses: usize, findings: &mut Findings<'_>) {
     let document = &rehearsed.survey.document;
     let promised = document.promise.iter().any(|promise| {
-        promise.value.after.text().and_then(After::named).is_some_and(|after| after.covers(1, true))
+        promise.value.after.text().and_then(After::named).is_some_and(|after| after.covers(losses, true))
     });
     let name = &rehearsed.scenario.estate.cluster.name;
     let finding = findings.report(name, place_of_quorum(rehearsed), fact.to_owned());

@@ -117,7 +117,14 @@ fn compare_nodes(
 ) {
     let resource = &survey.resources[ssis].name;
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
-    for node in survey.resources[ssis].owners.iter().filter(|node| survey.nodes[**node].registry_known) {
+    let is_anothers = |node| {
+        survey.intended_version(ssis).is_some_and(|version| survey.has_entry_of_another(ssis, version, node))
+    };
+    for node in survey.resources[ssis]
+        .owners
+        .iter()
+        .filter(|node| survey.nodes[**node].registry_known && !is_anothers(**node))
+    {
         let name = &survey.nodes[*node].name;
         let (severity, help) = match (replicated, Some(*node) == owner) {
             (true, true) => (

@@ -141,15 +141,13 @@ fn judge<'f>(
 
 /// Judged only where the estate shows what is on the volume.
 fn is_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool {
-    let same_volume = |at: FileLocation| match kind {
-        PathKind::Disk(disk) => at == FileLocation::Disk(disk),
-        PathKind::Local => at == FileLocation::Local(node),
-        PathKind::Unc => at == FileLocation::Share,
-        PathKind::ClusterStorage | PathKind::Empty | PathKind::Relative => false,
+    let at = match kind {
+        PathKind::Disk(disk) => FileLocation::Disk(disk),
+        PathKind::Local => FileLocation::Local(node),
+        PathKind::Unc => FileLocation::Share,
+        PathKind::ClusterStorage | PathKind::Empty | PathKind::Relative => return false,
     };
-    let known = survey.files.iter().any(|file| same_volume(file.at))
-        || survey.folders.iter().any(|folder| same_volume(folder.at));
-    known && survey.file_at(path, node).is_none()
+    survey.lists_files(at) && !survey.may_exist(at, path) && survey.file_at(path, node).is_none()
 }
 
 /// Whether a value is the entry of some release, in either registry.

@@ -6,6 +6,7 @@ use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::server_names::{Host, server_name_means, split_server_name};
+use crate::survey::unknown::Table;
 use crate::survey::{ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -30,13 +31,22 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(ssis, SkipReason::NotApplicable, "it serves no SQL Server of the estate");
             continue;
         };
+        let names_it = |folder: &Folder| {
+            folder.location.as_ref().is_some_and(|name| survey.sql_named(&name.value) == Some(sql))
+        };
+        if survey
+            .borrowed_configuration(resource)
+            .is_some_and(|file| !file.folders(FolderKind::SqlServer).any(names_it))
+        {
+            findings.report(ssis, survey.resources[resource].name.place, format!("`{ssis}` is pointed at the file of another SSIS resource, which does not list its SQL Server")).help("give it its own configuration file on a disk of its role, and leave this one as it is");
+        }
         if survey.shared_configurations(resource).next().is_none() {
             findings.not_checked(ssis, SkipReason::Unknown, "its configuration file is not in the estate");
         }
         for file in survey.shared_configurations(resource) {
             check_file(survey, resource, sql, file, findings);
         }
-        let is_stated = survey.document.ssis.intended.server_name.0.is_some();
+        let is_stated = survey.stated_for(resource).is_some_and(|stated| stated.server_name.0.is_some());
         if !survey.shares_group(sql, resource) && !is_stated {
             say_what_is_taken(survey, resource, sql, findings);
         }
@@ -105,8 +115,9 @@ fn sees_name_of(survey: &Survey, ssis: usize, sql: usize) -> bool {
 /// Where SSIS runs outside the cluster, a name for "here" reaches only an instance of that node (`ssis:D-15`).
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     let servers = survey.sql_servers();
-    let Some((_, virtual_name, instance)) = servers.first() else { return };
-    let wanted = full_name(virtual_name, instance);
+    if servers.is_empty() {
+        return;
+    }
     for node in survey.ssis_nodes() {
         let Some(file) = survey.stand_alone_configuration(node) else { continue };
         for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
@@ -116,8 +127,14 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
                 Host::Node(other) => other,
                 _ => continue,
             };
+            let is_meant =
+                |of: &str| servers.len() == 1 || same_name(of, instance.as_deref().unwrap_or("MSSQLSERVER"));
+            let wanted =
+                servers.iter().find(|(.., of)| is_meant(of)).map(|(_, name, of)| full_name(name, of));
             let service = instance.map_or("MSSQLSERVER".to_owned(), |instance| format!("MSSQL${instance}"));
-            if survey.nodes[on].services.iter().any(|known| same_name(&known.name.value, &service)) {
+            if survey.is_unknown(Table::Node(on), "service")
+                || survey.nodes[on].services.iter().any(|known| same_name(&known.name.value, &service))
+            {
                 continue;
             }
             let there = &survey.nodes[on].name.value;
@@ -127,8 +144,8 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&file.name, name.place, message)
-                .help(format!("set `ServerName` to `{wanted}`, then restart the SSIS service"))
-                .suggest(Edit::element_text(name.place, &wanted));
+                .help(match &wanted { Some(wanted) => format!("set `ServerName` to `{wanted}`, then restart the SSIS service"),
+None => "list one folder for each instance, with its network name, then restart the SSIS service".to_owned() }).suggest(wanted.map(|wanted| Edit::element_text(name.place, &wanted)));
         }
     }
 }

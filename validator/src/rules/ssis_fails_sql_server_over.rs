@@ -27,14 +27,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let written = &survey.document.resource[ssis].value.restart_action;
-        let action = written.value().map(ToString::to_string);
-        let how = match action.as_deref() {
-            None => "by default",
-            Some(action) if action == "2" || action.eq_ignore_ascii_case("RestartNotify") => {
-                "with RestartAction 2"
-            }
-            Some(_) => continue,
-        };
+        let Some(how) = survey.why_it_fails_over(ssis) else { continue };
         let sql = &survey.resources[sql].name;
         let message = format!(
             "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",

@@ -22,6 +22,24 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
+        if survey
+            .borrowed_configuration(resource)
+            .is_some_and(|file| file.folders(FolderKind::FileSystem).next().is_some())
+        {
+            let name = &survey.resources[resource].name;
+            findings
+                .report(
+                    &name.value,
+                    name.place,
+                    format!(
+                        "`{}` is pointed at the file of another SSIS resource, and so at its package folder",
+                        name.value
+                    ),
+                )
+                .help(
+                    "give it its own configuration file on a disk of its role, and leave this one as it is",
+                );
+        }
         if survey.shared_configurations(resource).next().is_none() {
             let name = &survey.resources[resource].name.value;
             findings.not_checked(name, SkipReason::Unknown, "its configuration file is not in the estate");

@@ -18,9 +18,11 @@ use crate::source::files::resolve;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 
+const MOST_NODES_BEFORE_2012: usize = 16;
+
 impl Survey {
     /// Reads everything `document` points at. Wrong values and unknown names are reported to `reader`.
-    pub fn build(document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
+    pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
         let mut survey = Survey {
             windows: None,
@@ -42,6 +44,8 @@ impl Survey {
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             every_node: Owners::default(),
+            unknown: BTreeSet::new(),
+            listed: BTreeSet::new(),
             node_names: Names::default(),
             network_names: Names::default(),
             group_names: Names::default(),
@@ -50,6 +54,7 @@ impl Survey {
             document: EstateDocument::default(),
         };
         survey.versions(&document, reader);
+        survey.take_unknown(&mut document, reader);
         survey.take_nodes(&document, reader);
         survey.every_node = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
         survey.take_networks(&document, reader);
@@ -142,6 +147,15 @@ impl Survey {
             let message =
                 format!("the estate has {} nodes, but a cluster can have at most 64", document.node.len());
             reader.report("SYN003", "node", place, message).help("describe one cluster per estate");
+        }
+        if let Some(windows) = self.windows.filter(|windows| *windows < WindowsVersion::Ws2012)
+            && let Some(beyond) = document.node.get(MOST_NODES_BEFORE_2012)
+        {
+            let message =
+                format!("a cluster of Windows Server {windows} has at most {MOST_NODES_BEFORE_2012} nodes");
+            reader
+                .report("SYN011", "node", beyond.place, message)
+                .help("more need Windows Server 2012 or later; correct `windows-server`");
         }
         let mut numbers = BTreeSet::new();
         for (position, node) in document.node.iter().enumerate() {

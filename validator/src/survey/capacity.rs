@@ -13,8 +13,10 @@ fn units(document: &UnitsDocument) -> Units {
 
 /// What the resources on one node need.
 #[derive(Debug, Clone, Default)]
+#[deprecated = "use `callboard_sim::impact::overloads`"]
 pub struct Load(Vec<(usize, Units)>);
 
+#[allow(deprecated, reason = "the type stays")]
 impl Load {
     /// Adds what a resource needs.
     pub fn add(&mut self, resource: usize, units: Units) {

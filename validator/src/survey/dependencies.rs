@@ -6,6 +6,7 @@ use petgraph::algo::kosaraju_scc;
 use petgraph::graph::DiGraph;
 
 use super::Survey;
+use super::unknown::Table;
 use crate::document::values::Dependencies;
 use crate::source::{Located, Place};
 use crate::words::lists;
@@ -269,10 +270,12 @@ impl Survey {
             .collect()
     }
 
-    /// Whether what a resource depends on could be understood; CLU001 says where not.
+    /// Whether what a resource depends on was read and could be understood; CLU001 says where not.
     pub fn dependencies_are_known(&self, resource: usize) -> bool {
         let expression = &self.resources[resource].depends_on;
-        expression.error.is_none() && expression.providers().all(|provider| provider.resource.is_some())
+        !self.is_unknown(Table::Resource(resource), "depends-on")
+            && expression.error.is_none()
+            && expression.providers().all(|provider| provider.resource.is_some())
     }
 
     /// Whether `resource` cannot be online unless `provider` is, directly or through others: some part of its
@@ -290,7 +293,7 @@ impl Survey {
     }
 
     /// A resource and everything it depends on, each after its providers. A cycle is entered once.
-    fn providers_first(&self, resource: usize) -> Vec<usize> {
+    pub(crate) fn providers_first(&self, resource: usize) -> Vec<usize> {
         let providers =
             |of: usize| self.resources[of].depends_on.providers().filter_map(|provider| provider.resource);
         let mut seen = BTreeSet::from([resource]);

@@ -17,8 +17,9 @@ pub mod server_names;
 pub mod services;
 pub mod ssis;
 pub mod stores;
+pub(crate) mod unknown;
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -113,6 +114,10 @@ pub struct Survey {
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     every_node: Owners,
+    /// The keys that `unknown` lists.
+    pub(crate) unknown: BTreeSet<(unknown::Table, &'static str)>,
+    /// Where the estate lists files or folders, if only as an empty list.
+    listed: BTreeSet<files::FileLocation>,
     node_names: Names,
     pub(crate) network_names: Names,
     pub(crate) group_names: Names,
@@ -312,14 +317,14 @@ impl Survey {
             .collect()
     }
 
-    /// The group of a name.
+    /// The group of a name, which may begin with `role:`.
     pub fn group(&self, name: &str) -> Option<usize> {
-        self.group_names.get(name)
+        self.group_names.get(name).or_else(|| self.group_names.get(names::of_role(name)?))
     }
 
-    /// The resource of a name.
+    /// The resource of a name, which may begin with `resource:`.
     pub fn resource(&self, name: &str) -> Option<usize> {
-        self.resource_names.get(name)
+        self.resource_names.get(name).or_else(|| self.resource_names.get(names::of_resource(name)?))
     }
 
     /// The clients whose user is stated.

@@ -1,6 +1,7 @@
 //! Which group a resource is in, and which of the two documented choices that is.
 
 use super::Survey;
+use crate::document::values::Quantity;
 use crate::source::Place;
 
 /// The choice of a group for SSIS (`seed:011`, `seed:012`).
@@ -35,6 +36,15 @@ impl Survey {
     /// Whether two resources are in one group.
     pub fn shares_group(&self, a: usize, b: usize) -> bool {
         self.resources[a].group.is_some() && self.resources[a].group == self.resources[b].group
+    }
+
+    /// Why the failures of a resource fail its role over; `None` if they don't.
+    pub(crate) fn why_it_fails_over(&self, resource: usize) -> Option<&'static str> {
+        match self.document.resource[resource].value.restart_action.value().map(Quantity::to_string) {
+            None => Some("by default"),
+            Some(action) => (action == "2" || action.eq_ignore_ascii_case("RestartNotify"))
+                .then_some("with RestartAction 2"),
+        }
     }
 
     /// The name of a resource's group.

@@ -11,6 +11,7 @@ use super::registry::{CheckpointFacts, RegistryValue};
 use super::server_names::server_name_means;
 use super::{NodeFacts, Profile, ResourceType, Survey, profile_of, same_name};
 use crate::artefact::service_configuration::FolderKind;
+use crate::document::estate::IntendedDocument;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
@@ -146,13 +147,83 @@ impl Survey {
         is_name.then(|| stated.unwrap_or(&self.resources[resource].name.value).to_owned())
     }
 
+    /// `[ssis.intended]`, if it is about this resource. Of several, it is about the one that `[ssis]` names, else about those
+    /// in the role of its file, folder or server.
+    pub(crate) fn stated_for(&self, ssis: usize) -> Option<&IntendedDocument> {
+        let stated = &self.document.ssis;
+        if let Some(named) = stated.resource.text().and_then(|name| self.resource(name)) {
+            return (named == ssis).then_some(&stated.intended);
+        }
+        let roles = [
+            stated.group.text().and_then(|name| self.group(name)),
+            stated.intended.configuration_file.text().and_then(|path| self.role_of_path(path)),
+            stated.intended.store_path.text().and_then(|path| self.role_of_path(path)),
+            stated.intended.server_name.text().and_then(|name| self.resources[self.sql_named(name)?].group),
+        ];
+        let role =
+            roles.into_iter().find(|role| self.ssis.iter().any(|one| self.resources[*one].group == *role));
+        role.is_none_or(|role| role == self.resources[ssis].group).then_some(&stated.intended)
+    }
+
+    fn role_of_path(&self, path: &str) -> Option<usize> {
+        let PathKind::Disk(disk) = self.path_kind(path) else { return None };
+        self.resources[disk].group
+    }
+
+    /// Whether a path lies in another role that has its own SSIS resource.
+    fn lies_with_another(&self, ssis: usize, path: &str) -> bool {
+        self.ssis.iter().any(|other| {
+            !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_of_path(path)
+        })
+    }
+
+    /// The configuration of another role's SSIS resource, if the registry points this one at it.
+    pub(crate) fn borrowed_configuration(&self, ssis: usize) -> Option<&ConfigurationFile> {
+        let (node, path) =
+            self.configured_paths(ssis).into_iter().find(|(_, path)| self.lies_with_another(ssis, path))?;
+        self.file_at(&path, node)?.content.as_ref()
+    }
+
+    /// Whether the registry gives a file to another SSIS resource of the same role, and not to this one.
+    pub(crate) fn is_file_of_another(&self, ssis: usize, file: &FileFacts) -> bool {
+        let reads = |one: usize| {
+            self.configured_paths(one).iter().any(|(_, path)| paths::canonical(path) == file.canonical)
+        };
+        self.ssis_beside(ssis).any(reads) && !reads(ssis)
+    }
+
+    /// The other SSIS resources of the same role.
+    pub(crate) fn ssis_beside(&self, ssis: usize) -> impl Iterator<Item = usize> {
+        self.ssis.iter().copied().filter(move |other| *other != ssis && self.shares_group(*other, ssis))
+    }
+
+    /// Whether the entry on a node is that of another resource for the same service, which the checkpoint of this one replaces
+    /// when it comes there.
+    pub(crate) fn has_entry_of_another(&self, ssis: usize, version: SqlVersion, node: usize) -> bool {
+        let owner = self.resources[ssis].group.and_then(|group| self.groups[group].owner);
+        let key = version.literals().configuration_key;
+        self.ssis.len() > 1
+            && owner != Some(node)
+            && self.checkpoints_of(ssis).any(|checkpoint| keys::covers(&checkpoint.key.value, key))
+            && self.nodes[node]
+                .registry
+                .iter()
+                .any(|value| value.is(key, "") && self.lies_with_another(ssis, &value.data))
+    }
+
+    /// The SQL Server resource that answers to a server name.
+    pub(crate) fn sql_named(&self, written: &str) -> Option<usize> {
+        self.sql_servers()
+            .iter()
+            .find(|(_, name, instance)| server_name_means(written, name, instance))
+            .map(|(sql, ..)| *sql)
+    }
+
     /// The SQL Server whose msdb an SSIS resource should serve: its own group's, else the only one there is.
     pub fn sql_for(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
-        if let Some(intended) = self.document.ssis.intended.server_name.text() {
-            let named =
-                servers.iter().find(|(_, name, instance)| server_name_means(intended, name, instance));
-            return named.map(|(resource, ..)| *resource);
+        if let Some(intended) = self.stated_for(ssis).and_then(|stated| stated.server_name.text()) {
+            return self.sql_named(intended);
         }
         let own = servers.iter().find(|(sql, ..)| self.resources[*sql].group == self.resources[ssis].group);
         let only = if servers.len() == 1 { servers.first() } else { None };
@@ -161,14 +232,10 @@ impl Survey {
 
     /// The SQL Servers that the configuration of an SSIS resource names, in the order of the file.
     pub fn sql_named_for(&self, ssis: usize) -> Vec<usize> {
-        let servers = self.sql_servers();
         let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::SqlServer));
         let mut named: Vec<usize> = Vec::new();
         for server_name in folders.filter_map(|folder| folder.location.as_ref()) {
-            let meant = servers
-                .iter()
-                .find(|(_, name, instance)| server_name_means(&server_name.value, name, instance));
-            named.extend(meant.map(|(sql, ..)| *sql).filter(|sql| !named.contains(sql)));
+            named.extend(self.sql_named(&server_name.value).filter(|sql| !named.contains(sql)));
         }
         named
     }
@@ -191,7 +258,13 @@ impl Survey {
                 .map(|value| ConfigurationValue { node, value, named: false })
                 .or_else(|| find(&named).map(|value| ConfigurationValue { node, value, named: true }))
         };
-        self.resources[ssis].owners.iter().copied().filter_map(on_node).collect()
+        self.resources[ssis]
+            .owners
+            .iter()
+            .copied()
+            .filter(|node| !self.has_entry_of_another(ssis, version, *node))
+            .filter_map(on_node)
+            .collect()
     }
 
     /// Entries of a node that look like the one of `key` and are not: in the 32-bit registry, or of another release.
@@ -242,7 +315,9 @@ impl Survey {
             .configured_paths(ssis)
             .into_iter()
             .filter_map(|(node, path)| self.file_at(&path, node))
-            .filter(|file| !matches!(file.at, FileLocation::Local(_)))
+            .filter(|file| {
+                !matches!(file.at, FileLocation::Local(_)) && !self.lies_with_another(ssis, &file.path.value)
+            })
             .collect();
         let mut files = match named.is_empty() {
             false => named,
@@ -253,9 +328,11 @@ impl Survey {
         files
     }
 
-    fn is_configuration_on_own_disk(&self, ssis: usize, file: &FileFacts) -> bool {
+    pub(crate) fn is_configuration_on_own_disk(&self, ssis: usize, file: &FileFacts) -> bool {
         let own_disk = matches!(file.at, FileLocation::Disk(disk) if self.shares_group(disk, ssis));
-        own_disk && file.path.value.to_lowercase().ends_with(".ini.xml")
+        own_disk
+            && file.path.value.to_lowercase().ends_with(".ini.xml")
+            && !self.is_file_of_another(ssis, file)
     }
 
     /// Every path that some node's value or a checkpoint names, with the node on which it is meant.

@@ -69,7 +69,7 @@ impl Survey {
             .map(|folder| folder.path.value.as_str())
             .filter(|path| file_name(path).eq_ignore_ascii_case("Packages"));
         let only = found.next();
-        only.filter(|_| found.next().is_none())
+        only.filter(|_| found.next().is_none() && self.ssis_beside(ssis).next().is_none())
     }
 
     /// Whether the estate shows which folders a disk has: what is not listed then is not there.
@@ -97,7 +97,8 @@ impl Survey {
             }
             FileLocation::Local(_) | FileLocation::Share => false,
         };
-        let mut files = self.files.iter().filter(own_disk);
+        let mut files =
+            self.files.iter().filter(own_disk).filter(|file| !self.is_file_of_another(ssis, file));
         let only = files.next()?;
         files.next().is_none().then_some(only.path.value.as_str())
     }

@@ -64,3 +64,23 @@ pub fn computer(written: &str) -> &str {
 pub fn path(written: &str) -> &str {
     written.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(written)
 }
+
+/// The name behind `role:`, which tells a role from the resource of the same name.
+pub fn of_role(written: &str) -> Option<&str> {
+    after(written.trim_start(), "role:").or_else(|| after(written.trim_start(), "group:"))
+}
+
+/// The name behind `resource:`.
+pub fn of_resource(written: &str) -> Option<&str> {
+    after(written.trim_start(), "resource:")
+}
+
+/// Whether what is written means the role of this name.
+pub fn means_role(written: &str, role: &str) -> bool {
+    same_name(written, role) || of_role(written).is_some_and(|name| same_name(name, role))
+}
+
+/// Whether what is written means the resource of this name.
+pub fn means_resource(written: &str, resource: &str) -> bool {
+    same_name(written, resource) || of_resource(written).is_some_and(|name| same_name(name, resource))
+}

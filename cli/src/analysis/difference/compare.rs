@@ -54,9 +54,11 @@ impl Difference {
         let is_same = |a: &Resource, b: &Resource| {
             (&a.state, &a.effective) == (&b.state, &b.effective) && same_name(&a.node, &b.node)
         };
+        let is_alternative = |name: &String| a.alternatives.contains(name) || b.alternatives.contains(name);
         for ([name, _], (a, b)) in common(&a.resources, &b.resources).filter(|(_, (a, b))| !is_same(a, b)) {
             let change = Change { object: name.clone(), a: a.text(), b: b.text() };
             match (a.works(), b.works()) {
+                _ if is_alternative(name) => difference.changes.push(change),
                 (false, true) => difference.starts.push(change),
                 (true, false) => difference.stops.push(change),
                 _ => difference.changes.push(change),
@@ -66,6 +68,7 @@ impl Difference {
             difference.clients.push(Change { object: name.clone(), a: a.clone(), b: b.clone() });
         }
         difference.outages = outages(a, b);
+        difference.outages.retain(|outage| !is_alternative(&outage.object));
         difference
     }
 

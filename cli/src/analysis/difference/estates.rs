@@ -24,12 +24,21 @@ pub use after as course;
 
 /// Compares two estates after each fault that both can have.
 pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
+    compare_without(a, b, &[])
+}
+
+/// The same, without the resources of these names.
+pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Result<Comparison, TooMany> {
     let (faults_a, faults_b) = (faults(&a)?, faults(&b)?);
     let (mut a, mut b) = (idle(a), idle(b));
     let mut comparison = Comparison::of("estates");
     let mut undisturbed = None;
     for ([when, _], (fault, other)) in common(&faults_a, &faults_b) {
-        let ends = (after(&mut a, fault.as_ref()), after(&mut b, other.as_ref()));
+        let mut ends = (after(&mut a, fault.as_ref()), after(&mut b, other.as_ref()));
+        for name in left_out {
+            ends.0.resources.remove(name);
+            ends.1.resources.remove(name);
+        }
         comparison.compare(when, &ends.0, &ends.1);
         undisturbed = undisturbed.or_else(|| fault.is_none().then_some(ends));
     }
@@ -37,7 +46,7 @@ pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
     comparison.add_unmatched("", &faults_a, &faults_b);
     comparison.add_unmatched("resource ", &of_a.resources, &of_b.resources);
     comparison.add_unmatched("client ", &of_a.clients, &of_b.clients);
-    if common(&of_a.resources, &of_b.resources).next().is_none() {
+    if common(&of_a.resources, &of_b.resources).next().is_none() && left_out.is_empty() {
         comparison.compared = 0;
     }
     Ok(comparison)
@@ -82,7 +91,13 @@ fn of_run(estate: &Estate, run: &Run) -> EndState {
         };
         (resource.name.clone(), at_rest)
     });
-    let mut end = EndState { resources: resources.collect(), ..EndState::default() };
+    let alternatives = estate
+        .resources
+        .pairs()
+        .filter(|(id, _)| estate.is_alternative(*id))
+        .map(|(_, one)| one.name.clone())
+        .collect();
+    let mut end = EndState { resources: resources.collect(), alternatives, ..EndState::default() };
     for (id, client) in estate.clients.pairs() {
         for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "file-system")] {
             let request = Request { action: RequestAction::List, store, package: None };

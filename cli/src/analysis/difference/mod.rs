@@ -9,7 +9,7 @@ pub mod runs;
 
 pub(crate) use lasting::lasting_changes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 // Earlier name.
 #[deprecated(note = "renamed to `EndState`")]
@@ -26,6 +26,8 @@ pub struct EndState {
     pub outages: BTreeMap<String, Option<u64>>,
     /// The name of the scenario's file, without its folders.
     pub file: Option<String>,
+    /// The resources that clients don't miss, because others stand in for them: the address of each subnet.
+    pub alternatives: BTreeSet<String>,
 }
 
 /// A resource when the cluster is stable.
@@ -40,15 +42,17 @@ pub struct Resource {
 }
 
 impl Resource {
-    /// Online, and as intended where something is intended: green is not always right.
+    /// Online, and not with a wrong configuration: green is not always right.
     pub fn works(&self) -> bool {
-        self.state == "Online" && self.effective.as_deref().is_none_or(|found| found == "as-intended")
+        self.state == "Online"
+            && self.effective.as_deref().is_none_or(|found| matches!(found, "as-intended" | "unknown"))
     }
 
     /// As a report says it.
     pub fn text(&self) -> String {
         match self.effective.as_deref() {
             None | Some("as-intended") => format!("{}@{}", self.state, self.node),
+            Some("unknown") => format!("{}@{} (configuration unknown)", self.state, self.node),
             Some(wrong) => format!("{}@{} (wrong configuration: {wrong})", self.state, self.node),
         }
     }

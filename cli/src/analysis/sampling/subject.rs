@@ -5,7 +5,7 @@ use callboard_sim::model::ids::*;
 use callboard_sim::sample::watch::Availability;
 use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::words::lists;
-use callboard_validator::words::names::same_name;
+use callboard_validator::words::names::{means_resource, means_role};
 
 use crate::error::Error;
 
@@ -59,23 +59,24 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
 
 type Part = (String, Vec<ResourceId>);
 
-/// Every group but the core group that has anything to bring online.
+/// Every group but the core group that has anything to bring online. What is switched off counts only if everything is.
 fn roles(estate: &Estate) -> Vec<Part> {
-    let roles = estate.groups.iter().filter(|group| !group.core && !group.resources.is_empty());
-    roles.map(|group| (group.name.clone(), needed(estate, &group.resources))).collect()
+    let roles = estate.groups.pairs().filter(|(_, group)| !group.core && !group.resources.is_empty());
+    let (running, off): (Vec<Part>, Vec<Part>) = roles
+        .map(|(id, _)| role(estate, id))
+        .partition(|(_, needed)| needed.iter().any(|one| estate.resources[*one].starts_online));
+    if running.is_empty() { off } else { running }
 }
 
-/// Of the addresses of several subnets only one is online at a time: the name that depends on them stands for all.
-fn needed(estate: &Estate, resources: &[ResourceId]) -> Vec<ResourceId> {
-    resources.iter().copied().filter(|resource| !estate.is_alternative(*resource)).collect()
+fn role(estate: &Estate, role: GroupId) -> Part {
+    (estate.groups[role].name.clone(), estate.needed_in(role).collect())
 }
 
 fn part(estate: &Estate, name: &str) -> Result<Part, Error> {
-    let same = |other: &str| same_name(other, name);
-    if let Some(group) = estate.groups.iter().find(|group| same(&group.name)) {
-        return Ok((group.name.clone(), needed(estate, &group.resources)));
+    if let Some(group) = estate.groups.find(|group| means_role(name, &group.name)) {
+        return Ok(role(estate, group));
     }
-    if let Some(resource) = estate.resources.find(|resource| same(&resource.name)) {
+    if let Some(resource) = estate.resources.find(|resource| means_resource(name, &resource.name)) {
         return Ok((estate.resources[resource].name.clone(), vec![resource]));
     }
     let names = estate.groups.iter().map(|group| group.name.as_str());

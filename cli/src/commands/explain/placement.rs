@@ -1,7 +1,7 @@
 //! `explain placement`.
 
 use callboard_sim::world::MoveCause;
-use callboard_validator::survey::same_name;
+use callboard_validator::words::names::{means_resource, means_role};
 use clap::ValueEnum;
 
 use super::moment::{self, Moment, unknown};
@@ -60,8 +60,8 @@ impl From<Cause> for MoveCause {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let moment = Moment::of(&args.of, io)?;
     let (estate, name) = (moment.estate(), &args.of.name);
-    let by_resource = || estate.resources.iter().find(|resource| same_name(&resource.name, name));
-    let group = estate.groups.find(|group| same_name(&group.name, name));
+    let by_resource = || estate.resources.iter().find(|resource| means_resource(name, &resource.name));
+    let group = estate.groups.find(|group| means_role(name, &group.name));
     let Some(group) = group.or_else(|| by_resource().map(|resource| resource.group)) else {
         let groups = estate.groups.iter().map(|group| group.name.as_str());
         let known = groups.chain(estate.resources.iter().map(|resource| resource.name.as_str()));

@@ -2,7 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
-use callboard_validator::survey::same_name;
+use callboard_validator::words::names::{means_resource, means_role, same_name};
 
 use super::moment::{self, Moment, unknown};
 use crate::answer;
@@ -33,8 +33,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let moment = Moment::of(&args.of, io)?;
     let (estate, name) = (moment.estate(), &args.of.name);
     let all = named(estate);
-    let subjects: Vec<Subject> =
-        all.iter().filter(|(known, _)| same_name(known, name)).map(|(_, subject)| *subject).collect();
+    let is_meant = |(known, subject): &&(&str, Subject)| match subject {
+        Subject::Node(_) => same_name(name, known),
+        Subject::Group(_) => means_role(name, known),
+        Subject::Resource(_) => means_resource(name, known),
+    };
+    let subjects: Vec<Subject> = all.iter().filter(is_meant).map(|(_, subject)| *subject).collect();
     if subjects.is_empty() {
         return Err(unknown("node, role or resource", name, all.iter().map(|(known, _)| *known)));
     }

@@ -61,6 +61,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1254",
         title: "a role exceeded its failover threshold and stays failed",
+        texts: &["has exceeded its failover threshold"],
         codes: &[cluster(1254), cluster(1634)],
         cause: "The role failed too often within FailoverPeriod (6 hours by default), so the cluster no longer fails it over. The default threshold is the number of nodes minus one. Event 1634 is the same, logged as information.",
         rules: &["CLU005", "CLU004", "SSIS023"],

@@ -8,6 +8,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1135",
         title: "a node was removed from cluster membership",
+        texts: &["was removed from the active failover cluster membership"],
         codes: &[cluster(1135)],
         cause: "The other nodes lost contact with it. It crashed, froze or lost its network, or its Cluster service stopped. Its roles fail over if the remaining nodes have quorum.",
         rules: &["CLU003", "CLU007"],
@@ -23,6 +24,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1006",
         title: "the Cluster service stopped because it could not reach every other node",
+        texts: &["halted due to incomplete connectivity with other cluster nodes"],
         codes: &[cluster(1006)],
         cause: "All members must reach each other. If some cannot, the cluster removes nodes until the rest can, and it removed this one.",
         rules: &["CLU007"],
@@ -83,6 +85,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1653",
         title: "a node cannot reach any other node",
+        texts: &["failed to join the cluster because it could not communicate over the network"],
         codes: &[cluster(1653)],
         cause: "The node could not join the cluster, because no other node answered on any network.",
         rules: &["CLU007"],
@@ -97,6 +100,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1553",
         title: "a node has no network connection",
+        texts: &["cluster node has no network connectivity"],
         codes: &[cluster(1553), cluster(1554)],
         cause: "All its network adapters are down or have no address. With 1553 the node cannot join. With 1554 it lost them while running, and its Cluster service stops.",
         rules: &["CLU003"],
@@ -111,6 +115,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1672",
         title: "a node is quarantined",
+        texts: &["has been quarantined"],
         codes: &[cluster(1672), cluster(1675), cluster(1676)],
         cause: "By default, a node that leaves the cluster three times in an hour cannot join for 2 hours (Windows Server 2016 and later). The other nodes log 1672, and the node itself 1676. Event 1675 is a refused join.",
         rules: &["CLU003"],

@@ -2,7 +2,7 @@
 
 use callboard_validator::finding::Grade::Documented;
 
-use super::{Entry, blocks, cluster};
+use super::{Code, Entry, blocks, cluster};
 
 pub(super) const ENTRIES: &[Entry] = &[
     Entry {
@@ -21,6 +21,10 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1126",
         title: "a network interface of a node is unreachable or has failed",
+        texts: &[
+            "is unreachable by at least one other cluster node",
+            "Cluster network interface %1 on network %2 failed",
+        ],
         codes: &[cluster(1126), cluster(1127)],
         cause: "With 1126, at least one other node cannot reach the interface. With 1127, the interface itself failed, and clustered IP addresses on it fail too. The node stays a member while another cluster network works.",
         rules: &["CLU003"],
@@ -43,6 +47,10 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1129",
         title: "a cluster network is partitioned or down",
+        texts: &[
+            "Cluster network %1 is partitioned",
+            "None of the available nodes can communicate using this network",
+        ],
         codes: &[cluster(1129), cluster(1130)],
         cause: "With 1129, some nodes cannot reach each other on this network. With 1130, none can. Without a second cluster network, nodes that lack quorum stop.",
         rules: &["CLU007"],
@@ -87,6 +95,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1045",
         title: "an IP address has no matching network interface on the node",
+        texts: &["No matching network interface found for resource"],
         codes: &[cluster(1045)],
         cause: "Warning: no adapter of this node is in the subnet of the address. In a multi-subnet cluster, this is normal for the address of the other subnet.",
         rules: &["CLU003"],
@@ -101,6 +110,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1049",
         title: "an IP address is already in use",
+        texts: &["cannot be brought online because a duplicate IP address"],
         codes: &[cluster(1049)],
         cause: "Another computer has the same address, so the resource cannot come online.",
         fix: "Find that computer and free the address, or give the resource another one.",
@@ -115,6 +125,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1077",
         title: "the health check of an IP address failed",
+        texts: &["Health check for IP interface %1 failed"],
         codes: &[cluster(1077)],
         cause: "The adapter or its network failed. The cluster restarts the address, and may fail over its role.",
         rules: &["CLU004"],
@@ -124,6 +135,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1223",
         title: "an IP address has no cluster network that clients can use",
+        texts: &["is not configured to allow client access"],
         codes: &[cluster(1223), cluster(1360)],
         cause: "With 1223, the network does not allow client access. With 1360, no cluster network matches the Network or Address property of the resource.",
         fix: "For 1223, allow clients on that network. For 1360, correct the network, address or mask of the resource. Then bring the role online.",
@@ -141,6 +153,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1196",
         title: "a network name could not be registered in DNS",
+        texts: &["failed registration of one or more associated DNS", "failed to register DNS name"],
         codes: &[cluster(1196), cluster(1119)],
         cause: "The DNS server is unreachable or refused the update. The name normally stays Online, but clients may get an old address or none. 1196 is logged as an error, and 1119 as a warning.",
         fix: "Check the DNS servers of the adapter, and that the cluster's computer objects can update the record. Then register the name again.",
@@ -155,6 +168,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1211",
         title: "a network name found no writable domain controller",
+        texts: &["Attempt to locate a writeable domain controller"],
         codes: &[cluster(1211), cluster(1212)],
         cause: "The cluster must create or update the computer object of the name. The name stays offline, and so does everything that depends on it.",
         fix: "Make a writable domain controller reachable from this node. Then bring the role online.",
@@ -168,7 +182,11 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1193",
         title: "the cluster could not create the computer object of a network name",
-        codes: &[cluster(1193), cluster(1194)],
+        texts: &[
+            "failed to create its associated computer object",
+            "The WSFC cluster could not bring the Network Name resource with DNS name",
+        ],
+        codes: &[cluster(1193), cluster(1194), Code::Sql(19471)],
         cause: "Usually the cluster name object (CNO) lacks permission in its organizational unit. The object may also exist already, or the quota for computer objects may be reached.",
         fix: "Grant the CNO the permission Create Computer Objects there. Or create the object yourself, disable it, and grant the CNO Full Control on it. Then bring the name online.",
         ..Entry::of(Documented, &["wsfc:W-NN-01"])

@@ -8,6 +8,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1177",
         title: "the Cluster service stopped because quorum was lost",
+        texts: &["is shutting down because quorum was lost"],
         codes: &[cluster(1177)],
         cause: "This node and those that it can reach no longer have a majority of the votes. All roles on them go offline. The node rejoins by itself when it can reach a majority again.",
         rules: &["CLU007", "CLU009"],
@@ -40,6 +41,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1561",
         title: "the node's copy of the cluster database is out of date",
+        texts: &["does not have the latest copy of cluster configuration data"],
         codes: &[cluster(1561)],
         cause: "The cluster changed while this node was not a member. A file share or cloud witness has no copy of the database, so this node cannot form the cluster.",
         rules: &["CLU007"],
@@ -54,6 +56,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1573",
         title: "the node could not form a cluster because the witness is unreachable",
+        texts: &["failed to form a cluster. This was because the witness was not accessible"],
         codes: &[cluster(1573)],
         cause: "The node needs the vote of the witness for a majority.",
         rules: &["CLU007", "CLU017"],
@@ -68,6 +71,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 5398",
         title: "the cluster did not start: not enough votes",
+        texts: &["latest copy of cluster configuration data was not available"],
         codes: &[cluster(5398)],
         cause: "The running nodes lack the latest cluster configuration, and a majority of the votes that counted when the cluster stopped. The event lists the nodes with votes.",
         rules: &["CLU007"],
@@ -97,6 +101,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1557",
         title: "the witness could not be updated",
+        texts: &["failed to update the cluster configuration data on the witness resource"],
         codes: &[cluster(1557)],
         cause: "The cluster could not write its configuration data to the witness. The witness's vote may be missing at the next failure.",
         rules: &["CLU007", "CLU017"],
@@ -111,6 +116,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1558",
         title: "the witness is failing over to another node",
+        texts: &["detected a problem with the witness resource"],
         codes: &[cluster(1558)],
         cause: "Warning: the cluster found a problem with the witness, and tries it from another node. The cluster keeps running if it has quorum without the witness.",
         rules: &["CLU007"],
@@ -139,6 +145,11 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1562",
         title: "the file share witness failed",
+        texts: &[
+            "witness resource %1 failed a periodic health check on file share",
+            "failed to arbitrate for the file share",
+            "File share witness resource %1 failed to come online",
+        ],
         codes: &[cluster(1562), cluster(1563), cluster(1564)],
         cause: "The share failed a health check (1562), did not come online (1563) or failed arbitration (1564). The cluster keeps running if it has quorum without it, but the next failure may stop it. By default it tries the share again every 15 minutes.",
         rules: &["CLU007", "CLU017"],

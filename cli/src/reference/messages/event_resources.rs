@@ -8,6 +8,10 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1069",
         title: "a resource failed",
+        texts: &[
+            "Cluster resource %1 in clustered role %2 failed",
+            "Cluster resource %1 in clustered service or application %2 failed",
+        ],
         codes: &[cluster(1069)],
         cause: "The resource in the event failed a health check, or did not come online. Depending on its policies, the cluster restarts it, fails over its role, or leaves it Failed.",
         rules: &["CLU004", "CLU005"],
@@ -33,6 +37,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1040",
         title: "a generic service was not found on the node",
+        texts: &["could not be brought online %1 during an attempt to open the service"],
         codes: &[cluster(1040)],
         cause: "The service is not installed on this node, or ServiceName of the resource is wrong. It may be the display name, or the name of another release.",
         rules: &["SSIS009", "SSIS002", "SSIS005", "SSIS004", "CLU021"],
@@ -50,6 +55,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1041",
         title: "a generic service could not be started",
+        texts: &["could not be brought online %1 during an attempt to start the service"],
         codes: &[cluster(1041)],
         cause: "The service is installed, but did not start. It may be disabled, or have a wrong password or invalid startup parameters.",
         rules: &["SSIS023", "SSIS035", "SSIS036"],
@@ -80,6 +86,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1024",
         title: "a registry checkpoint could not be restored on this node",
+        texts: &["The registry checkpoint for cluster resource %1 could not be restored"],
         codes: &[cluster(1024)],
         cause: "Usually another program has the registry key open. The resource still starts with the node's own values, so SSIS may load the wrong configuration file.",
         rules: &["SSIS018", "SSIS010"],
@@ -111,6 +118,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1034",
         title: "a clustered disk is missing",
+        texts: &["because the associated disk could not be found"],
         codes: &[cluster(1034)],
         cause: "This node cannot see the disk, or the disk was replaced or restored. Everything that depends on it stays offline.",
         rules: &["SSIS007", "SSIS012", "CLU003"],
@@ -157,6 +165,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1038",
         title: "the node lost its reservation of a disk",
+        texts: &["Ownership of cluster disk %1 has been unexpectedly lost"],
         codes: &[cluster(1038)],
         cause: "The node lost its path to the disk, or another computer took the reservation. The disk resource fails.",
         fix: "Check the storage paths. Check that no other cluster or backup server has access to this LUN.",
@@ -213,6 +222,11 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1146",
         title: "a resource host process (RHS) ended and is restarted",
+        texts: &[
+            "Resource Hosting Subsystem (RHS) process was terminated",
+            "Resource Hosting Subsystem (RHS) stopped unexpectedly",
+            "resource host subsystem (RHS) stopped unexpectedly",
+        ],
         codes: &[cluster(1146)],
         cause: "The process crashed, or the cluster ended it because a resource hung (event 1230). Every resource in that process fails with it.",
         rules: &["CLU004"],
@@ -230,6 +244,10 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 1230",
         title: "a resource or a resource type did not respond in time",
+        texts: &[
+            "A component on the server did not respond in a timely fashion",
+            "either crashed or deadlocked",
+        ],
         codes: &[cluster(1230), cluster(1265)],
         cause: "A resource (1230) or a resource type (1265) exceeded DeadlockTimeout, 5 minutes by default. The cluster ends its host process, and every resource in that process fails (1146).",
         rules: &["CLU004"],

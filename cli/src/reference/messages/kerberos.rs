@@ -144,7 +144,12 @@ pub(super) const ENTRIES: &[Entry] = &[
         id: "KRB_AP_ERR_MODIFIED",
         title: "the service cannot decrypt the ticket, usually because its SPN belongs to another account",
         texts: &["Cannot generate SSPI context", "The target principal name is incorrect"],
-        codes: &[Code::Name("KRB_AP_ERR_MODIFIED"), Code::Kerberos(41), Code::Event(KERBEROS, 4)],
+        codes: &[
+            Code::Hresult(0x8009_0322),
+            Code::Name("KRB_AP_ERR_MODIFIED"),
+            Code::Kerberos(41),
+            Code::Event(KERBEROS, 4),
+        ],
         cause: "The ticket was issued for another account than the one that runs the service. A DNS record that points to the wrong computer, or a password that just changed, has the same effect. Windows does not fall back to NTLM.",
         rules: &["DEL001"],
         fix: "Compare the service account with the account that has the SPN. If they differ, move the SPN. For a failover cluster instance, the SPN contains the network name.",

@@ -1,5 +1,6 @@
 //! Error codes of Windows and the cluster API.
 
+use callboard_validator::finding::Grade;
 use callboard_validator::finding::Grade::Documented;
 
 use super::{Code, Entry, blocks};
@@ -62,5 +63,25 @@ pub(super) const ENTRIES: &[Entry] = &[
             ]
         },
         ..Entry::of(Documented, &["wsfc:W-NODE-12"])
+    },
+    Entry {
+        id: "validation: storage",
+        title: "cluster validation refuses a disk",
+        texts: &[
+            "does not support Persistent Reservations",
+            "does not support SCSI-3 Persistent Reservations",
+            "Disk bus type does not support clustering",
+        ],
+        cause: "The cluster owns a disk through a SCSI-3 reservation. The storage, its driver, the kind of connection or the virtual machine does not pass reservations on.",
+        fix: "Use Fibre Channel, iSCSI or SAS, with reservations enabled and the maker's driver. In Azure, choose a machine size with premium storage.",
+        ..Entry::of(Grade::Derived, &["wsfc:W-DISK-01"])
+    },
+    Entry {
+        id: "validation: rights",
+        title: "cluster validation cannot administer a node",
+        texts: &["You do not have administrative privileges on the server"],
+        cause: "Your account is not an administrator there, or the node was not restarted after it joined the domain.",
+        fix: "Use a domain account in the local Administrators group of every node, and restart a node that has just joined.",
+        ..Entry::of(Grade::Secondary, &["wsfc:W-NODE-03"])
     },
 ];

@@ -15,9 +15,9 @@ pub(super) const ENTRIES: &[Entry] = &[
             "Login failed for user '(null)'. Not associated with a trusted SQL Server connection",
         ],
         codes: &[Code::Sql(18456)],
-        cause: "A service between the user and SQL Server could not pass on the user's credentials. With SSIS, this happens from a client computer when SSIS and SQL Server are in different roles or on different servers.",
+        cause: "A service between the user and SQL Server (report server, linked server, web site, remoting, SSIS) could not pass on the user's credentials. With SSIS, this happens from a client computer when SSIS and SQL Server are in different roles or on different servers.",
         rules: &["DEL001", "SSIS003", "DEL002"],
-        fix: "For now, run Management Studio on the node that owns SSIS. To fix it permanently, put SSIS in the role of SQL Server, or use an SSIS service on the client computer. Microsoft does not support delegation for SSIS.",
+        fix: "Register the SPN of that service and let its account delegate to SQL Server, or store credentials in it. Microsoft does not support delegation for SSIS: run Management Studio on the node that owns SSIS, or put SSIS in the role of SQL Server.",
         powershell: blocks! {
             "To see the roles and owner nodes", on "any node": [
                 "Get-ClusterResource | Format-Table Name, ResourceType, OwnerGroup, OwnerNode",
@@ -41,7 +41,7 @@ pub(super) const ENTRIES: &[Entry] = &[
             "Named Pipes Provider: Could not open a connection to SQL Server [2]. (MsDtsSvr).",
         ],
         codes: &[Code::Win32(2)],
-        cause: "SQL Server is offline, or ServerName is wrong. A dot or a node name does not reach a failover cluster instance. After event 272 or 273, SSIS uses the default, which is a dot.",
+        cause: "SQL Server is offline, or ServerName is wrong. A dot or a node name does not reach a failover cluster instance. After event 272 or 273, SSIS uses the default, which is a dot. If another program times out only now and then, its listener may have an offline address in a second subnet: see `callboard explain MultiSubnetFailover`.",
         rules: &["SSIS015", "SSIS017", "SSIS021", "SSIS006", "SSIS013"],
         fix: "Check that SQL Server is online. In the configuration file, set ServerName to its network name, or to NAME\\INSTANCE for a named instance. Then restart the SSIS resource.",
         powershell: blocks! {
@@ -55,6 +55,20 @@ pub(super) const ENTRIES: &[Entry] = &[
             ]
         },
         ..Entry::of(Documented, &["ssis:M-2", "ssis:S-15", "ssis:D-15", "delegation:10"])
+    },
+    Entry {
+        id: "multi-subnet timeout",
+        title: "some connections to a listener with addresses in several subnets time out",
+        texts: &["Connection Timeout Expired"],
+        codes: &[Code::Name("MultiSubnetFailover"), Code::Name("RegisterAllProvidersIP")],
+        cause: "DNS holds every address of the name, and only one is online. A program that tries them in turn waits for an offline one.",
+        fix: "Set MultiSubnetFailover=True in the connection string. Otherwise set RegisterAllProvidersIP to 0 and lower HostRecordTTL, then restart the whole role.",
+        powershell: blocks! {
+            "To see both settings", on "any node": [
+                "Get-ClusterResource -Name 'SQLV1' | Get-ClusterParameter -Name RegisterAllProvidersIP, HostRecordTTL",
+            ]
+        },
+        ..Entry::of(Derived, &["wsfc:W-DEP-06"])
     },
     Entry {
         id: "delegation:D-43",

@@ -47,7 +47,10 @@ fn has_reached(estate: &Estate, world: &World, set: &GroupSet) -> bool {
             matches!(world.resources[*resource].state, ResourceState::Online | ResourceState::OnlinePending)
         };
         match set.startup_setting {
-            StartupSetting::Online => world.group_state(estate, **group) == GroupState::Online,
+            StartupSetting::Online => match world.group_state(estate, **group) {
+                GroupState::PartialOnline => estate.needed_in(**group).all(|one| world.serving(estate, one)),
+                state => state == GroupState::Online,
+            },
             StartupSetting::Delay => estate.groups[**group].resources.iter().any(begun),
         }
     };

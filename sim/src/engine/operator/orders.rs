@@ -139,6 +139,17 @@ pub(crate) fn offline_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.resources[resource].state == ResourceState::Offline {
         return; // It succeeds, and keeps the resource offline from now on.
     }
+    stop(cx, resource);
+}
+
+/// Its dependents come back with it, except an availability group, which stays in the Resolving state until somebody starts
+/// it (github.com/MicrosoftDocs/sql-docs/issues/4577).
+fn stop(cx: &mut StepContext<'_>, resource: ResourceId) {
+    for dependent in offline::goes_down_with(cx, resource).into_iter().skip(1) {
+        if cx.estate.resources[dependent].is_availability_group() {
+            cx.world.resources[dependent].wanted = false;
+        }
+    }
     offline::take_offline(cx, resource, Reason::OperatorOffline);
 }
 
@@ -172,7 +183,7 @@ pub(crate) fn restart(cx: &mut StepContext<'_>, resource: ResourceId) {
         ResourceState::Offline | ResourceState::Failed => online_resource(cx, resource),
         _ => {
             cx.world.resources[resource].wanted = true;
-            offline::take_offline(cx, resource, Reason::OperatorOffline);
+            stop(cx, resource);
         }
     }
 }

@@ -30,6 +30,14 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
     };
     cx.record(member, RecordKind::PropertySet { object, property, value }, reason);
     on_changed(cx, before);
+    // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they run, and don't start
+    // it again (github.com/dataplat/dbatools/issues/7885).
+    if let Settable::Resource(resource) = setting.of
+        && setting.property == "service-account"
+        && after.resources[resource].sql_health().is_some()
+    {
+        super::orders::offline_resource(cx, resource);
+    }
 }
 
 /// Why a property cannot get this value now.

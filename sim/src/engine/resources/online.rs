@@ -144,9 +144,19 @@ fn address_allowed(cx: &StepContext<'_>, network: NetworkId, owner: NodeId) -> R
     match &cluster.networks[network] {
         info if info.role != NetworkRole::ClusterAndClient => Err(Reason::NetworkNotForClients),
         info if !info.nodes.contains(owner) => Err(Reason::NoInterface),
-        _ if cx.world.networks[network].failed.contains(owner) => Err(Reason::InterfaceFailed),
+        _ if cx.world.networks[network].failed.contains(owner) && !regroups_alone(cx, owner) => {
+            Err(Reason::InterfaceFailed)
+        }
         _ => Ok(()),
     }
+}
+
+/// A node that has just lost its last adapter has no agreed state of its interfaces yet. Its Online call takes its time, and
+/// fails only if the adapter is still missing at the end (assumed).
+fn regroups_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
+    let mut own = cx.estate.cluster.networks.pairs().filter(|(_, network)| network.nodes.contains(node));
+    own.all(|(network, _)| cx.world.networks[network].failed.contains(node))
+        && cx.world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)))
 }
 
 /// An address whose network its node is not in stays offline where every dependent has an alternative

@@ -20,6 +20,16 @@ impl Survey {
         for share in &document.share {
             self.take_files_at(FileLocation::Share, &share.value.file, &share.value.folder, reader);
         }
+        let disks = document.resource.iter().zip(0..).map(|(disk, at)| (disk.place, FileLocation::Disk(at)));
+        let shares = document.share.iter().map(|share| (share.place, FileLocation::Share));
+        let said = disks
+            .chain(shares)
+            .filter(|(place, _)| reader.tables_with_files.contains(place))
+            .map(|(_, at)| at);
+        self.listed = said
+            .chain(self.files.iter().map(|file| file.at))
+            .chain(self.folders.iter().map(|folder| folder.at))
+            .collect();
     }
 
     fn take_files_at(

@@ -244,16 +244,11 @@ impl<'a> LineReader<'a, '_> {
 
     fn online_or_offline(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
         let online = verb == Verb::Online;
-        match (self.survey.resource(target.value), self.survey.group(target.value)) {
-            (Some(_), Some(_)) => {
-                let message = format!("`{}` is the name of both a role and a resource", target.value);
-                self.wrong(target.place, message).help("rename one of them");
-                None
-            }
-            (None, Some(group)) if online => Some(Step::OnlineGroup(group)),
-            (None, Some(group)) => Some(Step::OfflineGroup(group)),
-            (_, None) if online => self.resource(target).map(Step::OnlineResource),
-            (_, None) => self.resource(target).map(Step::OfflineResource),
+        match self.survey.group(target.value) {
+            Some(group) if online => Some(Step::OnlineGroup(group)),
+            Some(group) => Some(Step::OfflineGroup(group)),
+            None if online => self.resource(target).map(Step::OnlineResource),
+            None => self.resource(target).map(Step::OfflineResource),
         }
     }
 

@@ -4,6 +4,7 @@ use super::{LineReader, Step};
 use crate::reader::names::unknown_name;
 use crate::source::Located;
 use crate::survey::same_name;
+use crate::survey::unknown::Table;
 use crate::syntax::tree::{Node, Tree};
 
 /// A property that gets another value.
@@ -30,7 +31,8 @@ pub enum Settable {
 }
 
 /// Keys of an estate that are not properties of a running cluster: names, what a thing is made of, how it starts.
-const NO_SETTINGS: [(&str, &str); 17] = [
+const NO_SETTINGS: [(&str, &str); 18] = [
+    ("unknown", "set the key itself"),
     ("name", "names cannot change during a simulation"),
     ("type", "the type of a resource cannot change"),
     ("group", "a resource cannot change its role during a simulation"),
@@ -52,6 +54,19 @@ const NO_SETTINGS: [(&str, &str); 17] = [
 
 /// Cluster-wide keys that an estate keeps under `[quorum]`.
 const QUORUM: [&str; 3] = ["quorum-type", "quorum-resource", "arbitration-delay"];
+
+impl Settable {
+    fn has(self, property: &str) -> bool {
+        let table = match self {
+            Settable::Cluster if QUORUM.contains(&property) => Table::Quorum,
+            Settable::Cluster => Table::Cluster,
+            Settable::Node(node) => Table::Node(node),
+            Settable::Group(group) => Table::Group(group),
+            Settable::Resource(resource) => Table::Resource(resource),
+        };
+        table.keys().contains(&property)
+    }
+}
 
 impl Setting {
     /// Puts the value where an estate states it.
@@ -99,27 +114,24 @@ impl LineReader<'_, '_> {
         let is_cluster =
             same_name(target.value, "cluster") || own_name.is_some_and(|name| same_name(name, target.value));
         let found: Vec<Settable> = [
+            self.survey.group(target.value).map(Settable::Group),
             is_cluster.then_some(Settable::Cluster),
             self.survey.node(target.value).map(Settable::Node),
-            self.survey.group(target.value).map(Settable::Group),
             self.survey.resource(target.value).map(Settable::Resource),
         ]
         .into_iter()
         .flatten()
         .collect();
-        match *found {
-            [one] => Some(one),
-            [] => {
+        // Of several with one name: the one that has the property, the role first.
+        let property = self.line.value.property.text().unwrap_or_default();
+        match found.iter().find(|one| one.has(property)).or(found.first()) {
+            Some(one) => Some(*one),
+            None => {
                 let nodes = self.survey.nodes.iter().map(|node| node.name.value.as_str());
                 let groups = self.survey.groups.iter().map(|group| group.name.value.as_str());
                 let resources = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
                 let names = nodes.chain(groups).chain(resources).chain(own_name).chain(["cluster"]);
                 unknown_name(self.reader, "node, role or resource", target, names);
-                None
-            }
-            _ => {
-                let message = format!("more than one object is named `{}`", target.value);
-                self.wrong(target.place, message).help("rename one of them");
                 None
             }
         }

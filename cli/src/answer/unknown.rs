@@ -1,0 +1,157 @@
+//! The facts that an answer needs and the estate doesn't state, each with the way to find it out.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::impact::RoleImpact;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::object::Object;
+use callboard_sim::model::unknown::UnknownFact;
+use callboard_sim::ssis::Gap;
+use callboard_sim::telling::object_name;
+use callboard_sim::world::Machine;
+
+use super::impact::{Harm, Simulated};
+use super::wording::{node, resource};
+use crate::output::answer::AnswerV1;
+use crate::text::phrases::{list, name};
+
+/// The keys on which it depends whether the cluster keeps running.
+const OF_QUORUM: [&str; 6] =
+    ["quorum", "quorum-type", "quorum-resource", "dynamic-quorum", "node-weight", "node"];
+/// The keys that matter only through the configuration of SSIS or to its clients, where they have their own lines.
+const OF_SSIS: [&str; 7] = ["checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
+
+/// What an answer owes to a fact.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Weight {
+    /// Whether roles work at the end.
+    Verdict,
+    /// A time or a node.
+    Detail,
+}
+
+pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> String {
+    let to_do = match gap {
+        Gap::File(file) => {
+            format!("add a copy of {} to the estate as `file`", name(&estate.files[file].path))
+        }
+        Gap::Registry(of) => format!("add the registry export of {} as `registry`", node(estate, of)),
+        Gap::Checkpoints => "add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`".to_owned(),
+    };
+    format!("which configuration {} reads; {to_do}", resource(estate, service))
+}
+
+/// For an answer about the whole estate.
+pub(super) fn add_all(answer: &mut AnswerV1, estate: &Estate) {
+    let decides = |key| OF_QUORUM.contains(&key) || ["possible-owners", "depends-on"].contains(&key);
+    add(answer, estate, &|fact| Some(if decides(fact.key) { Weight::Verdict } else { Weight::Detail }));
+}
+
+/// For a run: the facts of what it touches.
+pub(super) fn add_needed(of: &Simulated<'_>, roles: &[RoleImpact], answer: &mut AnswerV1, harm: &mut Harm) {
+    let estate = of.estate();
+    if estate.unknown.is_empty() {
+        return;
+    }
+    let owners: BTreeMap<_, Vec<_>> =
+        roles.iter().map(|hit| (hit.role, of.new_owners(hit.role).collect())).collect();
+    let targets = || of.steps.iter().map(|(_, action)| action.target().0);
+    let is_about_members =
+        targets().any(|target| matches!(target, Object::Cluster | Object::Node(_) | Object::Network(_)));
+    let weigh = |fact: &UnknownFact| {
+        let decides = match (fact.role(estate), fact.of) {
+            (Some(role), _) => {
+                let is_struck = targets().any(
+                    |target| matches!(target, Object::Resource(one) if estate.resources[one].group == role),
+                );
+                let moves =
+                    owners.get(&role).map(|owners| !owners.is_empty()).or(is_struck.then_some(false))?;
+                match fact.key {
+                    "possible-owners" => moves.then_some(true)?,
+                    "network" | "owner-node" => moves,
+                    "depends-on" | "restart-action" | "restart-threshold" | "failover-threshold" => is_struck,
+                    _ => false,
+                }
+            }
+            (None, Object::Node(node)) if fact.key == "service" => {
+                let mut arrivals = owners
+                    .iter()
+                    .filter(|(_, owners)| owners.contains(&node))
+                    .flat_map(|(role, _)| &estate.groups[*role].resources);
+                arrivals.any(|one| estate.service_of(*one, node).is_some()).then_some(true)?
+            }
+            _ => is_about_members
+                .then_some(OF_QUORUM.contains(&fact.key) || ["group", "resource"].contains(&fact.key))?,
+        };
+        Some(if decides { Weight::Verdict } else { Weight::Detail })
+    };
+    if add(answer, estate, &weigh) == Some(Weight::Verdict) {
+        harm.unknown = true;
+        answer.sentences.push("The outcome depends on facts that the estate lacks.".to_owned());
+    }
+    // A witness that nobody has read may well keep the cluster running.
+    let world = &of.run.last;
+    if world.working_members().is_empty()
+        && world.nodes.iter().any(|node| node.machine == Machine::On)
+        && estate.unknown.iter().any(|fact| OF_QUORUM.contains(&fact.key))
+    {
+        harm.is_open = true;
+    }
+}
+
+/// One line for each key, the weightiest first. Gives the weight of that one.
+fn add(
+    answer: &mut AnswerV1,
+    estate: &Estate,
+    weigh: &dyn Fn(&UnknownFact) -> Option<Weight>,
+) -> Option<Weight> {
+    let mut by_key: BTreeMap<(Weight, &str, &str), Vec<String>> = BTreeMap::new();
+    for fact in estate.unknown.iter().filter(|fact| !OF_SSIS.contains(&fact.key)) {
+        if let Some(weight) = weigh(fact) {
+            let of = if fact.of == Object::Cluster {
+                "the cluster".to_owned()
+            } else {
+                name(&object_name(estate, fact.of))
+            };
+            by_key.entry((weight, fact.key, command(fact))).or_default().push(of);
+        }
+    }
+    let weightiest = by_key.keys().next().map(|(weight, ..)| *weight);
+    answer.unknown.extend(
+        by_key
+            .into_iter()
+            .map(|((_, key, command), of)| format!("`{key}` of {}; to find out: {command}", list(of, "and"))),
+    );
+    weightiest
+}
+
+/// The command that shows a fact.
+fn command(fact: &UnknownFact) -> &'static str {
+    match (fact.key, fact.of) {
+        ("depends-on", _) => "Get-ClusterResource | Get-ClusterResourceDependency | Format-List *",
+        ("possible-owners", _) => "Get-ClusterResource | Get-ClusterOwnerNode | Format-List *",
+        ("preferred-owners", _) => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
+        ("quorum" | "quorum-type" | "quorum-resource", _) => "Get-ClusterQuorum | Format-List *",
+        ("service", _) => {
+            "Get-CimInstance Win32_Service | Format-List SystemName, Name, StartMode, StartName"
+        }
+        ("nodes" | "subnet", _) => "Get-ClusterNetworkInterface | Format-List *",
+        (
+            "network"
+            | "address"
+            | "service-name"
+            | "dns-name"
+            | "instance-name"
+            | "virtual-server-name"
+            | "lease-timeout"
+            | "share-path",
+            Object::Resource(_),
+        ) => "Get-ClusterResource | Get-ClusterParameter | Format-List *",
+        ("resource", _) | (_, Object::Resource(_)) => "Get-ClusterResource | Format-List *",
+        ("group", _) | (_, Object::Group(_)) => "Get-ClusterGroup | Format-List *",
+        ("node", _) | (_, Object::Node(_)) => "Get-ClusterNode | Format-List *",
+        ("network", _) | (_, Object::Network(_)) => "Get-ClusterNetwork | Format-List *",
+        _ => "Get-Cluster | Format-List *",
+    }
+}

@@ -1,0 +1,73 @@
+//! Load above the capacity of a node. The cluster doesn't look at either, so everything stays Online.
+
+use crate::engine::step::step_into;
+use crate::history::record::{Detail, Step};
+use crate::model::capacity::Units;
+use crate::model::estate::Estate;
+use crate::model::ids::{IdVec, NodeId, ResourceId};
+use crate::model::scenario::Scenario;
+use crate::model::time::SimTime;
+use crate::run::step_limit;
+use crate::world::World;
+use crate::world::choices::Stated;
+
+/// A node whose load exceeds its capacity.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Overload {
+    /// The node.
+    pub node: NodeId,
+    /// `cpu` or `memory`.
+    pub unit: &'static str,
+    /// What its resources need.
+    pub load: u64,
+    /// What it has.
+    pub capacity: u64,
+    /// The resources that have a load.
+    pub resources: Vec<ResourceId>,
+}
+
+/// The overloads at one moment.
+pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
+    let nodes = &estate.cluster.nodes;
+    if nodes.iter().all(|node| node.capacity == Units::default()) {
+        return Vec::new();
+    }
+    let mut running: IdVec<NodeId, Vec<ResourceId>> = nodes.iter().map(|_| Vec::new()).collect();
+    for resource in estate.groups.iter().flat_map(|group| &group.resources) {
+        if estate.resources[*resource].load != Units::default() && world.serving(estate, *resource) {
+            running[world.owner_of(estate, *resource)].push(*resource);
+        }
+    }
+    let of_node = |(node, running): (NodeId, &Vec<ResourceId>)| {
+        Units::NAMED.map(|(unit, of)| {
+            let needs = |one: &ResourceId| u64::from(of(&estate.resources[*one].load).unwrap_or(0));
+            let (load, capacity) = (running.iter().map(needs).sum(), u64::from(of(&nodes[node].capacity)?));
+            let resources = running.iter().copied().filter(|one| needs(one) > 0);
+            (load > capacity).then(|| Overload { node, unit, load, capacity, resources: resources.collect() })
+        })
+    };
+    running.pairs().flat_map(of_node).flatten().collect()
+}
+
+/// The highest overload of each node and unit in the run of a scenario, with its moment.
+pub fn overloads_during(scenario: &Scenario) -> Vec<(SimTime, Overload)> {
+    let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
+    let (mut choices, mut peaks) = (Stated::new(&scenario.choices), Vec::new());
+    for _ in 0..step_limit(world.resources.len()) {
+        if !step_into(scenario, &mut world, &mut choices, &mut told) {
+            break;
+        }
+        note_peaks(&mut peaks, scenario.in_force(world.estate), &world);
+    }
+    peaks
+}
+
+pub(super) fn note_peaks(peaks: &mut Vec<(SimTime, Overload)>, estate: &Estate, world: &World) {
+    for found in overloads(estate, world) {
+        match peaks.iter_mut().find(|(_, peak)| (peak.node, peak.unit) == (found.node, found.unit)) {
+            Some(peak) if peak.1.load < found.load => *peak = (world.now, found),
+            Some(_) => {}
+            None => peaks.push((world.now, found)),
+        }
+    }
+}

@@ -1,0 +1,388 @@
+//! Clusters as people have them: several subnets, Setup's names, facts that nobody wrote down, more than one SSIS.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::fresh::read;
+use callboard_tests::{Overlay, callboard_on};
+use serde_json::{Value, json};
+use toml::Table;
+
+const PATH: &str = "scenarios/estates/changed.toml";
+
+/// A shipped estate with changes, and further files beside it.
+#[derive(Clone)]
+struct Changed {
+    estate: Table,
+    files: Vec<(&'static str, String)>,
+}
+
+impl Changed {
+    fn of(name: &str) -> Changed {
+        Changed {
+            estate: read(&format!("scenarios/estates/{name}.toml")).parse().unwrap(),
+            files: Vec::new(),
+        }
+    }
+
+    fn entry(&mut self, list: &str, name: &str) -> &mut Table {
+        let entries =
+            self.estate.entry(list).or_insert(toml::Value::Array(Vec::new())).as_array_mut().unwrap();
+        let at = entries.iter().position(|entry| entry["name"].as_str() == Some(name)).unwrap_or_else(|| {
+            entries.push(Table::from_iter([("name".to_owned(), name.into())]).into());
+            entries.len() - 1
+        });
+        entries[at].as_table_mut().unwrap()
+    }
+
+    /// Sets keys, separated by semicolons; `-key` removes one. Without a list they are those of the top.
+    fn with(mut self, list: &str, name: &str, keys: &str) -> Changed {
+        let table = if list.is_empty() { &mut self.estate } else { self.entry(list, name) };
+        for key in keys.split("; ") {
+            match key.strip_prefix('-') {
+                Some(key) => drop(table.remove(key).unwrap()),
+                None => table.extend(key.parse::<Table>().unwrap()),
+            }
+        }
+        self
+    }
+
+    fn and(mut self, name: &'static str, text: impl Into<String>) -> Changed {
+        self.files.push((name, text.into()));
+        self
+    }
+
+    /// The JSON of a command; `|` separates its words.
+    fn ask(&self, line: &str) -> Value {
+        let files = self
+            .files
+            .iter()
+            .map(|(name, text)| (format!("scenarios/estates/{name}"), text.clone()))
+            .chain([(PATH.to_owned(), self.estate.to_string())]);
+        let mut words: Vec<&str> = line.split('|').chain(["--format", "json"]).collect();
+        words.insert(if words[0] == "explain" { 2 } else { 1 }, PATH);
+        let said =
+            callboard_on(Overlay(files.map(|(name, text)| (name, text.into_bytes())).collect()), &words);
+        serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{line}: {}", said.err))
+    }
+
+    #[track_caller]
+    fn says(&self, line: &str, words: &str) {
+        let answer = self.ask(line)["answer"].to_string();
+        assert!(answer.contains(words), "{line}: {answer}");
+    }
+
+    fn verdict(&self, verbs: &str) -> Value {
+        self.ask(&format!("what-if|{verbs}"))["answer"]["verdict"].take()
+    }
+
+    fn codes(&self, severity: &str) -> Vec<String> {
+        let report = self.ask("validate");
+        let found = report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] == severity);
+        found.map(|one| one["rule"].as_str().unwrap().to_owned()).collect()
+    }
+}
+
+const NONE: [&str; 0] = [];
+
+fn export(keys: &str) -> String {
+    format!(
+        "Windows Registry Editor Version 5.00\n\n{}\n",
+        keys.replace('[', r"[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft")
+    )
+}
+
+#[test]
+fn two_subnets_are_healthy_and_every_role_has_its_outage() {
+    let estate = Changed::of("two-subnets");
+    assert_eq!(
+        [estate.codes("error"), estate.codes("warning")]
+            .concat()
+            .iter()
+            .filter(|code| *code != "CLU007")
+            .count(),
+        0
+    );
+    assert_eq!(estate.ask("sweep")["promises"][0]["held"], true);
+    estate.says("sample|--runs|200", "99.9");
+    let lost = estate.ask("what-if|node-power-off|DB1");
+    let outages = lost["run"]["role_outages"].as_array().unwrap();
+    let roles: Vec<_> = outages.iter().map(|one| one["role"].as_str().unwrap()).collect();
+    assert_eq!(roles, ["DBDTC", "Orders", "SQL Server (MSSQLSERVER)"]);
+    assert!(outages.iter().all(|one| one["from_ms"] == 0 && one["to_ms"].is_u64()));
+    // The group, the name and the address stop in 1 s each, and start in 1, 5 and 8 s.
+    assert_eq!(
+        estate.ask("what-if|move|Orders|to=DB3")["run"]["role_outages"],
+        json!([{ "role": "Orders", "resources": ["Orders"], "from_ms": 0, "to_ms": 17_000 }])
+    );
+    let west = estate.with("group", "Orders", "owner-node = 'DB3'").ask("diff|shipped:two-subnets");
+    assert!(
+        west["differences"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|one| !one["stops"].to_string().contains("Orders IP"))
+    );
+}
+
+#[test]
+fn a_helper_that_is_switched_off_is_no_outage_and_a_database_is() {
+    let promised = Changed::of("two-subnets").with(
+        "",
+        "",
+        "promise = [{ group = 'SQL Server (SALES)', is = 'Online', after = 'any-one-loss' }]",
+    );
+    let held = |off| {
+        promised.clone().with("resource", off, "state = 'Offline'").ask("sweep|--only|nodes")["promises"][0]["held"].take()
+    };
+    assert_eq!([held("SQL Server Agent (SALES)"), held("SQL Server (SALES)")], [true, false]);
+}
+
+#[test]
+fn no_command_refuses_a_name_that_a_role_and_a_resource_share() {
+    let estate = Changed::of("two-subnets");
+    estate.says("what-if|offline|orders", "means the role here");
+    for line in [
+        "what-if|online|Orders",
+        "what-if|fail|Orders",
+        "what-if|restart|resource:Orders",
+        "what-if|move|ROLE:Orders",
+        "what-if|set|Orders|property=failover-threshold|value=3",
+        "what-if|set|Orders|property=restart-threshold|value=3",
+        "sample|--runs|2|--of|resource:Orders",
+        "sample|--runs|2|--of|role:Orders",
+        "explain|state|resource:Orders",
+        "explain|placement|role:Orders",
+    ] {
+        estate.says(line, "Orders");
+    }
+}
+
+#[test]
+fn a_disk_that_lists_nothing_is_unknown_and_an_empty_one_is_wrong() {
+    let unlisted = Changed::of("k2d").with("resource", "Disk P", "-file; -folder").with(
+        "",
+        "",
+        "promise = [{ resource = 'SSIS', is = 'as-intended', after = 'any-one-loss' }]",
+    );
+    assert_eq!(
+        [unlisted.verdict("move|ISG"), unlisted.verdict("client-list|C1|store=file-system")],
+        ["unknown"; 2]
+    );
+    assert_eq!(unlisted.verdict("move|SQLG"), "yes");
+    assert_eq!(unlisted.codes("error"), NONE);
+    assert_eq!(unlisted.ask("sweep")["promises"][0]["held"], Value::Null);
+    let empty = unlisted.with("resource", "Disk P", "file = []");
+    assert_eq!(empty.verdict("move|ISG"), "no");
+    assert!(empty.codes("error").contains(&"SSIS017".to_owned()));
+}
+
+#[test]
+fn a_checkpoint_carries_the_ignorance_of_the_node_that_it_was_taken_from() {
+    let without = |node| Changed::of("k2d").with("node", node, "-registry").verdict("move|ISG");
+    assert_eq!([without("N2"), without("N1")], ["unknown", "yes"]);
+}
+
+#[test]
+fn a_key_that_was_not_read_gives_no_finding_and_no_verdict() {
+    let none = Changed::of("two-subnets").with("resource", "DBFS", "-depends-on");
+    assert_eq!(none.codes("error"), ["CLU016"]);
+    let unread = none.with("resource", "DBFS", "unknown = ['depends-on', 'possible-owners']");
+    assert_eq!(unread.codes("error"), NONE);
+    assert_eq!([unread.verdict("move|DBFS"), unread.verdict("move|DBDTC")], ["unknown", "yes"]);
+    unread.says("sweep|--only|nodes", "Get-ClusterOwnerNode");
+    assert_eq!(
+        unread.clone().with("resource", "DBFS", "possible-owners = ['DB1', 'DB2']").verdict("move|DBFS"),
+        "yes"
+    );
+    assert_eq!(
+        unread.with("resource", "DBFS", "unknown = ['owners']").codes("error").last().unwrap(),
+        "SYN006"
+    );
+    let services = Changed::of("k2d").with("node", "N1", "-service; unknown = ['service']");
+    assert_eq!(services.codes("error"), NONE);
+    assert_eq!(services.verdict("move|ISG"), "unknown");
+    let witness = Changed::of("k2d").with(
+        "",
+        "",
+        "quorum = { unknown = ['quorum-resource'] }; cluster = { dynamic-quorum = 0 }",
+    );
+    assert_eq!(witness.verdict("node-power-off|N1"), "unknown");
+}
+
+#[test]
+fn answers_name_the_errors_of_their_roles() {
+    let estate = Changed::of("two-subnets").with("resource", "MSDTC-DBDTC", "depends-on = ['DBDTC']");
+    for line in ["what-if|move|DBDTC", "sweep|--only|nodes", "sample|--runs|2"] {
+        estate.says(line, "CLU016");
+    }
+    assert!(!estate.ask("what-if|move|DBFS")["answer"].to_string().contains("CLU016"));
+}
+
+#[test]
+fn disks_that_stay_behind_keep_a_move_from_ending_green() {
+    let estate = Changed::of("two-subnets")
+        .with("group", "Available Storage", "owner-node = 'DB1'")
+        .with("resource", "Cluster Disk 1", "group = 'Available Storage'")
+        .with(
+            "resource",
+            "SQL Server",
+            "depends-on = ['SQL Network Name (SQLA)']; possible-owners = ['DB1', 'DB2']",
+        );
+    estate.says("what-if|move|SQL Server", "may not work on DB2");
+    assert_eq!([estate.verdict("move|SQL Server"), estate.verdict("move|DBFS")], ["unknown", "yes"]);
+    estate.says("diff|shipped:two-subnets", "is better at a failover");
+    assert!(
+        !estate
+            .with("resource", "Cluster Disk 1", r"volumes = ['C:\ClusterStorage\Volume1']")
+            .codes("warning")
+            .contains(&"CLU027".to_owned())
+    );
+}
+
+#[test]
+fn a_registry_key_is_missing_only_where_the_export_could_have_it() {
+    let estate = |first: &str, second: &str| {
+        Changed::of("two-subnets")
+            .with("node", "DB1", "registry = '1.reg'")
+            .with("node", "DB2", "registry = '2.reg'")
+            .and("1.reg", export(first))
+            .and("2.reg", export(second))
+    };
+    let found = |estate: Changed| estate.codes("warning").iter().filter(|code| *code == "CLU029").count();
+    let provider = r"[\SQL Server Cryptographic Provider]";
+    assert_eq!(
+        [provider, "[]", r"[\Microsoft SQL Server]"].map(|second| found(estate(provider, second))),
+        [0, 3, 0]
+    );
+    let mode = |mode| {
+        format!("[\\Microsoft SQL Server\\MSSQL15.SALES\\MSSQLServer]\n\"LoginMode\"=dword:0000000{mode}")
+    };
+    let differs = estate(&mode(1), &mode(2));
+    assert_eq!(
+        [differs.verdict("move|SQL Server (SALES)"), differs.verdict("move|SQL Server")],
+        ["unknown", "yes"]
+    );
+    assert_eq!(found(differs.with("", "", r"checkpoint = [{ resource = 'SQL Network Name (SQLB)', key = 'Software\Microsoft\Microsoft SQL Server\MSSQL15.SALES\MSSQLServer' }]")), 0);
+}
+
+#[test]
+fn an_overload_is_reported_however_it_comes_about() {
+    let estate = ["SQL Server", "SQL Server (SALES)", "Orders"]
+        .iter()
+        .fold(Changed::of("two-subnets"), |estate, one| {
+            estate.with("resource", one, "load = { memory = 40 }")
+        })
+        .with("", "", "nodes = { capacity = { memory = 100 } }");
+    estate.says("what-if|move|SQL Server (SALES)|--then|move|SQL Server (SALES)", "DB1 is overloaded");
+    assert!(!estate.ask("what-if|move|Orders|to=DB3")["answer"].to_string().contains("overloaded"));
+    let drill = "title = 'x'\nestate = 'changed.toml'\nscript = [{ at = 0, do = 'move', target = 'Orders', to = 'DB3' }]";
+    let small = estate
+        .with("node", "DB3", "capacity = { memory = 10 }")
+        .with("group", "Orders", "preferred-owners = ['DB1', 'DB2']")
+        .and("drill.toml", drill);
+    assert!(
+        small.ask("validate|scenarios/estates/drill.toml").to_string().contains("17 s into the scenario")
+    );
+}
+
+#[test]
+fn of_two_ssis_services_each_keeps_its_own_settings() {
+    let entries = export(&[(130, 'P'), (120, 'S')].map(|(release, drive)| format!("[\\Microsoft SQL Server\\{release}\\SSIS\\ServiceConfigFile]\n@=\"{drive}:\\\\SSIS\\\\MsDtsSrvr.ini.xml\"\n")).concat());
+    let node = "registry = 'both.reg'; service = [{ name = 'MsDtsServer130', start-type = 'Manual' }, { name = 'MsDtsServer120', start-type = 'Manual' }]";
+    let checkpoint = |resource, release| {
+        format!(
+            r"{{ resource = '{resource}', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\{release}\SSIS\ServiceConfigFile' }}"
+        )
+    };
+    let estate = Changed::of("k2d").and("both.reg", entries).with("node", "N1", node).with("node", "N2", node)
+  .with("resource", "Disk S", r"file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'k2/MsDtsSrvr.ini.xml' }]; folder = [{ path = 'S:\Packages', packages = ['Old'] }]")
+  .with("resource", "Old SSIS", "type = 'Generic Service'; group = 'SQLG'; service-name = 'MsDtsServer120'; depends-on = ['SQL Server']")
+  .with("client", "C1", "connects-to = 'SQLV1'")
+  .with("", "", &format!("checkpoint = [{}, {}]", checkpoint("SSIS", 130), checkpoint("Old SSIS", 120)))
+  .with("", "", r"ssis.intended = { configuration-file = 'P:\SSIS\MsDtsSrvr.ini.xml', store-path = 'P:\Packages' }");
+    assert_eq!(estate.codes("error"), NONE);
+    assert_eq!(estate.verdict("move|SQLG|--then|client-load|C1|store=file-system|package=Old"), "yes");
+}
+
+#[test]
+fn ssis_outside_the_cluster_finds_a_package_in_any_of_its_folders() {
+    let folders = ["SQLA", r"SQLB\SALES"].map(|server| format!("<Folder xsi:type=\"SqlServerFolder\"><Name>{server}</Name><ServerName>{server}</ServerName></Folder>")).concat();
+    let file = read("scenarios/estates/k2d/MsDtsSrvr.ini.xml")
+        .replace("<TopLevelFolders>", &format!("<TopLevelFolders>{folders}"));
+    let estate = Changed::of("two-subnets").and("all.xml", file)
+  .with("node", "DB3", r"service = [{ name = 'MsDtsServer150' }]; file = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml', from = 'all.xml' }]")
+  .with("resource", "SQL Server (SALES)", "packages = ['Load']").with("client", "C", "computer = 'DB3'; connects-to = 'DB3'");
+    assert_eq!(
+        ["Load", "Other"]
+            .map(|package| estate.verdict(&format!("client-load|C|store=msdb|package={package}"))),
+        ["yes", "no"]
+    );
+    let without_sales = |estate: Changed| {
+        estate.ask("what-if|offline|SQL Server (SALES)|--then|client-list|C|store=msdb")["run"]["clients"][0]
+            ["verdict"]
+            .take()
+    };
+    assert_eq!(without_sales(estate.clone()), "allowed");
+    assert_eq!(
+        without_sales(estate.with("", "", r"ssis.intended.server-name = 'SQLB\SALES'")),
+        "unavailable"
+    );
+}
+
+#[test]
+fn a_short_interruption_of_the_standby_node_is_a_point_of_failure() {
+    let estate = Changed::of("ag2w");
+    estate.says("sweep", "the network of N2 fails for 1 s");
+    assert_eq!(estate.ask("what-if|network-cut|N2")["run"]["role_outages"], json!([]));
+}
+
+#[test]
+fn local_service_has_no_identity_in_the_domain() {
+    let has_none = |account: &str| {
+        Changed::of("k2d")
+            .with(
+                "node",
+                "N2",
+                &format!(
+                    "service = [{{ name = 'MsDtsServer130', start-type = 'Manual', account = '{account}' }}]"
+                ),
+            )
+            .ask("hop")
+            .to_string()
+            .contains("no identity in the domain")
+    };
+    assert_eq!(
+        [r"NT AUTHORITY\LOCAL SERVICE", "LocalService", r".\ssis", "NetworkService", "LocalSystem"]
+            .map(has_none),
+        [true, true, true, false, false]
+    );
+}
+
+#[test]
+fn a_release_has_only_its_own_properties_and_size() {
+    let later = |estate: Changed| {
+        estate
+            .with("", "", "windows-server = '2008 R2'")
+            .codes("warning")
+            .iter()
+            .filter(|code| *code == "SYN011")
+            .count()
+    };
+    let base = || Changed::of("k2d");
+    assert_eq!(
+        later(base().with("group", "ISG", "group-start-delay = 5; default-owner = 1").with(
+            "",
+            "",
+            "cluster = { cluster-group-wait-delay = 5, group-dependency-timeout = 5 }"
+        )),
+        4
+    );
+    assert_eq!(
+        [16, 17].map(|count| later((3..=count).fold(base(), |estate, id| estate.with(
+            "node",
+            &format!("N{id}"),
+            "node-weight = 1"
+        )))),
+        [0, 1]
+    );
+}

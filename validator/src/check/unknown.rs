@@ -1,0 +1,80 @@
+//! No finding may come from a key that was not read: it becomes a check that could not be made.
+
+use std::collections::BTreeSet;
+
+use crate::finding::{Finding, NotChecked, SkipReason};
+use crate::survey::Survey;
+use crate::survey::unknown::Table;
+
+/// Whose key a rule reads, seen from the object of its finding.
+#[derive(Clone, Copy)]
+enum Scope {
+    Itself,
+    Role,
+    Anything,
+}
+
+/// The rules that take a missing key for a statement.
+const NEEDS: &[(&[&str], Scope, &[&str])] = &[
+    (&["depends-on"], Scope::Itself, &["CLU016", "CLU020"]),
+    (
+        &["depends-on"],
+        Scope::Role,
+        &["SSIS006", "SSIS007", "SSIS027", "SSIS028", "CLU027", "CLU028", "CLU030"],
+    ),
+    (&["possible-owners"], Scope::Role, &["CLU021", "CLU022", "CLU028", "CLU029", "SSIS005", "SSIS023"]),
+    (&["preferred-owners"], Scope::Role, &["CLU006"]),
+    (&["restart-action"], Scope::Itself, &["CLU004", "CLU030", "SSIS028"]),
+    (&["service-name"], Scope::Itself, &["CLU021", "SSIS009"]),
+    (&["instance-name", "virtual-server-name", "dns-name"], Scope::Anything, &["SSIS015"]),
+    (&["volumes"], Scope::Role, &["SSIS012", "SSIS016"]),
+    (&["checkpoint"], Scope::Anything, &["SSIS010", "SSIS018", "CLU029"]),
+    (&["quorum", "quorum-type", "quorum-resource", "node-weight", "node"], Scope::Anything, &["CLU007"]),
+    (&["node"], Scope::Anything, &["CLU003", "CLU009"]),
+    (&["same-subnet-delay", "same-subnet-threshold", "lease-timeout"], Scope::Anything, &["CLU024"]),
+];
+
+/// The rules that find nothing where a key is missing, though they might if it had been read.
+const SILENT: [(&str, &str); 2] = [("possible-owners", "CLU003"), ("service", "CLU021")];
+
+pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked: &mut Vec<NotChecked>) {
+    let mut skip = |code, object: &str, key: &str| {
+        not_checked.push(NotChecked {
+            code,
+            object: object.to_owned(),
+            why: SkipReason::Unknown,
+            detail: format!("`{key}` is unknown"),
+        })
+    };
+    let anywhere: BTreeSet<&str> = survey.unknown.iter().map(|(_, key)| *key).collect();
+    findings.retain(|finding| {
+        let needs = NEEDS.iter().filter(|(.., codes)| codes.contains(&finding.code));
+        let mut keys = needs.flat_map(|(keys, scope, _)| keys.iter().map(move |key| (*key, *scope)));
+        let lacking = keys
+            .find(|(key, scope)| anywhere.contains(key) && concerns(survey, &finding.object, key, *scope));
+        lacking.inspect(|(key, _)| skip(finding.code, &finding.object, key)).is_none()
+    });
+    for (table, key) in &survey.unknown {
+        match (SILENT.iter().find(|(silent, _)| silent == key), *table) {
+            (Some((_, code)), Table::Resource(resource)) => skip(code, survey.group_name(resource), key),
+            (Some((_, code)), Table::Node(node)) if !survey.nodes[node].services.is_empty() => {
+                skip(code, &survey.nodes[node].name.value, key)
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Whether a key that is unknown somewhere is so for the object of a finding.
+fn concerns(survey: &Survey, object: &str, key: &'static str, scope: Scope) -> bool {
+    let resource = survey.resource(object);
+    let role = survey.group(object).or_else(|| survey.resources[resource?].group);
+    let lacks = |resource| survey.is_unknown(Table::Resource(resource), key);
+    match (scope, resource, role) {
+        (Scope::Itself, Some(resource), _) => lacks(resource),
+        (Scope::Role, _, Some(role)) => {
+            survey.is_unknown(Table::Group(role), key) || survey.resources_in(role).any(lacks)
+        }
+        _ => true,
+    }
+}

@@ -1,0 +1,41 @@
+//! What the estate doesn't say, for the answers that need it.
+
+use callboard_sim::model::ids::*;
+use callboard_sim::model::object::Object;
+use callboard_sim::model::ssis::ServiceConfig;
+use callboard_sim::model::storage::Volume;
+use callboard_sim::model::unknown::UnknownFact;
+
+use super::{Lowering, in_id_order};
+use crate::survey::files::FileLocation;
+use crate::survey::unknown::Table;
+
+impl Lowering<'_, '_> {
+    pub(super) fn unknown_facts(&self) -> Vec<UnknownFact> {
+        let object = |table: Table| match table {
+            Table::Top | Table::Cluster | Table::Quorum => Object::Cluster,
+            Table::Network(network) => Object::Network(self.ids.networks[network]),
+            Table::Node(node) => Object::Node(self.ids.nodes[node]),
+            Table::Group(group) => Object::Group(self.ids.groups[group]),
+            Table::Resource(resource) => Object::Resource(self.ids.resources[resource]),
+        };
+        self.survey.unknown.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
+    }
+
+    /// Gives unknown content to the files that something names, on disks and shares whose files are not listed.
+    pub(super) fn mark_unlisted_files(&mut self, contents: &mut IdVec<ContentId, ServiceConfig>) {
+        let (nodes, resources) = (in_id_order(&self.ids.nodes), in_id_order(&self.ids.resources));
+        let mut unknown = None;
+        for (id, file) in self.storage.files.pairs() {
+            let at = match file.volume {
+                Volume::Local(node) => FileLocation::Local(nodes[node.index()]),
+                Volume::Disk(disk) => FileLocation::Disk(resources[disk.index()]),
+                Volume::Share => FileLocation::Share,
+            };
+            if self.storage.file_contents[id].is_none() && self.survey.may_exist(at, &file.path) {
+                self.storage.file_contents[id] =
+                    Some(*unknown.get_or_insert_with(|| contents.push(ServiceConfig::Unknown)));
+            }
+        }
+    }
+}

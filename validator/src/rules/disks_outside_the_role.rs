@@ -1,0 +1,77 @@
+//! CLU027: SQL Server should depend on the disks of its databases.
+
+use std::collections::BTreeSet;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::paths::PathKind;
+use crate::survey::{ResourceType, Survey};
+use crate::syntax::nearest::listed;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU027",
+    name: "disks-outside-the-role",
+    severity: Severity::Warning,
+    summary: "SQL Server should depend on the disks of its databases",
+    grade: Grade::Derived,
+    sources: &["wsfc:W-DISK-01"],
+    page: include_str!("disks_outside_the_role.md"),
+    harm: Harm::None("an estate does not say on which disk a database is"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    let unused = unused_disks(survey);
+    if unused.is_empty() {
+        return;
+    }
+    for sql in survey.of_kind(ResourceType::SqlServer) {
+        let is_disk = |one: &usize| survey.resources[*one].kind == ResourceType::PhysicalDisk;
+        if survey.providers_first(sql).iter().any(is_disk) {
+            continue;
+        }
+        let outside: Vec<_> = unused
+            .iter()
+            .filter(|disk| !survey.shares_group(**disk, sql))
+            .map(|disk| &survey.resources[*disk].name)
+            .collect();
+        if outside.is_empty() {
+            continue;
+        }
+        let name = &survey.resources[sql].name;
+        let message = format!(
+            "`{}` depends on no disk, and disks with volumes outside its role do not move with it: {}",
+            name.value,
+            listed(&mut outside.iter().map(|disk| disk.value.as_str()))
+        );
+        let place = survey.document.resource[sql].value.depends_on.place().unwrap_or(name.place);
+        let finding = findings.report(&name.value, place, message);
+        finding.help("move the disks of its databases into its role, and make it depend on each");
+        for disk in outside {
+            finding.also(disk.place, "stays behind");
+        }
+    }
+}
+
+/// The disks with volumes that nothing depends on. Every node reaches a Cluster Shared Volume, wherever its disk is.
+fn unused_disks(survey: &Survey) -> Vec<usize> {
+    let providers = survey
+        .resources
+        .iter()
+        .flat_map(|one| one.depends_on.providers())
+        .filter_map(|provider| provider.resource);
+    let witness = survey.document.quorum.quorum_resource.text().and_then(|name| survey.resource(name));
+    let used: BTreeSet<usize> = providers.chain(witness).collect();
+    let has_volume = |disk: &usize| {
+        survey.document.resource[*disk]
+            .value
+            .volumes
+            .iter()
+            .any(|volume| survey.path_kind(&volume.value) != PathKind::ClusterStorage)
+    };
+    survey
+        .of_kind(ResourceType::PhysicalDisk)
+        .filter(|disk| !used.contains(disk))
+        .filter(has_volume)
+        .collect()
+}

@@ -1,0 +1,90 @@
+//! CLU028: a role must have addresses that can come online on its possible owners.
+
+use std::collections::BTreeSet;
+
+use crate::document::values::Quantity;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::{ResourceType, Survey, same_name};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU028",
+    name: "role-without-usable-address",
+    severity: Severity::Error,
+    summary: "a role must have addresses that can come online on its possible owners",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-IP-01", "wsfc:W-DEP-06"],
+    page: include_str!("role_without_usable_address.md"),
+    harm: Harm::Scenario("scenarios/failures-and-recovery/role-without-usable-address.toml"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    if survey.document.network.is_empty() {
+        return;
+    }
+    for (role, facts) in survey.groups.iter().enumerate() {
+        let hosts = survey.hosts_of(role);
+        let barred: Vec<(usize, usize)> =
+            hosts.iter().filter_map(|node| Some((*node, lacking(survey, role, *node)?))).collect();
+        let Some(&(first, address)) = barred.first() else { continue };
+        let is_nowhere = barred.len() == hosts.len();
+        let names: Vec<&str> =
+            barred.iter().map(|(node, _)| survey.nodes[*node].name.value.as_str()).collect();
+        let on = if is_nowhere { "any node".to_owned() } else { names.join(", ") };
+        let name = &survey.resources[address].name;
+        let message = format!(
+            "role `{}` cannot come online on {on}, because `{}` has no client network for `{}`",
+            facts.name.value, survey.nodes[first].name.value, name.value
+        );
+        let place = survey.document.resource[address].value.network.place().unwrap_or(name.place);
+        // Roles keep running without the cluster's own name.
+        let severity = if is_nowhere && !facts.is_core() { Severity::Error } else { Severity::Warning };
+        findings.report(&facts.name.value, place, message).severity(severity)
+   .help("give the role an address in a client network of each owner, joined by `or`, or remove those possible owners");
+    }
+}
+
+/// An address that a role needs, and that can't come online on a node.
+fn lacking(survey: &Survey, role: usize, node: usize) -> Option<usize> {
+    let is_barred = |one: &usize| {
+        survey.resources[*one].kind == ResourceType::IpAddress && !has_network(survey, *one, node)
+    };
+    let mut barred: BTreeSet<usize> = survey.resources_in(role).filter(is_barred).collect();
+    let is_wanted = |one: &usize| {
+        !survey.document.resource[*one].value.state.text().is_some_and(|state| same_name(state, "Offline"))
+    };
+    let mut parts =
+        survey.resources_in(role).filter(is_wanted).flat_map(|one| &survey.resources[one].depends_on.parts);
+    if let Some(unmet) = parts
+        .find(|part| part.iter().all(|provider| provider.resource.is_some_and(|one| barred.contains(&one))))
+    {
+        return unmet.first()?.resource;
+    }
+    // What is left has no dependent, and fails by itself.
+    for provider in survey
+        .resources_in(role)
+        .flat_map(|one| survey.resources[one].depends_on.providers())
+        .filter_map(|provider| provider.resource)
+    {
+        barred.remove(&provider);
+    }
+    barred.into_iter().find(is_wanted)
+}
+
+fn has_network(survey: &Survey, address: usize, node: usize) -> bool {
+    const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
+    let serves = |network: usize| {
+        survey.networks[network].nodes.contains(&node)
+            && survey.document.network[network]
+                .value
+                .role
+                .value()
+                .is_none_or(|role| *role == CLUSTER_AND_CLIENT)
+    };
+    match survey.document.resource[address].value.network.text() {
+        // A name that no network has is SYN006's.
+        Some(name) => survey.network(name).is_none_or(serves),
+        None => (0..survey.networks.len()).any(serves),
+    }
+}

@@ -1,0 +1,72 @@
+//! CLU030: a failure of a side service should not fail over the main service of its role.
+
+use std::collections::BTreeSet;
+
+use crate::finding::suggestion::{Edit, EstateTable};
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::{ResourceType, Survey};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU030",
+    name: "side-service-fails-the-role-over",
+    severity: Severity::Warning,
+    summary: "a failure of a side service should not fail over the main service of its role",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-RST-06"],
+    page: include_str!("side_service_fails_the_role_over.md"),
+    harm: Harm::Scenario("scenarios/failures-and-recovery/side-service-fails-the-role-over.toml"),
+    checks: &[Check::Estate(check)],
+};
+
+/// How much a service is what its role is there for.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Program,
+    Server,
+    Database,
+}
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for role in 0..survey.groups.len() {
+        let services = || survey.resources_in(role).filter_map(|one| Some((rank(survey, one)?, one)));
+        let Some((highest, main)) = services().max() else { continue };
+        let mut sides = services().filter(|(rank, _)| *rank < highest).peekable();
+        if sides.peek().is_none() {
+            continue;
+        }
+        let needed: BTreeSet<usize> = services()
+            .filter(|(rank, _)| *rank == highest)
+            .flat_map(|(_, one)| survey.providers_first(one))
+            .collect();
+        for (_, side) in sides.filter(|(_, side)| !needed.contains(side)) {
+            let Some(how) = survey.why_it_fails_over(side) else { continue };
+            let (name, main) = (&survey.resources[side].name, &survey.resources[main].name);
+            let message = format!(
+                "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",
+                name.value, main.value
+            );
+            findings
+                .report(
+                    &name.value,
+                    survey.document.resource[side].value.restart_action.place().unwrap_or(name.place),
+                    message,
+                )
+                .help("set its RestartAction to 1 (`restart-action = 1`), or give it a separate role")
+                .suggest(Edit::number(EstateTable::Listed("resource", side), "restart-action", 1))
+                .also(main.place, "would be interrupted");
+        }
+    }
+}
+
+/// SSIS is CLU004's, and SQL Server Agent SSIS028's. A type that is not known may be storage.
+fn rank(survey: &Survey, resource: usize) -> Option<Rank> {
+    match survey.resources[resource].kind {
+        ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(Rank::Database),
+        ResourceType::FileServer | ResourceType::DistributedTransactionCoordinator => Some(Rank::Server),
+        ResourceType::GenericService | ResourceType::GenericApplication if !survey.is_ssis(resource) => {
+            Some(Rank::Program)
+        }
+        _ => None,
+    }
+}
