@@ -15,7 +15,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01", "wsfc:W-DEP-06"],
     page: include_str!("role_without_usable_address.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/role-without-usable-address.toml"),
+    harm: Harm::Scenario(
+        "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
+    ),
     checks: &[Check::Estate(check)],
 };
 

@@ -15,7 +15,9 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-06"],
     page: include_str!("side_service_fails_the_role_over.md"),
-    harm: Harm::Scenario("scenarios/failures-and-recovery/side-service-fails-the-role-over.toml"),
+    harm: Harm::Scenario(
+        "scenarios/failures-and-recovery/ordinary-clusters/side-service-fails-the-role-over.toml",
+    ),
     checks: &[Check::Estate(check)],
 };
 
