@@ -92,3 +92,14 @@ fn every_side_finds_out_and_votes_add_up() {
         hold(estate, &steps.into_iter().map(step).collect::<Vec<_>>(), seed);
     });
 }
+
+#[test]
+fn the_last_member_leaves_the_cluster_to_a_forced_node_that_it_has_not_missed_yet() {
+    let steps = [
+        "network-cut between=N1,N2",
+        "service-kill ClusSvc node=N2",
+        "node-reboot N1",
+        "node-start N2 how=force-quorum",
+    ];
+    hold("ag2", &steps.map(|step| format!("{step} at=0ms")), 0);
+}

@@ -125,7 +125,9 @@ pub(crate) fn leave(cx: &mut StepContext<'_>, node: NodeId) {
     if beside {
         return;
     }
-    if rest.intersection(cx.world.alive()).is_empty() {
+    // A node that was started by force beside the cluster may still be in its view.
+    let is_rival = |other| cx.world.others.iter().any(|side| side.is_rival() && side.nodes.contains(other));
+    if rest.intersection(cx.world.alive()).iter().all(is_rival) {
         return votes::cluster_went_down(cx);
     }
     cx.world.missed.take(node);
