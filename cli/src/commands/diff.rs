@@ -11,6 +11,7 @@ use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
 use callboard_validator::files::Origin;
+use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::{check, settings};
 
@@ -46,7 +47,7 @@ pub struct Args {
 
 /// What a file is.
 enum Compared {
-    Estate(Box<Estate>),
+    Estate(Box<Estate>, Vec<Finding>),
     Runs(BTreeMap<String, EndState>),
 }
 
@@ -56,8 +57,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (a, b) = (inputs::file(&args.a, io)?, inputs::file(&args.b, io)?);
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
+    let mut unseen = answer::flaws::Unseen::default();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
-        (Compared::Estate(of_a), Compared::Estate(of_b)) => {
+        (Compared::Estate(of_a, in_a), Compared::Estate(of_b, in_b)) => {
+            unseen = answer::flaws::Unseen::between((&of_a, &in_a), (&of_b, &in_b));
             services.extend(
                 of_a.groups
                     .ids()
@@ -66,18 +69,19 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             );
             changed = settings::differences(io.files.as_ref(), &a, &b);
             let _progress = Progress::start("trying each fault", io);
-            estates::compare(*of_a, *of_b).map_err(|count| too_many(&a, count))?
+            estates::compare_without(*of_a, *of_b, &unseen.left_out).map_err(|count| too_many(&a, count))?
         }
         (Compared::Runs(of_a), Compared::Runs(of_b)) => runs::compare(of_a, of_b),
-        (Compared::Estate(_), Compared::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (Compared::Runs(_), Compared::Estate(_)) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (Compared::Estate(..), Compared::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (Compared::Runs(_), Compared::Estate(..)) => return Err(Error::NotOfAKind { estate: b, run: a }),
     };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
     let result =
         DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
-    let answer = answer::diff::of(&result, &|name| services.contains(name));
+    let mut answer = answer::diff::of(&result, &|name| services.contains(name));
+    unseen.add_to(&mut answer, &result);
     args.view.write(
         args.format,
         &answer,
@@ -104,8 +108,8 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
     if check::is_scenario_text(&text) {
         return scenario(name, io).map(Compared::Runs);
     }
-    let chain = what_if::question(name, &[], None, io)?.chain;
-    Ok(Compared::Estate(Box::new(chain.scenario.estate)))
+    let question = what_if::question(name, &[], None, io)?;
+    Ok(Compared::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
 }
 
 /// A scenario is simulated, and its result read as `run` would write it.
