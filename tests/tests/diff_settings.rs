@@ -130,3 +130,11 @@ fn a_bare_number_has_the_unit_that_the_model_gives_it() {
     }
     assert!(checked > 20, "{checked}");
 }
+
+#[test]
+fn a_key_that_was_not_read_is_unknown() {
+    assert_eq!(
+        listed(&of_role("unknown = ['preferred-owners']"), &of_role("preferred-owners = ['N2']")),
+        json!([{"object": "role ISG", "key": "preferred-owners", "a": "unknown", "b": "N2"}])
+    );
+}

@@ -131,12 +131,12 @@ fn an_exact_name_keeps_its_prefix() {
 fn what_may_be_a_secret_is_not_even_in_the_private_list() {
     let (_, redaction) = redacted(
         "pin = 4711\ntoken = 'hunter2'\nnode = [{ registry = 'n.reg' }]\nresource = [{ command-line = 'app /p hunter2' }]",
-        "REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\SSIS]\n\"Key\"=\"hunter2\"\n\"Pin\"=dword:00004711\n\"Data\"=hex:47,11\n",
+        "REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\SSIS]\n\"Key\"=\"hunter2\"\n\"Data\"=hex:47,11\n",
     );
     let files: String = redaction.files.0.values().map(|bytes| String::from_utf8_lossy(bytes)).collect();
     let all = format!("{files}{:?}", redaction.private_list);
     assert!(
-        all.contains("dword:") && ["hunter2", "4711", "47,11"].iter().all(|secret| !all.contains(secret)),
+        all.contains("hex(3):") && ["hunter2", "4711", "47,11"].iter().all(|secret| !all.contains(secret)),
         "{all}"
     );
 }
@@ -145,4 +145,18 @@ fn what_may_be_a_secret_is_not_even_in_the_private_list() {
 fn a_finding_that_goes_with_a_name_is_told() {
     let (_, redaction) = redacted("node = [{ name = 'N\u{200b}1' }]", "");
     assert_eq!(redaction.likeness.rules_that_differ, ["SYN003"]);
+}
+
+#[test]
+fn the_keys_that_were_not_read_stay() {
+    let (copy, _) = redacted("resource = [{ unknown = ['depends-on', 'Payroll'] }]", "");
+    assert!(copy.contains(r#"unknown = ["depends-on", "name-1"]"#), "{copy}");
+}
+
+#[test]
+fn a_service_has_the_same_stand_in_as_its_registry_key() {
+    let estate = r"resource = [{ service-name = 'Harbor.Sync' }]
+        checkpoint = [{ key = 'SYSTEM\CurrentControlSet\Services\harbor.sync\Parameters' }]";
+    let (copy, _) = redacted(estate, "");
+    assert!(copy.contains("\"a1-service\"") && copy.contains(r"Services\a1-service\Parameters"), "{copy}");
 }

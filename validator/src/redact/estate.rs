@@ -153,6 +153,7 @@ impl Rewriter<'_> {
             Content::Reference | Content::Dependencies => stand_ins.reference(text),
             Content::Volume if text.trim().len() == 1 => text.to_owned(),
             Content::Volume => stand_ins.text(text, Kind::Path),
+            Content::RegistryKey => stand_ins.registry_key(text),
             Content::Prose => stand_ins.prose(text),
             // Rules know SSIS by its program.
             Content::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {

@@ -13,6 +13,8 @@ pub(super) enum Content {
     Dependencies,
     /// A drive letter or a mount point.
     Volume,
+    /// A key below `HKEY_LOCAL_MACHINE`.
+    RegistryKey,
     /// A sentence of somebody's.
     Prose,
     /// What a program is started with. It may hold a password.
@@ -32,6 +34,7 @@ impl Content {
             ("registry" | "copy", _) => Content::File { ending: ".reg" },
             ("from", "file") => Content::File { ending: ".ini.xml" },
             ("depends-on", "resource") => Content::Dependencies,
+            ("key" | "open-keys", _) => Content::RegistryKey,
             ("volumes", _) => Content::Volume,
 
             ("name", "node")
@@ -50,9 +53,7 @@ impl Content {
             | ("groups", "client")
             | ("user" | "account" | "service-account" | "to" | "dcom-access" | "member-of", _)
             | ("ms-ds-allowed-to-act-on-behalf-of-other-identity", _) => Content::Pieces(Kind::Account),
-            ("path" | "share-path" | "store-path" | "configuration-file" | "key" | "open-keys", _) => {
-                Content::Pieces(Kind::Path)
-            }
+            ("path" | "share-path" | "store-path" | "configuration-file", _) => Content::Pieces(Kind::Path),
             ("name", "resource-type") | ("type", "resource") => Content::Pieces(Kind::Type),
             ("domain", _) => Content::Pieces(Kind::Domain),
             ("site" | "preferred-site", _) => Content::Pieces(Kind::Site),

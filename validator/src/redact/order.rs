@@ -38,20 +38,20 @@ pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
 }
 
 fn sorted_names(estate: &Tree) -> Sorted<'_> {
-    let mut things: Vec<(&Tree, &str)> = Vec::new();
+    let mut names: Vec<(Option<&Tree>, &str)> = Vec::new();
     for (key, word) in [("group", "role"), ("network", "network"), ("client", "client")] {
-        things.extend(tables(estate, key).iter().map(|thing| (thing, word)));
+        names.extend(tables(estate, key).iter().map(|thing| (thing.get("name"), word)));
     }
-    things.extend(tables(estate, "resource").iter().map(|resource| (resource, word_for(resource))));
+    for resource in tables(estate, "resource") {
+        names.extend([(resource.get("name"), word_for(resource)), (resource.get("service-name"), "service")]);
+    }
     for node in tables(estate, "node") {
-        things.extend(tables(node, "service").iter().map(|service| (service, "service")));
+        names.extend(tables(node, "service").iter().map(|service| (service.get("name"), "service")));
     }
 
     let mut sorted = Sorted::new();
-    for (thing, word) in things {
-        let Some(name) =
-            thing.get("name").and_then(Tree::text).map(str::trim).filter(|name| !name.is_empty())
-        else {
+    for (name, word) in names {
+        let Some(name) = name.and_then(Tree::text).map(str::trim).filter(|name| !name.is_empty()) else {
             continue;
         };
         let (name, word) = match named_by_setup(name) {

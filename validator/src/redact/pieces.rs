@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use callboard_sim::delegation::spn::ALIASES_OF_HOST;
 
 use super::windows_names;
+use crate::words::names;
 
 /// The punctuation of paths, accounts, server names and lists. Any other character is part of a name.
 pub(super) const SEPARATORS: [char; 17] =
@@ -93,6 +94,10 @@ impl Kind {
         match (self, after.chars().next()) {
             (Kind::Path, Some(':' | '$')) => {
                 matches!(name.as_bytes(), [drive] if drive.is_ascii_alphabetic())
+            }
+            // The folder and the key of an instance: `MSSQL15.SALES`.
+            (Kind::Path, Some('.')) if before != r"\\" => {
+                names::after(name, "MSSQL").is_some_and(|release| release.parse::<u8>().is_ok())
             }
             (Kind::Endpoint, Some('/')) => {
                 before.is_empty() && (is_among(&["HOST"]) || is_among(&ALIASES_OF_HOST))

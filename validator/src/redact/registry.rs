@@ -14,12 +14,12 @@ pub(super) fn redact(id: SourceId, text: &str, stand_ins: &mut StandIns) -> Stri
     let mut copy = Rewriter { original: text, done: 0, text: String::new() };
     for key in &export.keys {
         let path = key.path.place.span();
-        copy.replace(path.clone(), &stand_ins.text(&text[path], Kind::Path));
+        copy.replace(path.clone(), &stand_ins.registry_key(&text[path]));
         for value in &key.values {
             if let Some(name) = &value.name {
                 copy.replace(name.place.span(), &stand_ins.text(&text[name.place.span()], Kind::Path));
             }
-            // Rules read the path of the configuration file, also in a wrong place. All other data are only compared.
+            // Rules read the path of the configuration file, also in a wrong place. Other texts are only compared.
             let is_path = keys::is_attempt(&key.path.value)
                 && value.name.as_ref().is_none_or(|name| is_given(&name.value, Kind::Path));
             let span = value.data.place.span();
@@ -76,10 +76,7 @@ impl Data<'_> {
             }
             ExportedData::ExpandSz(text) => self.strings(2, std::slice::from_ref(text)),
             ExportedData::MultiSz(texts) => self.strings(7, &[texts, &[String::new()][..]].concat()),
-            ExportedData::Dword(flag @ (0 | 1)) => format!("dword:{flag:08x}"),
-            ExportedData::Dword(number) => {
-                format!("dword:{:08x}", 1 + self.stand_ins.secret_number(&number.to_le_bytes()))
-            }
+            ExportedData::Dword(number) => format!("dword:{number:08x}"),
             ExportedData::Binary { kind, bytes } => {
                 hex(*kind, &(self.stand_ins.secret_number(bytes) as u64).to_le_bytes())
             }
@@ -91,7 +88,8 @@ impl Data<'_> {
         if self.is_path || text.contains(":\\") && is_given(text, Kind::Path) {
             self.stand_ins.text(text, Kind::Path)
         } else {
-            self.stand_ins.secret(text)
+            // Rules compare data without regard to case.
+            self.stand_ins.secret(&text.to_ascii_lowercase())
         }
     }
 

@@ -56,10 +56,18 @@ impl StandIns {
         if let Some(stand_in) = self.known(text) {
             return stand_in;
         }
-        let exact =
-            ["role:", "resource:"].into_iter().find_map(|kind| Some((kind, after(text.trim(), kind)?)));
+        let exact = ["role:", "group:", "resource:"]
+            .into_iter()
+            .find_map(|kind| Some((kind, after(text.trim(), kind)?)));
         let (prefix, name) = exact.unwrap_or(("", text));
         prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, Kind::Other))
+    }
+
+    /// The key of a service has the service's name, which is replaced as a whole.
+    pub(super) fn registry_key(&mut self, key: &str) -> String {
+        let parts =
+            key.split('\\').map(|part| self.known(part).unwrap_or_else(|| self.text(part, Kind::Path)));
+        parts.collect::<Vec<_>>().join("\\")
     }
 
     /// The stand-in of one name. A new one is made from `word`.

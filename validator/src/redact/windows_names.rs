@@ -39,7 +39,8 @@ const IN_PATHS: &[&str] = &[
 const IN_THE_REGISTRY: &[&str] = &[
     "HKEY_LOCAL_MACHINE", "HKEY_CURRENT_USER", "HKEY_USERS", "HKEY_CLASSES_ROOT", "HKLM", "HKCU", "HKU", "HKCR", "HKCC",
     "Computer", "Registry", "Wow6432Node", "CurrentControlSet", "CurrentVersion", "Services", "Parameters", "Setup", "DTSPath",
-    "Default", "ServiceConfig", "ServiceConfigurationFile",
+    "Default", "ServiceConfig", "ServiceConfigurationFile", "MSSQL10_50", "Providers", "SuperSocketNetLib", "LoginMode",
+    "TcpPort", "AllowInProcess", "uptime_pid", "uptime_time_utc", "SQL Server Cryptographic Provider",
 ];
 
 /// Windows counts these: `Cluster Disk 3`.

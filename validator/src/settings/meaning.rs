@@ -16,6 +16,11 @@ pub(super) struct Value {
 }
 
 impl Value {
+    /// Its meaning has a capital letter, so no folded text equals it.
+    pub(super) fn unknown() -> Value {
+        Value { written: "unknown".to_owned(), meaning: "Unknown".to_owned() }
+    }
+
     pub(super) fn of(key: &str, tree: &Tree) -> Value {
         let may_hold_password = matches!(key, "command-line" | "startup-parameters");
         if may_hold_password {

@@ -9,6 +9,7 @@ use crate::source::Place;
 use crate::source::files::{Files, resolve};
 use crate::survey::{keys, paths};
 use crate::syntax::tree::{Node, Tree};
+use crate::words::keywords;
 use crate::words::names::folded;
 
 /// Without a name, these keys tell the tables of one list apart.
@@ -57,6 +58,12 @@ impl Reading<'_> {
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
                     self.add_list(key, tables, &mut thing);
+                }
+                // Left out, such a key would read as one that has its default.
+                Node::Array(unread) if key == "unknown" => {
+                    for key in unread.iter().filter_map(Tree::text) {
+                        thing.settings.entry(keywords::key(key)).or_insert_with(Value::unknown);
+                    }
                 }
                 // What a file says counts, and not where it is kept.
                 Node::String(path) if matches!(key, "registry" | "copy" | "from") => {
