@@ -9,6 +9,7 @@ use callboard_validator::source::text::decode;
 use crate::disk::write::{self, Interrupted};
 use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, whole, wildcards};
 use crate::error::Error;
+use crate::exports;
 use crate::io::Io;
 use crate::library::{self, Named};
 use crate::text::{plural, printable};
@@ -104,6 +105,15 @@ impl Files for InFolder<'_> {
 /// The paths of a command line, with their wildcards and lists worked off.
 pub(crate) fn expanded(paths: &[PathBuf]) -> Vec<PathBuf> {
     paths.iter().flat_map(|path| wildcards::expand(path)).collect()
+}
+
+/// The name of the estate that a path stands for: a file, an export, or a folder of exports.
+pub(crate) fn estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    let imported = match wildcards::expand(path).as_slice() {
+        [one] => exports::as_estate(one, io)?,
+        _ => None,
+    };
+    imported.map_or_else(|| file(path, io), Ok)
 }
 
 /// The name of the one file that a path stands for.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
 use crate::disk::{DiskFiles, KeptInput};
@@ -29,6 +30,8 @@ pub struct Io<'a> {
     pub interruptible: bool,
     /// Somebody who reads results as they come and can be asked.
     pub asked: Option<Box<dyn BufRead + 'a>>,
+    /// The release of Windows Server, for exports that don't name it.
+    pub windows: Option<WindowsVersion>,
 }
 
 impl<'a> Io<'a> {
@@ -41,7 +44,7 @@ impl<'a> Io<'a> {
         let asked = somebody.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
-        Io { out, err, files, colour: true, width, watched, stop, interruptible: true, asked }
+        Io { out, err, files, colour: true, width, watched, stop, interruptible: true, asked, windows: None }
     }
 
     /// Writers of a test, with the files of the disk.
@@ -58,6 +61,7 @@ impl<'a> Io<'a> {
             stop,
             interruptible: false,
             asked: None,
+            windows: None,
         }
     }
 

@@ -36,6 +36,7 @@ mod reference;
 pub mod disk;
 pub mod error;
 pub mod exit;
+mod exports;
 mod inputs;
 pub mod io;
 pub mod library;
@@ -81,6 +82,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    Import(commands::import::Args),
     Validate(commands::validate::Args),
     Run(commands::run::Args),
     Sample(commands::sample::Args),
@@ -103,10 +105,12 @@ impl Command {
     /// Whether `--output` names a folder that the command fills itself.
     fn writes_folder(&self) -> bool {
         matches!(self, Command::Redact(args) if args.writes_folder())
+            || matches!(self, Command::Import(args) if args.writes_folder())
     }
 
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
+            Command::Import(args) => commands::import::run(args, io),
             Command::Validate(args) => commands::validate::run(args, io),
             Command::Run(args) => commands::run::run(args, io),
             Command::Sample(args) => commands::sample::run(args, io),

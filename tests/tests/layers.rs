@@ -31,8 +31,8 @@ const SIM: &[&str] = &[
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "redact", "settings", "check", "lower", "rules", "survey", "reader", "recorded", "finding", "document",
-    "artefact", "syntax", "source", "words",
+    "import", "redact", "settings", "check", "lower", "rules", "survey", "reader", "recorded", "finding",
+    "document", "artefact", "syntax", "source", "words",
 ];
 
 #[test]

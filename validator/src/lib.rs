@@ -5,6 +5,7 @@
 //! * [`check::check`]: an estate, a scenario, a configuration file or a registry export in, a [`finding::Report`] out.
 //! * [`check::scenario`]: a scenario to simulate. [`check::Rehearsal::play`] gives a run with the verdict of `callboard run`.
 //! * [`outcome::Outcome::of`]: the same for any scenario of a suite, also where Windows would refuse the estate.
+//! * [`import::import`]: the exports of a real cluster in, an estate out.
 //! * [`what_if::read`]: an estate and orders or faults in, something for `callboard_sim::chain::play` out.
 //!
 //! Nothing here touches a disk. Files come from a [`files::Files`]: a function that reads them, [`files::MemoryFiles`], or
@@ -14,6 +15,7 @@ pub mod artefact;
 pub mod check;
 pub mod document;
 pub mod finding;
+pub mod import;
 pub mod lower;
 pub mod reader;
 pub mod recorded;

@@ -83,6 +83,12 @@ pub(crate) fn of(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
             list(unstated, "and")
         ));
     }
+    if estate.unknown.iter().any(|fact| fact.key == "directory") {
+        answer.unknown.push(
+            "the SPNs and delegation settings of some accounts; import the file that collect.ps1 writes"
+                .to_owned(),
+        );
+    }
     answer.assumed.clone_from(&result.assumed);
     answer.basis = simulated_from(path);
     answer

@@ -8,6 +8,7 @@ pub(crate) mod findings;
 pub(crate) mod flaws;
 pub(crate) mod hops;
 mod impact;
+pub(crate) mod import;
 mod membership;
 mod obstacles;
 pub(crate) mod redact;

@@ -20,7 +20,14 @@ use crate::text::phrases::{list, name};
 const OF_QUORUM: [&str; 6] =
     ["quorum", "quorum-type", "quorum-resource", "dynamic-quorum", "node-weight", "node"];
 /// The keys that matter only through the configuration of SSIS or to its clients, where they have their own lines.
-const OF_SSIS: [&str; 7] = ["checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
+const OF_SSIS: [&str; 9] =
+    ["directory", "share", "checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
+
+/// All parameters would include the key of a cloud witness.
+const COLLECTOR: &str = "collect.ps1, run on each node (callboard import --collector)";
+/// SQL Server decides where an availability group may go.
+const REPLICAS: &str = "SELECT g.name, replica_server_name, availability_mode_desc, failover_mode_desc \
+FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id";
 
 /// What an answer owes to a fact.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,28 +121,27 @@ fn add(
             } else {
                 name(&object_name(estate, fact.of))
             };
-            by_key.entry((weight, fact.key, command(fact))).or_default().push(of);
+            by_key.entry((weight, fact.key, command(estate, fact))).or_default().push(of);
         }
     }
     let weightiest = by_key.keys().next().map(|(weight, ..)| *weight);
-    answer.unknown.extend(
-        by_key
-            .into_iter()
-            .map(|((_, key, command), of)| format!("`{key}` of {}; to find out: {command}", list(of, "and"))),
-    );
+    answer.unknown.extend(by_key.into_iter().map(|((_, key, command), of)| {
+        format!("`{key}` of {}; import the output of: {command}", list(of, "and"))
+    }));
     weightiest
 }
 
 /// The command that shows a fact.
-fn command(fact: &UnknownFact) -> &'static str {
+fn command(estate: &Estate, fact: &UnknownFact) -> &'static str {
     match (fact.key, fact.of) {
         ("depends-on", _) => "Get-ClusterResource | Get-ClusterResourceDependency | Format-List *",
+        ("possible-owners", Object::Resource(one)) if estate.resources[one].is_availability_group() => {
+            REPLICAS
+        }
         ("possible-owners", _) => "Get-ClusterResource | Get-ClusterOwnerNode | Format-List *",
         ("preferred-owners", _) => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
         ("quorum" | "quorum-type" | "quorum-resource", _) => "Get-ClusterQuorum | Format-List *",
-        ("service", _) => {
-            "Get-CimInstance Win32_Service | Format-List SystemName, Name, StartMode, StartName"
-        }
+        ("service", _) => COLLECTOR,
         ("nodes" | "subnet", _) => "Get-ClusterNetworkInterface | Format-List *",
         (
             "network"
@@ -147,7 +153,7 @@ fn command(fact: &UnknownFact) -> &'static str {
             | "lease-timeout"
             | "share-path",
             Object::Resource(_),
-        ) => "Get-ClusterResource | Get-ClusterParameter | Format-List *",
+        ) => COLLECTOR,
         ("resource", _) | (_, Object::Resource(_)) => "Get-ClusterResource | Format-List *",
         ("group", _) | (_, Object::Group(_)) => "Get-ClusterGroup | Format-List *",
         ("node", _) | (_, Object::Node(_)) => "Get-ClusterNode | Format-List *",

@@ -61,7 +61,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// An estate, measured.
 fn column(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
-    let path = inputs::file(path, io)?;
+    let path = inputs::estate(path, io)?;
     let (estate, report) = playable(&path, io)?;
     answer::add_problems_of_estate(problems, &path, &estate, &report);
     match Measured::of(&estate) {

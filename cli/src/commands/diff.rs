@@ -54,7 +54,7 @@ enum Compared {
 /// Reads both, simulates what is no result yet, compares, shows.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    let (a, b) = (inputs::file(&args.a, io)?, inputs::file(&args.b, io)?);
+    let (a, b) = (inputs::estate(&args.a, io)?, inputs::estate(&args.b, io)?);
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
     let mut unseen = answer::flaws::Unseen::default();

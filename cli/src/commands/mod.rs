@@ -4,6 +4,7 @@ pub mod compare;
 pub mod diff;
 pub mod explain;
 pub mod hop;
+pub(crate) mod import;
 pub mod lesson;
 pub(crate) mod manual;
 pub mod merge;
@@ -59,7 +60,8 @@ fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
 fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
     const MOST: usize = 5;
     let types: BTreeSet<&str> = estate.resources.iter().map(|resource| resource.type_name.as_str()).collect();
-    let unknown = types.into_iter().filter(|name| ResourceType::named(name) == ResourceType::Other);
+    let unknown =
+        types.into_iter().filter(|name| !name.is_empty() && ResourceType::named(name) == ResourceType::Other);
     let unknown = unknown
         .map(|name| format!("the resource type `{name}` is simulated only as a start time and a stop time"));
     let doubtful = report.findings.iter().filter(|finding| {

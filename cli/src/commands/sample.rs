@@ -111,7 +111,7 @@ impl From<ConfidenceLevel> for Confidence {
 
 /// Reads, simulates, adds up, renders.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let path = inputs::file(&args.estate, io)?;
+    let path = inputs::estate(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
     let (estate, report) = playable(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;

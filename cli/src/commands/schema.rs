@@ -16,6 +16,7 @@ use crate::output::diff::DiffV1;
 use crate::output::explain::ExplainV1;
 use crate::output::findings::FindingsV1;
 use crate::output::hops::HopsV1;
+use crate::output::import::ImportV1;
 use crate::output::lesson::LessonV1;
 use crate::output::placement::PlacementV1;
 use crate::output::redact::RedactV1;
@@ -31,7 +32,7 @@ use crate::output::write_json;
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, redact, lesson, sample, rare, `life`, shard or sweep
+    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, import, redact, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 
@@ -62,8 +63,11 @@ pub const SCHEMAS: [NamedSchema; 19] = [
 ];
 
 /// The length of [`SCHEMAS`] is part of its public type, so it can't take these.
-const FURTHER_SCHEMAS: &[NamedSchema] =
-    &[("answer", schema_of::<AnswerV1>), ("redact", schema_of::<Answered<'static, RedactV1>>)];
+const FURTHER_SCHEMAS: &[NamedSchema] = &[
+    ("answer", schema_of::<AnswerV1>),
+    ("import", schema_of::<Answered<'static, ImportV1>>),
+    ("redact", schema_of::<Answered<'static, RedactV1>>),
+];
 
 /// Prints one.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {

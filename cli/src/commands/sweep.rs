@@ -122,7 +122,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
         inputs::refuse_shipped(&name_of(file))?;
     }
-    let path = inputs::file(&args.estate, io)?;
+    let path = inputs::estate(&args.estate, io)?;
     let (estate, report) = playable(&path, io)?;
     if let Some(file) = &args.counterexample {
         let most = estate.promises.len().max(1);

@@ -90,7 +90,7 @@ fn verbs() -> String {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     refuse_verb_as_estate(args)?;
-    let name = inputs::file(&args.estate, io)?;
+    let name = inputs::estate(&args.estate, io)?;
     let Question { mut chain, asked: verbs, report } =
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);

@@ -8,6 +8,7 @@ pub mod explain;
 pub mod findings;
 pub mod graded;
 pub mod hops;
+pub(crate) mod import;
 mod json;
 pub mod lesson;
 pub mod overlaps;

@@ -6,6 +6,7 @@ pub mod comparison;
 pub mod diff;
 pub mod findings;
 pub mod hops;
+pub(crate) mod import;
 pub(crate) mod layout;
 pub mod lesson;
 pub mod message;

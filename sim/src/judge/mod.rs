@@ -250,6 +250,7 @@ fn judge_by(estate: &Estate, world: &World, timed: &TimedExpectation, watch: &St
     };
     let decided = match timed.when {
         When::At(at) => watch.intervals.iter().find(|interval| interval.0 == at),
+        When::Between(from, to) => watch.intervals.iter().find(|interval| (from..=to).contains(&interval.0)),
         When::Within(at) => watch.intervals.iter().find(|interval| covers(interval, at)),
     };
     let detail = match (decided, watch.intervals.first()) {

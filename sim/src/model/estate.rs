@@ -123,7 +123,21 @@ impl Estate {
             self.resources[*dependent].depends_on.parts.iter().any(|part| part.any_of == [resource])
         };
         let dependents = &self.resources[resource].dependents;
-        !dependents.is_empty() && !dependents.iter().any(alone)
+        if dependents.is_empty() { self.may_be_alternative(resource) } else { !dependents.iter().any(alone) }
+    }
+
+    /// Where the dependencies were not read, addresses in different networks are taken for those of one name.
+    fn may_be_alternative(&self, resource: ResourceId) -> bool {
+        let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);
+        let is_address = |kind: &ResourceKind| matches!(kind, ResourceKind::IpAddress { .. });
+        !self.unknown.is_empty()
+            && is_address(kind)
+            && self.groups[role]
+                .resources
+                .iter()
+                .map(|one| &self.resources[*one].kind)
+                .any(|other| is_address(other) && other != kind)
+            && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
     /// The resources that must work for clients to use a role. They need neither each address of a name that has several, nor

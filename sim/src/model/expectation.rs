@@ -153,6 +153,8 @@ pub enum When {
     At(SimTime),
     /// The state holds at this moment.
     Within(SimTime),
+    /// The state begins between these moments, both included.
+    Between(SimTime, SimTime),
 }
 
 /// An answer to a client's request.

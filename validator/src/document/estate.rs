@@ -139,6 +139,8 @@ pub struct ClusterDocument {
     pub group_dependency_timeout: Field<Quantity>,
     /// Keys of this table that were not read. Answers that need one of them say so.
     pub unknown: Vec<Located<String>>,
+    /// Its Id, which tells it from another cluster of the same name.
+    pub id: Field<String>,
 }
 
 /// The quorum configuration.
@@ -305,6 +307,8 @@ pub struct GroupDocument {
     pub preferred_site: Field<String>,
     /// Keys of this table that were not read. Answers that need one of them say so.
     pub unknown: Vec<Located<String>>,
+    /// The name of the core group on a server of another language, such as Clustergruppe.
+    pub real_name: Field<String>,
 }
 
 /// A group set: its roles start after the sets it depends on.

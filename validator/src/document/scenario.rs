@@ -197,6 +197,8 @@ pub struct ByDocument {
     pub at: Field<Quantity>,
     /// The state holds at this moment.
     pub within: Field<Quantity>,
+    /// By how much the state may begin before or after `at`.
+    pub tolerance: Field<Quantity>,
 }
 
 /// A state that never occurs.

@@ -250,20 +250,24 @@ impl ExpectationReader<'_, '_> {
         let at = moment(self.reader, &by.value.at);
         let within = moment(self.reader, &by.value.within);
         let mut what = self.state(by.value.object.located(), by.value.state.located(), "by")?;
-        let when = match (at, within) {
-            (Some(at), None) => When::At(at),
-            (None, Some(within)) => When::Within(within),
+        let (when, words, last) = match (at, within, moment(self.reader, &by.value.tolerance)) {
+            (Some(at), None, None) => (When::At(at), format!("at {at}"), at),
+            (Some(at), None, Some(by)) => {
+                let last = SimTime(at.0.saturating_add(by.0));
+                (
+                    When::Between(SimTime(at.0.saturating_sub(by.0)), last),
+                    format!("at {at}, give or take {by}"),
+                    last,
+                )
+            }
+            (None, Some(within), None) => (When::Within(within), format!("within {within}"), within),
             _ => {
                 self.missing("by", by.place, "either `at` or `within`");
                 return None;
             }
         };
-        let (word, moment) = match when {
-            When::At(at) => ("at", at),
-            When::Within(within) => ("within", within),
-        };
-        what.text = format!("{} {word} {moment}", what.text);
-        self.moments.push(moment);
+        what.text = format!("{} {words}", what.text);
+        self.moments.push(last);
         Some(TimedExpectation { what, when })
     }
 

@@ -344,6 +344,9 @@ impl Survey {
         reader: &mut Reader<'_>,
     ) -> ResourceType {
         let Some(written) = kind.located() else {
+            if self.is_unknown(unknown::Table::Resource(self.resources.len()), "type") {
+                return ResourceType::Other;
+            }
             let message = format!("the resource `{}` has no `type`", resource.value);
             let help = "use the display name, for example \"Generic Service\"";
             reader.report("SYN005", &resource.value, resource.place, message).help(help);

@@ -43,7 +43,7 @@ impl Moment {
     pub(super) fn of(args: &Args, io: &mut Io<'_>) -> Result<Moment, Error> {
         io.keep_input();
         let asked = &args.then.0;
-        let estate = inputs::file(&args.estate, io)?;
+        let estate = inputs::estate(&args.estate, io)?;
         let Question { chain, asked, .. } =
             what_if::question(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
         let played = what_if::play(&chain, &asked, args.seed)?;

@@ -66,7 +66,7 @@ enum HopsFormat {
 /// Reads, follows, renders.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
-    let name = inputs::file(path, io)?;
+    let name = inputs::estate(path, io)?;
     let (estate, report) = playable(&name, io)?;
     let estate = with_client_on_each_node(estate);
     let rows = follow(&estate, args, &name)?;

@@ -3,7 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::check;
+use callboard_validator::words::releases;
 
 use crate::disk::restricted::Restricted;
 use crate::disk::write::{self, NewContent};
@@ -26,6 +28,9 @@ pub(crate) struct FileOptions {
     /// Refuse files outside this folder that an estate names or a link leads to; for builds that check other people's files
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
+    /// The release of Windows Server, such as 2019, for exports that don't name it
+    #[arg(long, global = true, value_name = "RELEASE", value_parser = release)]
+    windows_server: Option<WindowsVersion>,
 }
 
 impl FileOptions {
@@ -58,6 +63,7 @@ impl FileOptions {
             width: io.width.filter(|_| file.is_none()),
             stop: Arc::clone(&io.stop),
             interruptible: io.interruptible,
+            windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|person| Box::new(person) as _),
         };
         let mark = if self.bom { "\u{feff}" } else { "" };
@@ -95,4 +101,9 @@ fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error> {
         ));
     }
     Ok(NewContent { path: path.to_owned(), bytes: Vec::new(), replaces, is_asked_for: false })
+}
+
+fn release(written: &str) -> Result<WindowsVersion, String> {
+    releases::windows(written)
+        .ok_or_else(|| format!("one of: {}", WindowsVersion::ALL.map(|(_, name)| name).join(", ")))
 }

@@ -52,10 +52,11 @@ impl Args {
 /// Reads, redacts, writes the copy and the list, and says where they are.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    let name = inputs::file(&args.file, io)?;
+
     if let Some(list) = &args.restore {
-        return restore::run(&name, &name_of(list), io);
+        return restore::run(&inputs::file(&args.file, io)?, &name_of(list), io);
     }
+    let name = inputs::estate(&args.file, io)?;
     let folder = args.output.as_deref().unwrap_or(Path::new("redacted"));
     let destination = Destination::new(folder, args.private_list.as_deref())?;
     let redaction = redact(io.files.as_ref(), &name).map_err(|report| cannot_simulate(&report, &name, io))?;

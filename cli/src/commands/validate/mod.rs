@@ -18,6 +18,7 @@ use crate::disk::{identity, name_of};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::{self, Checked, FindingsFormat};
+use crate::exports;
 use crate::inputs::{self, InFolder, Input};
 use crate::io::Io;
 use crate::progress::Progress;
@@ -109,6 +110,10 @@ impl Targets {
     fn of(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Targets, Error> {
         let mut targets = Targets { in_folders: BTreeSet::new(), asked: Vec::new(), beside: Vec::new() };
         for path in paths {
+            if let Some(name) = exports::as_estate(path, io)? {
+                targets.asked.push(name);
+                continue;
+            }
             let files = match Input::of(path, io)? {
                 Input::File(name) => {
                     targets.asked.push(name);

@@ -1,0 +1,86 @@
+//! The answer of `import`: what was found, what is wrong or missing, and the next command.
+
+use callboard_validator::import::Imported;
+
+use crate::output::answer::{AnswerV1, TableV1};
+use crate::output::import::ImportV1;
+use crate::text::phrases::{agree, argument, cut, host, list, sentence};
+use crate::text::plural;
+
+const MOST_TOLD: usize = 4;
+const MOST_ROWS: usize = 8;
+const COLLECT: &str = "callboard import --collector -o collect.ps1";
+
+pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
+    let counts =
+        imported.counts.iter().zip(["node", "role", "resource", "account"]).filter(|(count, _)| **count > 0);
+    let found =
+        Some(list(counts.map(|(count, what)| plural(*count, what)), "and")).filter(|found| !found.is_empty());
+    let cluster =
+        imported.cluster.as_ref().map_or("a cluster".to_owned(), |name| format!("cluster {}", host(name)));
+    let mut answer = AnswerV1::new(match &result.estate {
+        Some(estate) => format!(
+            "Imported {cluster}{} into {estate}.",
+            found.map_or(String::new(), |found| format!(" with {found}"))
+        ),
+        None => format!(
+            "No estate was written: the files {}describe no cluster.",
+            found.map_or(String::new(), |found| format!("have {found}, but "))
+        ),
+    });
+    answer.sentences.extend(
+        result
+            .findings
+            .iter()
+            .take(MOST_TOLD)
+            .map(|one| format!("Finding at {}: {}.", one.place, cut(&one.text, 300))),
+    );
+    if let more @ 1.. = result.findings.len().saturating_sub(MOST_TOLD) {
+        answer.sentences.push(format!("{} (--show findings).", plural(more, "more finding")));
+    }
+    answer
+        .sentences
+        .extend(imported.notes.remarks.iter().take(MOST_TOLD).map(|remark| sentence(&cut(remark, 300))));
+    if let count @ 1.. = result.not_understood.len() {
+        answer.sentences.push(format!(
+            "{} in the files {} not in the estate (--show not-understood).",
+            plural(count, "item"),
+            agree(count, "is", "are")
+        ));
+    }
+    add_next_steps(&mut answer, imported, result);
+    answer.table = TableV1::of(
+        &["FILE", "READ AS"],
+        result.files.iter().map(|file| vec![file.place.clone(), file.text.clone()]).collect(),
+        MOST_ROWS,
+    );
+    "Only files were read; your cluster was not touched.".clone_into(&mut answer.basis);
+    answer
+}
+
+fn add_next_steps(answer: &mut AnswerV1, imported: &Imported, result: &ImportV1) {
+    let Some(estate) = &result.estate else {
+        return answer.to_do.push(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECT}"));
+    };
+    if imported.counts[0] == 0 {
+        answer.to_do.push("No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *".to_owned());
+    }
+    if imported.unknown.contains("windows-server") {
+        answer.to_do.push(
+            "No file names the release of Windows Server. Import again with it, as in --windows-server 2019"
+                .to_owned(),
+        );
+    }
+    if answer.to_do.is_empty() {
+        answer.to_do.push(format!("Check it: callboard validate {}", argument(estate)));
+    }
+    answer.to_do.extend(result.scenarios.last().map(|scenario| {
+        format!("Compare a recorded failover with the simulation: callboard run {}", argument(scenario))
+    }));
+    if !result.unknown.is_empty() {
+        answer.unknown.push(format!(
+            "{}, where the estate says so. Most is read by running this script on each node: {COLLECT}",
+            list(result.unknown.iter().map(|key| format!("`{key}`")), "and")
+        ));
+    }
+}

@@ -1,0 +1,129 @@
+//! `import`.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use callboard_validator::files::Origin;
+use callboard_validator::import::{COLLECTOR, Options, import};
+
+use super::options::view::{AnswerFormat, View, sections};
+use crate::disk::write::{self, NewContent};
+use crate::disk::{name_of, path_of};
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::io::Io;
+use crate::output::import::ImportV1;
+use crate::progress::Progress;
+use crate::{answer, exports, inputs, render};
+
+/// Make an estate from the exports of a real cluster
+///
+/// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML; cluster.exe listings;
+/// registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound; cluster.log. `-o FOLDER` says where the
+/// estate goes (default: imported). Importing into it again adds to it, and keeps your changes.
+#[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::import::SECTIONS)))]
+#[command(after_help = "Examples:
+  callboard import --collector -o collect.ps1
+  callboard import callboard-N1.json N1_cluster.log -o prod")]
+pub(crate) struct Args {
+    /// Files, or folders of them
+    #[arg(required_unless_present = "collector", value_name = "FILE")]
+    paths: Vec<PathBuf>,
+    /// Print collect.ps1, a read-only script that exports a cluster into one file
+    #[arg(long, conflicts_with = "paths")]
+    collector: bool,
+    /// The cluster to import, where the files hold several
+    #[arg(long, value_name = "NAME")]
+    cluster: Option<String>,
+    /// The node of the registry exports and configuration files that are not named after one
+    #[arg(long, value_name = "NAME")]
+    node: Option<String>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t)]
+    format: AnswerFormat,
+    #[command(flatten)]
+    view: View,
+    #[arg(from_global)]
+    output: Option<PathBuf>,
+}
+
+impl Args {
+    /// Whether `--output` names the folder of the estate, and not a file for what is printed.
+    pub(crate) fn writes_folder(&self) -> bool {
+        !self.collector
+    }
+}
+
+/// Reads, merges, writes all files or none, and says what is missing.
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    if args.collector {
+        // Notepad of Windows Server 2016 needs these line ends.
+        COLLECTOR.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
+        return Ok(Exit::Ok);
+    }
+    io.keep_input();
+    let folder = path_of(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
+    inputs::refuse_shipped(&name_of(&folder))?;
+    let names = files(&args.paths, &folder)?;
+    // A file is replaced only if it is still as it was read.
+    let read = RefCell::new(BTreeMap::new());
+    let present = |name: &str| {
+        read.borrow_mut()
+            .entry(name.to_owned())
+            .or_insert_with(|| {
+                write::present(&folder.join(name), false)
+                    .map_err(|why| format!("`{}`: {why}", name_of(&folder.join(name))))
+            })
+            .clone()
+    };
+    let progress = Progress::start("importing", io);
+    let imported = import(
+        io.files.as_ref(),
+        &names,
+        &Options { windows: io.windows, cluster: args.cluster.clone(), node: args.node.clone() },
+        &present,
+    )?;
+    drop(progress);
+    let unwritable = |why: String| Error::Unwritable { name: name_of(&folder), why };
+    let mut changed = Vec::new();
+    for (name, bytes) in &imported.files.0 {
+        let (path, replaces) = (folder.join(name), present(name).map_err(unwritable)?);
+        fs::create_dir_all(path.parent().unwrap_or(&folder)).map_err(|why| unwritable(why.to_string()))?;
+        inputs::clean([path.as_path()].into_iter(), io)?;
+        if replaces.as_ref() != Some(bytes) {
+            changed.push(NewContent { path, bytes: bytes.clone(), replaces, is_asked_for: false });
+        }
+    }
+    write::write(&changed)?;
+    let result = ImportV1::of(&imported, &|name| name_of(&folder.join(name)));
+    args.view.write(
+        args.format,
+        &answer::import::of(&imported, &result),
+        || &result,
+        (render::import::SECTIONS, &|name, out| render::import::section(&result, name, out)),
+        io,
+    )?;
+    Ok(if result.estate.is_some() { Exit::Ok } else { Exit::CouldNot })
+}
+
+/// What an earlier import wrote is no export.
+fn files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Error> {
+    let written = folder.join("files").canonicalize().ok();
+    let is_written = |name: &str| {
+        written
+            .as_ref()
+            .zip(path_of(name).canonicalize().ok())
+            .is_some_and(|(written, file)| file.starts_with(written))
+    };
+    let mut all: Vec<(String, Origin)> =
+        inputs::expanded(paths).iter().flat_map(|path| exports::files_of(path)).collect();
+    all.retain(|(name, origin)| *origin == Origin::Typed || !is_written(name));
+    if all.is_empty() {
+        Err(Error::NothingFound { name: name_of(&paths[0]), what: "export" })
+    } else {
+        Ok(all)
+    }
+}

@@ -1,0 +1,103 @@
+//! Exports of a real cluster in the place of an estate. They are imported in memory, and nothing is written.
+
+use std::path::Path;
+
+use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
+use callboard_validator::import::{self, ESTATE, ImportError, Options};
+
+use crate::disk::{DiskFiles, files_below, name_of, path_of, whole};
+use crate::error::Error;
+use crate::io::Io;
+use crate::text::phrases::argument;
+use crate::text::printable;
+
+const ENDINGS: [&str; 10] = ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif"];
+/// What follows the name of an export in that of its estate, whose lines are not those of the export.
+const IMPORTED: &str = "as-imported";
+const MOST_WARNINGS: usize = 5;
+
+impl From<ImportError> for Error {
+    fn from(error: ImportError) -> Self {
+        match error {
+            ImportError::Unreadable(name, why) => Error::Unreadable { name, why },
+            ImportError::Refused(help) => Error::Usage { what: "import", help },
+        }
+    }
+}
+
+/// The file of a path, or those of its folder that could be exports.
+pub(crate) fn files_of(path: &Path) -> Vec<(String, Origin)> {
+    let path = path_of(&name_of(path));
+    if path.is_dir() {
+        files_below(&path, &ENDINGS).iter().map(|file| (name_of(file), Origin::Named)).collect()
+    } else {
+        vec![(name_of(&path), Origin::Typed)]
+    }
+}
+
+/// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.
+pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+    let typed = name_of(path);
+    // Answers print commands with the name that is given here.
+    let name =
+        typed.strip_suffix(&format!("/{IMPORTED}")).filter(|_| !path.exists()).unwrap_or(&typed).to_owned();
+    let is_ours = name.starts_with(SHIPPED)
+        || name.to_lowercase().ends_with(".toml")
+        || path_of(&name).is_dir() && !files_below(&path_of(&name), &["toml"]).is_empty();
+    if is_ours {
+        return Ok(None);
+    }
+    io.keep_input();
+    let files = files_of(Path::new(&name));
+    if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
+        return Ok(None);
+    }
+    let imported = import::import(
+        io.files.as_ref(),
+        &files,
+        &Options { windows: io.windows, ..Options::default() },
+        &|_| Ok(None),
+    )?;
+    let lacks = |why: &str| Err(Error::Unreadable { name: name.clone(), why: why.to_owned() });
+    if imported.counts[0] == 0 {
+        return lacks(
+            "it names no node; put it into a folder with the output of Get-ClusterNode, and name the folder",
+        );
+    }
+    if imported.unknown.contains("windows-server") {
+        return lacks("it does not name the release of Windows Server; add it, as in --windows-server 2019");
+    }
+    let findings = &imported.notes.findings;
+    for finding in findings.iter().take(MOST_WARNINGS) {
+        writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
+    }
+    if let more @ 1.. = findings.len().saturating_sub(MOST_WARNINGS) {
+        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&argument(&name)))?;
+    }
+    let name = format!("{}/{IMPORTED}", name.trim_end_matches('/'));
+    let beside = |file: String| if file == ESTATE { name.clone() } else { resolve(&name, &file) };
+    let imported =
+        MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (beside(file), bytes)).collect());
+    let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
+    io.files = Box::new(WithImported { imported, others });
+    Ok(Some(name))
+}
+
+struct WithImported<'a> {
+    imported: MemoryFiles,
+    others: Box<dyn Files + 'a>,
+}
+
+impl Files for WithImported<'_> {
+    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
+        whole(self, name, Origin::Typed)
+    }
+
+    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
+        whole(self, name, Origin::Named)
+    }
+
+    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+        self.imported.open(name, origin).or_else(|_| self.others.open(name, origin))
+    }
+}

@@ -1,0 +1,20 @@
+//! The sections of `import`.
+
+use std::io::{self, Write};
+
+use crate::output::import::ImportV1;
+use crate::text::printable;
+
+pub(crate) const SECTIONS: &[&str] = &["files", "findings", "not-understood"];
+
+pub(crate) fn section(result: &ImportV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    let notes = match name {
+        "files" => &result.files,
+        "findings" => &result.findings,
+        _ => &result.not_understood,
+    };
+    if !notes.is_empty() {
+        writeln!(out, "{}", name.replace('-', " "))?;
+    }
+    notes.iter().try_for_each(|note| writeln!(out, "  {}: {}", printable(&note.place), printable(&note.text)))
+}

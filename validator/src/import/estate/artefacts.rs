@@ -1,0 +1,219 @@
+//! The files beside the estate: a registry export for each node, and the configuration files with their folders.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::model::registry::is_at_or_below;
+
+use super::Draft;
+use super::roles::paths_of;
+use super::section::Section;
+use crate::import::inventory::{ALL_ENTRIES, Setting, Thing};
+use crate::import::record::Kind;
+use crate::source::text::{Encoding, encode};
+use crate::words::names::{after, folded, same_name};
+
+/// Where a file lies; names are folded.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Holder {
+    Node(String),
+    Disk(String),
+    Share(String),
+}
+
+impl Holder {
+    /// The headings of a file, a folder and a permission.
+    fn headings(&self) -> [&'static str; 3] {
+        match self {
+            Holder::Node(_) => ["[[node.file]]", "[[node.folder]]", "[[node.folder.grant]]"],
+            Holder::Disk(_) => ["[[resource.file]]", "[[resource.folder]]", "[[resource.folder.grant]]"],
+            Holder::Share(_) => ["[[share.file]]", "[[share.folder]]", "[[share.folder.grant]]"],
+        }
+    }
+}
+
+/// The tables of the files and folders of each holder.
+#[derive(Default)]
+pub(super) struct Contents {
+    tables: BTreeMap<Holder, Vec<Section>>,
+    /// Where a file was looked for in vain.
+    lacking: BTreeSet<Holder>,
+}
+
+impl Contents {
+    /// Only the files that a registry names were looked at, so any other is unknown.
+    pub(super) fn take(&mut self, holder: &Holder, section: &mut Section) -> Vec<Section> {
+        let tables = self.tables.remove(holder).unwrap_or_default();
+        match (self.lacking.contains(holder), tables.is_empty()) {
+            (true, true) => section.put("file", Setting::List(Vec::new())),
+            (false, false) => section.needs(&["file"]),
+            (false, true) if section.keys.contains_key("registry") => section.needs(&["file"]),
+            _ => {}
+        }
+        tables
+    }
+}
+
+impl<'a> Draft<'a> {
+    /// Keeps a file under a name that is safe on every system and that no other has.
+    fn keep(&mut self, owner: &str, ending: &str, bytes: Vec<u8>) -> String {
+        let stem: String =
+            owner.chars().take(60).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
+        let mut name = format!("files/of-{stem}.{ending}").to_lowercase();
+        if self.files.contains_key(&name) {
+            name = format!("files/of-{stem}.{}.{ending}", self.files.len()).to_lowercase();
+        }
+        self.files.insert(name.clone(), bytes);
+        name
+    }
+
+    /// The name of the export, if anything is known of the node's registry.
+    pub(super) fn write_registry(&mut self, node: &Thing) -> Option<String> {
+        let values = self.inventory.below(Kind::RegistryValue, &[node.name()]);
+        if values.is_empty() && !node.has(ALL_ENTRIES) {
+            return None;
+        }
+        let quoted = |text: &str| format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""));
+        let mut lines = vec!["Windows Registry Editor Version 5.00".to_owned()];
+        for key in values.chunk_by(|a, b| a.names.get(1) == b.names.get(1)) {
+            lines.extend([String::new(), format!(r"[HKEY_LOCAL_MACHINE\{}]", key[0].names.get(1)?)]);
+            for value in key.iter().filter(|value| !value.name().is_empty()) {
+                let data = value.number("Dword").map_or_else(
+                    || quoted(value.text("Data").unwrap_or_default()),
+                    |number| format!("dword:{number:08x}"),
+                );
+                lines.push(format!(
+                    "{}={data}",
+                    if value.name() == "@" { "@".to_owned() } else { quoted(value.name()) }
+                ));
+            }
+        }
+        let text: String = lines.iter().map(|line| line.replace(['\r', '\n'], " ") + "\r\n").collect();
+        Some(self.keep(node.name(), "reg", encode(&text, Encoding::Utf16Le)))
+    }
+
+    pub(super) fn place_files(&mut self) -> Contents {
+        let (mut contents, mut placed) = (Contents::default(), BTreeSet::new());
+        for file in self.inventory.all(Kind::File) {
+            let path = if file.has("Exists") { Some(file.name()) } else { self.path_of_copy(file) };
+            let Some((path, (holder, is_in_sight))) =
+                path.and_then(|path| Some((path, self.holder(path, file.owner())?)))
+            else {
+                self.notes.find(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
+                continue;
+            };
+            if file.number("Exists") == Some(0) {
+                if is_in_sight {
+                    contents.lacking.insert(holder);
+                }
+            } else if placed.insert((holder.clone(), folded(path))) {
+                let tables = self.tables(file, path, &holder);
+                contents.tables.entry(holder).or_default().extend(tables);
+            }
+        }
+        contents
+    }
+
+    /// Where a configuration file lies that was given by itself: the one path that the registries name.
+    fn path_of_copy(&self, file: &Thing) -> Option<&'a str> {
+        let is_entry = |value: &&Thing| {
+            value.names.iter().any(|name| name.ends_with("ServiceConfigFile"))
+                && (file.owner().is_empty() || same_name(value.owner(), file.owner()))
+        };
+        let mut paths = self
+            .inventory
+            .all(Kind::RegistryValue)
+            .into_iter()
+            .filter(is_entry)
+            .filter_map(|value| value.text("Data"));
+        paths.next().filter(|first| paths.all(|other| same_name(first, other)))
+    }
+
+    /// What holds a path, and whether the node could have seen it there.
+    fn holder(&self, path: &str, node: &str) -> Option<(Holder, bool)> {
+        let inventory = self.inventory;
+        if path.starts_with(r"\\") || after(path, r"C:\ClusterStorage\").is_some() {
+            let share: Vec<&str> =
+                path.split('\\').take(if path.starts_with('\\') { 4 } else { 3 }).collect();
+            return Some((Holder::Share(folded(&share.join("\\"))), false));
+        }
+        let volumes = inventory
+            .all(Kind::Volume)
+            .into_iter()
+            .flat_map(|volume| paths_of(volume).into_iter().map(|root| (root, volume.owner())));
+        if let Some((_, disk)) =
+            volumes.filter(|(root, _)| is_at_or_below(path, root)).max_by_key(|(root, _)| root.len())
+        {
+            let owner = inventory
+                .get(Kind::Resource, &[disk])
+                .filter(|disk| disk.text("State") == Some("Online"))
+                .and_then(|disk| inventory.get(Kind::Group, &[disk.text("group")?])?.text("owner-node"));
+            return Some((Holder::Disk(folded(disk)), owner.is_some_and(|owner| same_name(owner, node))));
+        }
+        let has_volumes = |one: &&Thing| {
+            one.text("type").is_some_and(|kind| kind != "Physical Disk")
+                || !inventory.below(Kind::Volume, &[one.name()]).is_empty()
+        };
+        let is_local = after(path, "C:").is_some()
+            || inventory.listed.contains(&Kind::Resource)
+                && inventory.all(Kind::Resource).iter().all(has_volumes);
+        (is_local && !node.is_empty()).then(|| (Holder::Node(folded(node)), true))
+    }
+
+    fn tables(&mut self, file: &Thing, path: &str, holder: &Holder) -> Vec<Section> {
+        let [of_file, of_folder, of_grant] = holder.headings();
+        let mut table = Section::new(of_folder, &file.at);
+        table.put_text("path", Some(path));
+        if let Some(content) = file.text("Content") {
+            let (Holder::Node(owner) | Holder::Disk(owner) | Holder::Share(owner)) = holder;
+            table.put_text(
+                "from",
+                Some(&self.keep(owner, "ini.xml", content.chars().map(|byte| byte as u8).collect())),
+            );
+            return vec![Section { heading: of_file, ..table }];
+        }
+        if path.to_lowercase().ends_with(".xml") {
+            return Vec::new();
+        }
+        let grants = grants(file.text("Rights").unwrap_or_default()).unwrap_or_else(|| {
+            self.notes.skip(&file.at, format!("the permissions of `{path}`, which deny somebody"));
+            BTreeMap::new()
+        });
+        [table]
+            .into_iter()
+            .chain(grants.into_iter().map(|(to, rights)| {
+                let mut grant = Section::new(of_grant, &file.at);
+                grant.put_text("to", Some(to));
+                grant.put("rights", Setting::List(rights.into_iter().map(str::to_owned).collect()));
+                grant
+            }))
+            .collect()
+    }
+
+    pub(super) fn add_shares(&mut self, contents: Contents) {
+        for (holder, tables) in contents.tables {
+            let Holder::Share(path) = holder else { continue };
+            let mut share = Section::new("[[share]]", "");
+            share.put_text("path", Some(&path));
+            self.sections[0].needs(&["share"]);
+            self.sections.extend([share].into_iter().chain(tables));
+        }
+    }
+}
+
+/// From lines such as `Allow ALMA\Operators: Write, ReadAndExecute`. An estate can't deny.
+fn grants(rules: &str) -> Option<BTreeMap<&str, BTreeSet<&'static str>>> {
+    let mut all: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for rule in rules.lines() {
+        let (to, rights) = rule.strip_prefix("Allow ")?.rsplit_once(": ")?;
+        // Inherited generic rights are printed as numbers.
+        all.entry(to).or_default().extend(rights.split(", ").flat_map(|right| match right {
+            "FullControl" | "268435456" => &["Full Control"][..],
+            "Modify" | "-536805376" => &["Modify"],
+            "ReadAndExecute" | "Read" | "-1610612736" => &["List Folders", "Read"],
+            "Write" => &["Write"],
+            _ => &[],
+        }));
+    }
+    all.retain(|_, rights| !rights.is_empty());
+    Some(all)
+}

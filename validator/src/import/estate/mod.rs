@@ -1,0 +1,90 @@
+//! From the inventory to an estate and the files beside it.
+
+mod accounts;
+mod artefacts;
+mod cluster;
+mod roles;
+mod section;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::inventory::Inventory;
+use super::notes::Notes;
+use crate::check;
+use crate::finding::{Finding, Severity};
+use crate::source::files::MemoryFiles;
+use section::Section;
+
+/// The name of the estate among its files.
+pub const ESTATE: &str = "estate.toml";
+
+const HEADER: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
+/// Taking out a value can make another one wrong, and findings of a rule are limited.
+const MOST_ROUNDS: usize = 12;
+
+/// An estate while it is put together.
+struct Draft<'a> {
+    inventory: &'a Inventory,
+    notes: &'a mut Notes,
+    sections: Vec<Section>,
+    files: BTreeMap<String, Vec<u8>>,
+}
+
+/// The files by name, and the keys that are unknown anywhere.
+pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
+    let mut draft = Draft { inventory, notes, sections: Vec::new(), files: BTreeMap::new() };
+    let mut contents = draft.place_files();
+    draft.add_cluster();
+    draft.add_nodes(&mut contents);
+    draft.add_roles(&mut contents);
+    draft.add_shares(contents);
+    draft.add_accounts();
+    let Draft { mut sections, files, notes, .. } = draft;
+    let mut files = MemoryFiles(files);
+    for round in 1..=MOST_ROUNDS {
+        let lines: Vec<(usize, &str, String)> = sections
+            .iter()
+            .enumerate()
+            .flat_map(|(at, section)| section.lines().into_iter().map(move |(key, line)| (at, key, line)))
+            .collect();
+        files.0.insert(
+            ESTATE.to_owned(),
+            lines.iter().fold(format!("{HEADER}\n"), |text, (.., line)| text + line + "\n").into_bytes(),
+        );
+        let refused = if round < MOST_ROUNDS { refused(&files, &lines) } else { Vec::new() };
+        if refused.is_empty() {
+            break;
+        }
+        for (at, key, finding) in refused {
+            let section = &mut sections[at];
+            let Some(fact) = section.keys.remove(&key) else { continue };
+            let name = section.keys.get("name").map_or(String::new(), |name| format!(" of {}", name.value));
+            notes.skip(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
+            if finding.severity == Severity::Error && section.can_say_unknown() {
+                section.unknown.insert(key);
+            }
+        }
+    }
+    (files, sections.into_iter().flat_map(|section| section.unknown).collect())
+}
+
+/// The keys whose values the format refuses, by their section. Windows has values outside the documented ranges, and a part of
+/// a cluster names things that are not in it. Neither is a mistake in the cluster.
+fn refused(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
+    let report = check::estate(files, ESTATE);
+    let is_refusal = |one: &&Finding| {
+        one.code == "SYN011"
+            || one.severity == Severity::Error && ["SYN002", "SYN003", "SYN006", "CLU001"].contains(&one.code)
+    };
+    report
+        .findings
+        .iter()
+        .filter(is_refusal)
+        .filter_map(|finding| {
+            let place = finding.place.filter(|place| report.sources.get(place.source).name == ESTATE)?;
+            let (section, key, _) = lines.get(report.sources.position(place).line.checked_sub(2)?)?;
+            (!["", "name", "group", "resource", "path", "unknown"].contains(key))
+                .then(|| (*section, (*key).to_owned(), finding.clone()))
+        })
+        .collect()
+}

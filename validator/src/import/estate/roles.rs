@@ -1,0 +1,271 @@
+//! Roles and resources, with what refers to them.
+
+use std::collections::BTreeSet;
+
+use super::Draft;
+use super::artefacts::{Contents, Holder};
+use super::section::Section;
+use crate::import::inventory::{DEFAULTS, Setting, Thing};
+use crate::import::record::{Kind, plain};
+use crate::words::names::{folded, same_name};
+use crate::words::resource_types::ResourceType;
+
+const CORE_GROUP: &str = "Cluster Group";
+
+/// An estate has a resource only in a role.
+pub(super) fn is_placed(resource: &Thing) -> bool {
+    resource.text("group").is_some()
+}
+
+fn type_of(resource: &Thing) -> Option<ResourceType> {
+    resource.text("type").map(ResourceType::named)
+}
+
+/// The engine and the agent of a failover cluster instance.
+pub(super) fn services_of_instance(resource: &Thing) -> Option<[String; 2]> {
+    let instance =
+        resource.text("instance-name").filter(|_| type_of(resource) == Some(ResourceType::SqlServer))?;
+    Some(if same_name(instance, "MSSQLSERVER") {
+        ["MSSQLSERVER", "SQLSERVERAGENT"].map(str::to_owned)
+    } else {
+        ["MSSQL", "SQLAgent"].map(|service| format!("{service}${instance}"))
+    })
+}
+
+impl<'a> Draft<'a> {
+    pub(super) fn add_roles(&mut self, contents: &mut Contents) {
+        let inventory = self.inventory;
+        let (mut resources, unplaced): (Vec<&Thing>, Vec<&Thing>) =
+            inventory.all(Kind::Resource).into_iter().partition(|one| is_placed(one));
+        for resource in unplaced {
+            let places: BTreeSet<&String> =
+                resource.facts.values().map(|fact| &fact.at).chain([&resource.at]).collect();
+            places.into_iter().for_each(|at| {
+                self.notes.skip(
+                    at,
+                    format!(
+                        "the resource `{}`, whose role is in no file; add the output of Get-ClusterResource",
+                        resource.name()
+                    ),
+                )
+            });
+        }
+        resources.sort_by_cached_key(|one| one.text("group").map(folded));
+        let core =
+            self.core_group(&resources).filter(|_| inventory.get(Kind::Group, &[CORE_GROUP]).is_none());
+        let is_core = |name: Option<&str>| core.zip(name).is_some_and(|(core, name)| same_name(core, name));
+        let of_databases: BTreeSet<String> = resources
+            .iter()
+            .filter(|one| type_of(one) == Some(ResourceType::AvailabilityGroup))
+            .filter_map(|one| one.text("group").map(folded))
+            .collect();
+        for role in inventory.all(Kind::Group) {
+            let mut section = Section::of("[[group]]", role);
+            if is_core(Some(role.name())) {
+                section.put_text("name", Some(CORE_GROUP));
+                section.put_text("real-name", core);
+            }
+            if of_databases.contains(&folded(role.name())) {
+                section.put("preferred-owners", Setting::LeftOut);
+            }
+            if role.text("State") == Some("Offline") && !role.has("persistent-state") {
+                section.put("persistent-state", Setting::Number(0));
+            }
+            section.needs(&["owner-node", "preferred-owners"]);
+            if !role.has(DEFAULTS) {
+                section.needs(&["anti-affinity-class-names"]);
+            }
+            self.sections.push(section);
+        }
+        let spare = spare_addresses(&resources);
+        for resource in &resources {
+            let mut section = self.resource(resource, spare.contains(resource.name()));
+            if is_core(resource.text("group")) {
+                section.put_text("group", Some(CORE_GROUP));
+            }
+            let files = contents.take(&Holder::Disk(folded(resource.name())), &mut section);
+            self.sections.extend([section].into_iter().chain(files));
+        }
+        self.add_types(&resources);
+        for (kind, heading) in [(Kind::GroupSet, "[[group-set]]"), (Kind::AffinityRule, "[[affinity-rule]]")]
+        {
+            self.sections.extend(inventory.all(kind).into_iter().map(|one| Section::of(heading, one)));
+        }
+        self.add_checkpoints();
+    }
+
+    /// Its name is in the language of the server.
+    fn core_group(&self, resources: &[&'a Thing]) -> Option<&'a str> {
+        let inventory = self.inventory;
+        let by_type = inventory
+            .all(Kind::Group)
+            .into_iter()
+            .find(|role| role.number("GroupType") == Some(1))
+            .map(Thing::name);
+        let by_name = || inventory.get(Kind::Resource, &[inventory.cluster()?.text("ClusterNameResource")?]);
+        let by_witness = || {
+            resources.iter().copied().find(|one| {
+                matches!(type_of(one), Some(ResourceType::FileShareWitness | ResourceType::CloudWitness))
+                    || inventory.cluster().and_then(|cluster| cluster.text("QuorumResource"))
+                        == Some(one.name())
+            })
+        };
+        by_type.or_else(|| by_name().or_else(by_witness)?.text("group"))
+    }
+
+    fn resource(&mut self, resource: &Thing, is_spare: bool) -> Section {
+        let (inventory, mut section) = (self.inventory, Section::of("[[resource]]", resource));
+        match resource.text("State") {
+            Some("Online") => section.put("state", Setting::LeftOut),
+            Some("Offline" | "Failed") => section.put_text("state", Some("Offline")),
+            // Without a state, one that is meant to stay offline is taken to be so.
+            None if resource.number("persistent-state") == Some(0) => {
+                section.put_text("state", Some("Offline"))
+            }
+            _ => {}
+        }
+        if is_spare && resource.number("persistent-state").is_none() {
+            section.put("persistent-state", Setting::Number(1));
+        }
+        let nodes = inventory.all(Kind::Node);
+        if inventory.listed.contains(&Kind::Node)
+            && resource.list("possible-owners").is_some_and(|owners| owners.len() == nodes.len())
+        {
+            section.put("possible-owners", Setting::LeftOut);
+        }
+        match type_of(resource) {
+            Some(ResourceType::PhysicalDisk) => self.add_volumes(resource, &mut section),
+            Some(ResourceType::IpAddress) => section.needs(&["network"]),
+            Some(ResourceType::NetworkName) => section.needs(&["dns-name"]),
+            Some(ResourceType::GenericService) => section.needs(&["service-name"]),
+            Some(ResourceType::SqlServer) => {
+                section.needs(&["instance-name"]);
+                let account = |[engine, _]: [String; 2]| {
+                    nodes.iter().find_map(|node| {
+                        inventory.get(Kind::Service, &[node.name(), &engine])?.text("account")
+                    })
+                };
+                section.put_text("service-account", services_of_instance(resource).and_then(account));
+            }
+            Some(ResourceType::AvailabilityGroup) => self.add_replicas(resource, &mut section),
+            _ => {}
+        }
+        section.needs(&["type", "state", "depends-on", "possible-owners"]);
+        if !resource.has(DEFAULTS) {
+            section.needs(&["restart-action"]);
+        }
+        section
+    }
+
+    fn add_volumes(&self, disk: &Thing, section: &mut Section) {
+        let volumes = self.inventory.below(Kind::Volume, &[disk.name()]);
+        if let [only] = volumes[..] {
+            section.keys.extend(Section::of("", only).keys.into_iter().filter(|(key, _)| key != "name"));
+        }
+        if !volumes.is_empty() {
+            section.put(
+                "volumes",
+                Setting::List(volumes.into_iter().flat_map(paths_of).map(str::to_owned).collect()),
+            );
+        }
+        section.needs(&["volumes"]);
+    }
+
+    /// SQL Server rewrites the owners at every failover, so they are taken from the modes of the replicas.
+    fn add_replicas(&mut self, group: &Thing, section: &mut Section) {
+        let inventory = self.inventory;
+        section.needs(&["lease-timeout"]);
+        if section.keys.remove("possible-owners").is_some() {
+            self.notes.remarks.push(format!("the owners of the availability group `{}` are left out: SQL Server sets them at each failover", group.name()));
+        }
+        let replicas = inventory.below(Kind::Replica, &[group.name()]);
+        let primary =
+            group.text("group").and_then(|role| inventory.get(Kind::Group, &[role])?.text("owner-node"));
+        let Some(primary) = primary.filter(|_| {
+            !replicas.is_empty() && replicas.iter().all(|one| one.has("Failover") && one.has("Availability"))
+        }) else {
+            return;
+        };
+        let is_automatic = |one: &&&Thing| {
+            [("Failover", "automatic"), ("Availability", "synchronouscommit")]
+                .iter()
+                .all(|(key, mode)| one.text(key).is_some_and(|text| plain(text) == *mode))
+        };
+        let partners: Vec<String> = replicas
+            .iter()
+            .filter(is_automatic)
+            .filter_map(|one| one.name().split('\\').next())
+            .map(str::to_owned)
+            .collect();
+        section.put(
+            "possible-owners",
+            Setting::List(if partners.iter().any(|node| same_name(node, primary)) {
+                partners
+            } else {
+                vec![primary.to_owned()]
+            }),
+        );
+    }
+
+    fn add_types(&mut self, resources: &[&Thing]) {
+        let used: BTreeSet<&str> = resources.iter().filter_map(|one| one.text("type")).collect();
+        let types = used
+            .iter()
+            .filter_map(|name| self.inventory.get(Kind::ResourceType, &[name]))
+            .map(|one| Section::of("[[resource-type]]", one));
+        self.sections
+            .extend(types.filter(|section| {
+                section.keys.values().any(|fact| matches!(fact.value, Setting::Number(_)))
+            }));
+        let plain: Vec<&str> =
+            used.into_iter().filter(|name| ResourceType::named(name) == ResourceType::Other).collect();
+        if !plain.is_empty() {
+            self.notes.remarks.push(format!("these types are simulated as plain resources, with their dependencies, times and policies: {}", plain.join(", ")));
+        }
+    }
+
+    fn add_checkpoints(&mut self) {
+        for checkpoint in self.inventory.all(Kind::Checkpoint) {
+            if !self.inventory.get(Kind::Resource, &[checkpoint.owner()]).is_some_and(is_placed) {
+                self.notes.skip(
+                    &checkpoint.at,
+                    format!("a checkpoint of `{}`, which is not in the estate", checkpoint.owner()),
+                );
+                continue;
+            }
+            let mut section = Section::new("[[checkpoint]]", &checkpoint.at);
+            section.put_text("resource", Some(checkpoint.owner()));
+            section.put_text("key", Some(checkpoint.name()));
+            self.sections.push(section);
+        }
+    }
+}
+
+/// The drive letter and the mount points of a volume.
+pub(super) fn paths_of(volume: &Thing) -> BTreeSet<&str> {
+    let paths =
+        volume.list("MountPoints").unwrap_or_default().iter().map(String::as_str).chain([volume.name()]);
+    paths.filter(|path| !path.starts_with(r"\\?\")).map(|path| path.trim_end_matches('\\')).collect()
+}
+
+/// The addresses of other subnets: Offline while the name that depends on them is Online, and meant to run.
+fn spare_addresses<'t>(resources: &[&'t Thing]) -> BTreeSet<&'t str> {
+    let is = |one: &Thing, kind, state| one.text("State") == Some(state) && type_of(one) == Some(kind);
+    let of_role = |role: &[&'t Thing]| {
+        let names: Vec<Option<String>> = role
+            .iter()
+            .filter(|one| is(one, ResourceType::NetworkName, "Online"))
+            .map(|name| name.has("depends-on").then(|| folded(name.text("depends-on").unwrap_or_default())))
+            .collect();
+        let is_named = |address: &str| {
+            names.iter().any(|needs| {
+                needs.as_ref().is_none_or(|needs| needs.contains(&format!("[{}]", folded(address))))
+            })
+        };
+        role.iter()
+            .filter(|one| is(one, ResourceType::IpAddress, "Offline") && is_named(one.name()))
+            .map(|one| one.name())
+            .collect::<Vec<_>>()
+    };
+    resources.chunk_by(|a, b| a.text("group") == b.text("group")).flat_map(of_role).collect()
+}

@@ -1,0 +1,89 @@
+//! One table of the estate that is written.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::import::inventory::{Fact, Setting, Thing};
+
+/// The keys that a reader looks for first.
+const FIRST: [&str; 9] =
+    ["name", "windows-server", "resource", "path", "to", "type", "group", "owner-node", "depends-on"];
+
+#[derive(Debug, Default)]
+pub(super) struct Section {
+    /// `[[node]]`; empty for the top of the file.
+    pub(super) heading: &'static str,
+    /// Where its thing was found.
+    pub(super) at: String,
+    pub(super) keys: BTreeMap<String, Fact>,
+    pub(super) unknown: BTreeSet<String>,
+}
+
+impl Section {
+    pub(super) fn new(heading: &'static str, at: &str) -> Section {
+        Section { heading, at: at.to_owned(), ..Section::default() }
+    }
+
+    /// With the name of a thing, and those of its facts that are keys.
+    pub(super) fn of(heading: &'static str, thing: &Thing) -> Section {
+        let mut section = Section { keys: thing.facts.clone(), ..Section::new(heading, &thing.at) };
+        section.keys.retain(|key, _| key.starts_with(char::is_lowercase));
+        section.put_text("name", thing.names.last().map(String::as_str));
+        section
+    }
+
+    pub(super) fn put(&mut self, key: &str, value: Setting) {
+        self.keys.insert(key.to_owned(), Fact { value, at: self.at.clone() });
+    }
+
+    pub(super) fn put_text(&mut self, key: &str, text: Option<&str>) {
+        if let Some(text) = text {
+            self.put(key, Setting::text(text));
+        }
+    }
+
+    /// Lists as unknown those of some keys that no file states.
+    pub(super) fn needs(&mut self, keys: &[&str]) {
+        self.unknown
+            .extend(keys.iter().filter(|key| !self.keys.contains_key(**key)).map(|key| (*key).to_owned()));
+    }
+
+    /// Whether the format has `unknown` in this table.
+    pub(super) fn can_say_unknown(&self) -> bool {
+        ["", "[cluster]", "[quorum]", "[[network]]", "[[node]]", "[[group]]", "[[resource]]"]
+            .contains(&self.heading)
+    }
+
+    /// Its lines, each with its key.
+    pub(super) fn lines(&self) -> Vec<(&str, String)> {
+        let says_nothing = |key: &str, value: &Setting| match value {
+            Setting::List(items) => {
+                items.is_empty() && !["file", "dcom-access", "service-principal-name", "nodes"].contains(&key)
+            }
+            value => *value == Setting::LeftOut,
+        };
+        let mut lines: Vec<(&str, String)> = self
+            .keys
+            .iter()
+            .filter(|(key, fact)| !says_nothing(key, &fact.value))
+            .map(|(key, Fact { value, at })| {
+                let source = if matches!(value, Setting::Times(..)) {
+                    format!(" # measured: {}", at.replace(char::is_control, " "))
+                } else {
+                    String::new()
+                };
+                (key.as_str(), format!("{key} = {value}{source}"))
+            })
+            .collect();
+        lines.sort_by_key(|(key, _)| FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len()));
+        if !self.unknown.is_empty() {
+            lines.push((
+                "unknown",
+                format!("unknown = {}", Setting::List(self.unknown.iter().cloned().collect())),
+            ));
+        }
+        if !self.heading.is_empty() && !lines.is_empty() {
+            lines.splice(..0, [("", String::new()), ("", self.heading.to_owned())]);
+        }
+        lines
+    }
+}

@@ -1,0 +1,148 @@
+//! What the logs add: measured times, and a scenario for each recorded failover.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::record::RecordKind;
+use callboard_sim::world::ResourceState;
+
+use super::estate::ESTATE;
+use super::inventory::{Fact, Inventory, Setting, quoted};
+use super::notes::Notes;
+use super::read::log::{Direction, History, Move};
+use super::record::Kind;
+use crate::check;
+use crate::finding::Severity;
+use crate::source::files::MemoryFiles;
+use crate::words::names::same_name;
+
+/// A time agrees within a second or a fifth, as in `docs/observed.md`.
+const LEAST_TOLERANCE_MS: u64 = 1_000;
+
+pub(super) fn add_times(history: &History, inventory: &mut Inventory, notes: &mut Notes) {
+    for ((name, direction), measured) in &history.times {
+        let (at, value) = (
+            format!("{}:{}", measured.file, measured.line),
+            Setting::Times(measured.shortest, measured.longest),
+        );
+        let key = match direction {
+            Direction::Online => "online-time",
+            Direction::Offline => "offline-time",
+        };
+        match inventory.get(Kind::Resource, &[name]) {
+            Some(_) => {
+                inventory
+                    .entry(Kind::Resource, &[name], &at)
+                    .facts
+                    .insert(key.to_owned(), Fact { value, at });
+            }
+            None => {
+                notes.skip(&at, format!("`{key} = {value}` of `{name}`, which no file lists as a resource"))
+            }
+        }
+    }
+}
+
+/// Adds the scenarios to the files of an estate, and gives their names.
+pub(super) fn add_scenarios(
+    history: &History,
+    files: &mut MemoryFiles,
+    notes: &mut Notes,
+) -> BTreeSet<String> {
+    let estate = history.moves.first().and_then(|_| check::estate(files, ESTATE).estate);
+    let mut names = BTreeSet::new();
+    for one in &history.moves {
+        let role: String = one.role.chars().filter(|c| c.is_alphanumeric()).take(40).collect();
+        let name = format!("failover-{}-{role}.toml", one.at.strftime("%Y%m%d-%H%M%S")).to_lowercase();
+        match estate.as_ref().and_then(|estate| scenario(one, estate, &name, files)) {
+            Some(text) => {
+                files.0.insert(name.clone(), text.into_bytes());
+                names.insert(name);
+            }
+            None => notes.skip(
+                &format!("{}:{}", one.file, one.line),
+                format!(
+                    "the move of `{}` to {}; it needs that node's log, and an estate that has both",
+                    one.role, one.to
+                ),
+            ),
+        }
+    }
+    names
+}
+
+/// The record and the simulation are laid side by side at the first start of a resource on the new node.
+fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Option<String> {
+    let role = estate.groups.find(|role| same_name(&role.name, &one.role))?;
+    let members = || estate.groups[role].resources.iter().map(|member| &estate.resources[*member]);
+    let mut seen = BTreeSet::new();
+    let starts: Vec<_> = one
+        .starts
+        .iter()
+        .filter(|(name, ..)| members().any(|member| member.name == *name) && seen.insert(name))
+        .collect();
+    let first = starts.iter().map(|(_, start, _)| *start).min()?;
+    let title = format!(
+        "{} goes from {} to {} as on {}",
+        one.role,
+        one.from,
+        one.to,
+        one.at.strftime("%Y-%m-%d %H:%M")
+    );
+    let [title, group, from, to, source] =
+        [&title, &one.role, &one.from, &one.to, &one.file].map(|text| quoted(text));
+    let mut text = format!(
+        "# Recorded in {source}, line {}.\ntitle = {title}\nestate = \"{ESTATE}\"\n\n[[change.group]]\nname = {group}\nowner-node = {from}\n",
+        one.line
+    );
+    // The address of the other subnet was the one in use.
+    for member in members().filter(|member| {
+        !member.starts_online
+            && (seen.contains(&member.name)
+                || matches!(member.kind, ResourceKind::IpAddress { .. }) && member.persistent_state)
+    }) {
+        text += &format!(
+            "\n[[change.resource]]\nname = {}\nstate = \"Online\"\npersistent-state = 1\n",
+            quoted(&member.name)
+        );
+    }
+    let step = if one.is_node_down {
+        format!("\"node-power-off\"\ntarget = {from}")
+    } else {
+        format!("\"move\"\ntarget = {group}\nto = {to}")
+    };
+    text += &format!("\n[[script]]\nat = \"0s\"\ndo = {step}\n");
+
+    let with_draft = |wanted: &str| {
+        if wanted == name {
+            Ok(text.clone().into_bytes())
+        } else {
+            files.0.get(wanted).cloned().ok_or_else(String::new)
+        }
+    };
+    let (report, rehearsal) = check::scenario(&with_draft, name);
+    let begins = |what: &RecordKind| matches!(what, RecordKind::ResourceStateChanged { resource, to: ResourceState::OnlinePending, .. } if estate.resources[*resource].group == role);
+    let arrival =
+        rehearsal?.play().trace.iter().find(|record| begins(&record.what)).map_or(0, |record| record.at.0);
+    let errors: BTreeSet<String> = report
+        .findings
+        .iter()
+        .filter(|found| found.severity == Severity::Error)
+        .map(|found| found.code.to_owned())
+        .collect();
+    text += &format!(
+        "\n# In the order of the log: the first that is not met is where the record and the simulation part.\n[expect]\nvalidate = {}\nby = [\n",
+        Setting::List(errors.into_iter().collect())
+    );
+    for (resource, _, end) in starts {
+        let (after, state) = (end.abs_diff(first), quoted(&format!("Online@{}", one.to)));
+        text += &format!(
+            "    {{ object = {}, state = {state}, at = \"{}ms\", tolerance = \"{}ms\" }},\n",
+            quoted(resource),
+            arrival + after,
+            LEAST_TOLERANCE_MS.max(after / 5)
+        );
+    }
+    Some(text + "]\n")
+}

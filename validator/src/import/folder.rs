@@ -1,0 +1,107 @@
+//! The folder that is imported into: what the last import left there, and what people have changed since.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::estate::ESTATE;
+use super::inventory::{Inventory, Thing};
+use super::notes::Notes;
+use super::record::Kind;
+use super::update;
+use crate::source::files::MemoryFiles;
+use crate::source::text::{decode, encode};
+
+/// The file that remembers the last import.
+pub const LAST_IMPORT: &str = "last-import.state";
+const SCHEMA: &str = "import-state/1";
+
+/// Gives a file of the folder by its name there; nothing if it does not exist.
+pub type Present<'a> = &'a dyn Fn(&str) -> Result<Option<Vec<u8>>, String>;
+
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct LastImport {
+    schema: String,
+    pub(super) things: Vec<Thing>,
+    listed: BTreeSet<Kind>,
+    complete: BTreeSet<Kind>,
+    /// What it would have written into an empty folder. One character is one byte.
+    files: BTreeMap<String, String>,
+}
+
+impl LastImport {
+    /// Without its estate, a folder starts afresh.
+    pub(super) fn of(present: Present<'_>) -> Result<LastImport, String> {
+        let (Some(_), Some(bytes)) = (present(ESTATE)?, present(LAST_IMPORT)?) else {
+            return Ok(LastImport::default());
+        };
+        let last = decode(bytes)
+            .ok()
+            .and_then(|file| serde_json::from_str::<LastImport>(&file.text).ok())
+            .filter(|last| last.schema == SCHEMA);
+        last.ok_or_else(|| format!("`{LAST_IMPORT}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
+    }
+
+    pub(super) fn cluster(&self) -> Option<&str> {
+        self.things.iter().find(|thing| thing.kind == Kind::Cluster)?.text("name")
+    }
+
+    pub(super) fn add_to(&self, inventory: &mut Inventory) {
+        inventory.fill_in(&self.things);
+        inventory.listed.extend(&self.listed);
+        inventory.complete.extend(&self.complete);
+    }
+
+    /// Puts people's changes into the new files, and adds the file that remembers this import.
+    pub(super) fn update(
+        &self,
+        files: &mut MemoryFiles,
+        inventory: &Inventory,
+        present: Present<'_>,
+        notes: &mut Notes,
+    ) -> Result<(), String> {
+        let this = LastImport {
+            schema: SCHEMA.to_owned(),
+            things: inventory.things(),
+            listed: inventory.listed.clone(),
+            complete: inventory.complete.clone(),
+            files: files
+                .0
+                .iter()
+                .map(|(name, bytes)| (name.clone(), bytes.iter().copied().map(char::from).collect()))
+                .collect(),
+        };
+        for (name, new) in &mut files.0 {
+            let last: Vec<u8> = self
+                .files
+                .get(name)
+                .into_iter()
+                .flat_map(|text| text.chars())
+                .map(|byte| byte as u8)
+                .collect();
+            let Some(theirs) = present(name)?.filter(|theirs| *theirs != last && theirs != new) else {
+                continue;
+            };
+            if name != ESTATE {
+                notes.find(name, "it was changed by hand and stays, but the export differs".to_owned());
+                *new = theirs;
+                continue;
+            }
+            let unreadable = || format!("`{ESTATE}` is not valid TOML; correct it first");
+            let theirs = decode(theirs).map_err(|_| unreadable())?;
+            let (text, disagreements) = update::estate(
+                &String::from_utf8_lossy(&last),
+                &theirs.text.replace("\r\n", "\n"),
+                &String::from_utf8_lossy(new),
+            )
+            .ok_or_else(unreadable)?;
+            disagreements.into_iter().for_each(|text| notes.find(ESTATE, text));
+            *new = encode(
+                &if theirs.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text },
+                theirs.encoding,
+            );
+        }
+        files.0.insert(LAST_IMPORT.to_owned(), serde_json::to_vec(&this).expect("its keys are text"));
+        Ok(())
+    }
+}

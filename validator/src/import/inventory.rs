@@ -1,0 +1,202 @@
+//! What all files together say of one cluster, in the words of an estate, each fact with its place.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::record::Kind;
+use crate::words::names::{folded, same_name};
+
+/// The value of a fact.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Setting {
+    Number(i64),
+    Text(String),
+    List(Vec<String>),
+    /// The shortest and the longest time that was measured, in milliseconds.
+    Times(u64, u64),
+    /// Known to be what an estate means without the key.
+    LeftOut,
+}
+
+impl Setting {
+    pub(super) fn text(text: &str) -> Setting {
+        Setting::Text(text.to_owned())
+    }
+
+    /// Windows ignores case.
+    pub(super) fn agrees_with(&self, other: &Setting) -> bool {
+        same_name(&self.to_string(), &other.to_string())
+    }
+}
+
+/// As TOML, on one line.
+impl fmt::Display for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Setting::Number(number) => write!(f, "{number}"),
+            Setting::Text(text) => f.write_str(&quoted(text)),
+            Setting::List(items) => {
+                write!(f, "[{}]", items.iter().map(|item| quoted(item)).collect::<Vec<_>>().join(", "))
+            }
+            Setting::Times(shortest, longest) if shortest == longest => write!(f, "\"{shortest}ms\""),
+            Setting::Times(shortest, longest) => {
+                write!(f, "{{ uniform = [\"{shortest}ms\", \"{longest}ms\"] }}")
+            }
+            Setting::LeftOut => f.write_str("not set"),
+        }
+    }
+}
+
+/// A string of TOML on one line.
+pub(super) fn quoted(text: &str) -> String {
+    if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
+        return format!("'{text}'");
+    }
+    // TOML has the escapes of JSON, and needs one more.
+    serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f")
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Fact {
+    pub(super) value: Setting,
+    /// `file:line`.
+    pub(super) at: String,
+}
+
+/// A node, a role, or anything else that has facts.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Thing {
+    pub(super) kind: Kind,
+    /// Its name, after that of what it belongs to: a node and a service, a resource and a key.
+    pub(super) names: Vec<String>,
+    pub(super) at: String,
+    /// By the key of an estate. A fact that only others are derived from has the name of its property, with a capital.
+    pub(super) facts: BTreeMap<String, Fact>,
+}
+
+impl Thing {
+    pub(super) fn name(&self) -> &str {
+        self.names.last().map_or("", String::as_str)
+    }
+
+    /// The name of what it belongs to.
+    pub(super) fn owner(&self) -> &str {
+        self.names.first().map_or("", String::as_str)
+    }
+
+    pub(super) fn has(&self, key: &str) -> bool {
+        self.facts.contains_key(key)
+    }
+
+    pub(super) fn text(&self, key: &str) -> Option<&str> {
+        match &self.facts.get(key)?.value {
+            Setting::Text(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    pub(super) fn number(&self, key: &str) -> Option<i64> {
+        match self.facts.get(key)?.value {
+            Setting::Number(number) => Some(number),
+            _ => None,
+        }
+    }
+
+    pub(super) fn list(&self, key: &str) -> Option<&[String]> {
+        match &self.facts.get(key)?.value {
+            Setting::List(items) => Some(items),
+            _ => None,
+        }
+    }
+}
+
+/// Things are in the order of their names, so that the order of files and rows decides nothing.
+#[derive(Debug, Default)]
+pub(super) struct Inventory {
+    things: BTreeMap<(Kind, Vec<String>), Thing>,
+    /// The kinds that a file lists, rather than mentions.
+    pub(super) listed: BTreeSet<Kind>,
+    /// The kinds of which there is certainly no other.
+    pub(super) complete: BTreeSet<Kind>,
+}
+
+fn id(kind: Kind, names: &[&str]) -> (Kind, Vec<String>) {
+    (kind, names.iter().map(|name| folded(name)).collect())
+}
+
+impl Inventory {
+    pub(super) fn entry(&mut self, kind: Kind, names: &[&str], at: &str) -> &mut Thing {
+        self.things.entry(id(kind, names)).or_insert_with(|| Thing {
+            kind,
+            names: names.iter().map(|name| (*name).to_owned()).collect(),
+            at: at.to_owned(),
+            facts: BTreeMap::new(),
+        })
+    }
+
+    pub(super) fn get(&self, kind: Kind, names: &[&str]) -> Option<&Thing> {
+        self.things.get(&id(kind, names))
+    }
+
+    pub(super) fn cluster(&self) -> Option<&Thing> {
+        self.get(Kind::Cluster, &[])
+    }
+
+    pub(super) fn all(&self, kind: Kind) -> Vec<&Thing> {
+        self.below(kind, &[])
+    }
+
+    /// The things that belong to another.
+    pub(super) fn below(&self, kind: Kind, names: &[&str]) -> Vec<&Thing> {
+        let first = id(kind, names);
+        self.things
+            .range(&first..)
+            .take_while(|((of, names), _)| *of == kind && names.starts_with(&first.1))
+            .map(|(_, thing)| thing)
+            .collect()
+    }
+
+    pub(super) fn things(&self) -> Vec<Thing> {
+        self.things.values().cloned().collect()
+    }
+
+    /// Keeps what an earlier import knew, unless the new files know better or show that it is gone.
+    pub(super) fn fill_in(&mut self, earlier: &[Thing]) {
+        let renewed = |key| -> BTreeSet<String> {
+            self.all(Kind::Node)
+                .into_iter()
+                .filter(|node| node.has(key))
+                .map(|node| folded(node.name()))
+                .collect()
+        };
+        let (services, registries) = (renewed(ALL_SERVICES), renewed(ALL_ENTRIES));
+        for old in earlier {
+            let names: Vec<&str> = old.names.iter().map(String::as_str).collect();
+            let is_listed_anew = match old.kind {
+                Kind::Service => services.contains(&folded(old.owner())),
+                Kind::RegistryValue => {
+                    registries.contains(&folded(old.owner()))
+                        && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
+                }
+                // Each node shows its own part of these.
+                Kind::File | Kind::Account | Kind::Volume => false,
+                kind => self.complete.contains(&kind),
+            };
+            if !is_listed_anew || self.get(old.kind, &names).is_some() {
+                let facts = &mut self.entry(old.kind, &names, &old.at).facts;
+                for (key, fact) in &old.facts {
+                    facts.entry(key.clone()).or_insert_with(|| fact.clone());
+                }
+            }
+        }
+    }
+}
+
+/// Of a node: its services are all known.
+pub(super) const ALL_SERVICES: &str = "AllServices";
+/// Of a node: its registry entries for SSIS are all known.
+pub(super) const ALL_ENTRIES: &str = "AllEntries";
+/// Of anything: a property that no file has is at its default.
+pub(super) const DEFAULTS: &str = "Defaults";

@@ -1,0 +1,311 @@
+//! From the records of all files to one inventory. The first file that states a fact wins; one that disagrees is a finding.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::inventory::{ALL_ENTRIES, ALL_SERVICES, DEFAULTS, Fact, Inventory, Setting};
+use super::keys;
+use super::names::Names;
+use super::notes::Notes;
+use super::record::{Export, Kind, Property, Record, Value, column};
+use crate::words::names::computer;
+
+/// Properties that say which thing a record is about, or how it was read.
+const IDENTITY: [&str; 16] = [
+    "name",
+    "cluster",
+    "object",
+    "resource",
+    "node",
+    "network",
+    "path",
+    "key",
+    "samaccountname",
+    "replicaservername",
+    "contains",
+    "time",
+    "pscomputername",
+    "psshowcomputername",
+    "runspaceid",
+    "objectclass",
+];
+const CUT: &str = "is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV";
+
+/// `node` is the one that files of a node are from, where their names don't tell.
+pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes: &mut Notes) -> Inventory {
+    let mut inventory = Inventory::default();
+    for export in exports {
+        export
+            .reports
+            .iter()
+            .for_each(|(line, text)| notes.find(&format!("{}:{line}", export.name), text.clone()));
+        export
+            .skipped
+            .iter()
+            .for_each(|(line, text)| notes.skip(&format!("{}:{line}", export.name), text.clone()));
+        if export.more_skipped > 0 {
+            notes.skip(&export.name, format!("{} more lines", export.more_skipped));
+        }
+        inventory.complete.extend(&export.complete);
+        inventory.listed.extend(&export.complete);
+        let node = names.node_of_file(&export.name).or(node);
+        let sure = export
+            .records
+            .iter()
+            .filter(|record| record.recognized() == Some(Kind::Owners))
+            .filter_map(|record| Some((record.line, names.only_kind(record.text("object")?)?)))
+            .collect();
+        let mut merging = Merging {
+            export,
+            names,
+            node,
+            sure,
+            inventory: &mut inventory,
+            notes,
+            said: BTreeSet::new(),
+            listed: BTreeSet::new(),
+            cut: BTreeSet::new(),
+        };
+        export.records.iter().for_each(|record| merging.take(record));
+        let whole = &merging.listed - &merging.cut;
+        inventory.listed.extend(whole);
+    }
+    inventory
+}
+
+/// One file while it is merged.
+struct Merging<'a> {
+    export: &'a Export,
+    names: &'a Names,
+    node: Option<&'a str>,
+    /// By line, the lists of owners whose name only a role has, or only a resource.
+    sure: BTreeMap<usize, Kind>,
+    inventory: &'a mut Inventory,
+    notes: &'a mut Notes,
+    /// What is said once for a file.
+    said: BTreeSet<String>,
+    listed: BTreeSet<Kind>,
+    /// The kinds of which it has lost a name.
+    cut: BTreeSet<Kind>,
+}
+
+impl Merging<'_> {
+    fn at(&self, line: usize) -> String {
+        format!("{}:{line}", self.export.name)
+    }
+
+    fn skip(&mut self, line: usize, text: String) {
+        self.notes.skip(&self.at(line), text);
+    }
+
+    fn find_once(&mut self, line: usize, text: String) {
+        if self.said.insert(text.clone()) {
+            self.notes.find(&self.at(line), text);
+        }
+    }
+
+    fn take(&mut self, record: &Record) {
+        let Some(written) = record.recognized().filter(|kind| *kind != Kind::Other) else {
+            return self.skip(
+                record.line,
+                "an object of no kind that an estate has; if it is one, keep its command above it".to_owned(),
+            );
+        };
+        let Some((kind, names)) = self.subject(written, record) else { return self.explain(written, record) };
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        if names.iter().any(|name| name.contains('?') && !name.contains('\\')) {
+            self.find_once(
+                record.line,
+                "a name has `?`: the export may have lost a letter; export with -Encoding UTF8".to_owned(),
+            );
+        }
+        self.inventory.entry(kind, &names, &self.at(record.line));
+        if written == kind && !record.is_nested {
+            self.listed.insert(kind);
+        }
+        if written == Kind::Parameter {
+            let (name, value) =
+                (record.text("name").unwrap_or("?"), record.get("value").cloned().unwrap_or(Value::Lost));
+            // A private property may be called like a common one.
+            let column = Some(column(name))
+                .filter(|column| !["state", "type"].contains(&column.as_str()))
+                .unwrap_or_default();
+            return self.take_property(
+                kind,
+                &names,
+                &Property { name: name.to_owned(), column, value, line: record.line },
+            );
+        }
+        for property in &record.properties {
+            match (kind, property.column.as_str(), record.text("ownergroup")) {
+                (Kind::Resource, "ownernode", Some(role)) => {
+                    self.take_property(Kind::Group, &[&self.names.of(Kind::Group, role)], property)
+                }
+                _ => self.take_property(kind, &names, property),
+            }
+        }
+        self.take_implied(written, kind, &names, record);
+    }
+
+    /// What a record says by being there.
+    fn take_implied(&mut self, written: Kind, kind: Kind, names: &[&str], record: &Record) {
+        let shows_all = |of| written == Kind::Computer && self.export.complete.contains(&of);
+        for (key, holds) in [
+            (DEFAULTS, self.export.omits_defaults),
+            (ALL_SERVICES, shows_all(Kind::Service)),
+            (ALL_ENTRIES, shows_all(Kind::RegistryValue)),
+        ] {
+            if holds {
+                self.state(kind, names, key, Setting::Number(1), record.line);
+            }
+        }
+        if let Some(cluster) = record.cluster() {
+            self.state(Kind::Cluster, &[], "name", Setting::text(cluster), record.line);
+        }
+        let at = self.at(record.line);
+        if let (Kind::Interface, [node, network]) = (kind, names) {
+            self.inventory.entry(Kind::Node, &[node], &at);
+            self.inventory.entry(Kind::Network, &[network], &at);
+        }
+        if let (Kind::Node, Some(networks)) = (kind, record.get("networks").and_then(Value::items)) {
+            for network in &networks {
+                self.take(
+                    &Record::new(Kind::Interface, record.line)
+                        .with("Node", names[0])
+                        .with("Network", network),
+                );
+            }
+        }
+        if record
+            .get("objectclass")
+            .and_then(Value::items)
+            .is_some_and(|classes| classes.iter().any(|class| class.ends_with("ManagedServiceAccount")))
+        {
+            self.state(kind, names, "kind", Setting::text("managed-service-account"), record.line);
+        }
+    }
+
+    /// The thing that a record is about.
+    fn subject(&self, kind: Kind, record: &Record) -> Option<(Kind, Vec<String>)> {
+        let text = |column| record.text(column).map(str::to_owned);
+        let named = |kind, column| Some(self.names.of(kind, record.text(column)?));
+        let node = || named(Kind::Node, "node").or(self.node.map(str::to_owned));
+        Some(match kind {
+            Kind::Cluster => (kind, Vec::new()),
+            Kind::Node | Kind::Computer => (Kind::Node, vec![computer(record.text("name")?).to_owned()]),
+            Kind::Interface => (kind, vec![named(Kind::Node, "node")?, named(Kind::Network, "network")?]),
+            Kind::Dependency => (Kind::Resource, vec![text("resource")?]),
+            Kind::Parameter | Kind::PossibleOwners => {
+                (Kind::Resource, vec![named(Kind::Resource, "object")?])
+            }
+            Kind::PreferredOwners => (Kind::Group, vec![text("object")?]),
+            Kind::Owners => {
+                // One listing is of roles or of resources, so the nearest row that is sure tells.
+                let around = self
+                    .sure
+                    .range(..record.line)
+                    .next_back()
+                    .into_iter()
+                    .chain(self.sure.range(record.line..).next());
+                let nearest =
+                    around.min_by_key(|(line, _)| line.abs_diff(record.line)).map(|(_, kind)| *kind);
+                (self.names.only_kind(record.text("object")?).or(nearest)?, vec![text("object")?])
+            }
+            // A cryptographic checkpoint has a key of its own.
+            Kind::Checkpoint if record.text("key").is_some() => return None,
+            Kind::Checkpoint => (kind, vec![named(Kind::Resource, "resource")?, text("name")?]),
+            Kind::Volume => (kind, vec![text("resource")?, text("path")?]),
+            Kind::Replica => (kind, vec![text("name")?, text("replicaservername")?]),
+            Kind::Service => (kind, vec![node()?, text("name")?]),
+            Kind::RegistryValue => (kind, vec![node()?, text("key")?, text("name").unwrap_or_default()]),
+            Kind::File => (
+                kind,
+                vec![
+                    node().unwrap_or_default(),
+                    text("path").unwrap_or_else(|| self.export.name.replace('\\', "/")),
+                ],
+            ),
+            Kind::Account => (kind, vec![text("samaccountname").or_else(|| self.names.account(record))?]),
+            _ => (kind, vec![text("name")?]),
+        })
+    }
+
+    /// Says why a record is about nothing.
+    fn explain(&mut self, kind: Kind, record: &Record) {
+        let is_cut =
+            ["name", "object", "resource"].iter().any(|column| record.get(column) == Some(&Value::Lost));
+        let why = match kind {
+            _ if is_cut => {
+                self.cut.insert(kind);
+                self.find_once(record.line, format!("a name {CUT}"));
+                "a row whose name is cut"
+            }
+            Kind::Service | Kind::RegistryValue => {
+                self.find_once(
+                    1,
+                    "the file does not say which node it is from; name it after the node, or add --node NAME"
+                        .to_owned(),
+                );
+                "a setting of an unknown node"
+            }
+            Kind::Owners => "owners that may be a role's or a resource's; keep the command above them",
+            Kind::Checkpoint => "a checkpoint that is not of the registry",
+            _ => "an object without its name",
+        };
+        self.skip(record.line, why.to_owned());
+    }
+
+    fn take_property(
+        &mut self,
+        kind: Kind,
+        names: &[&str],
+        Property { name, column, value, line }: &Property,
+    ) {
+        let Some((key, form)) = keys::of(kind, column) else {
+            let text = format!("`{name}`, which has no key in an estate (here and further down)");
+            if !IDENTITY.contains(&column.as_str())
+                && value.items() != Some(Vec::new())
+                && self.said.insert(format!("{kind:?} {name}"))
+            {
+                self.skip(*line, text);
+            }
+            return;
+        };
+        match keys::read(key, form, value, &|kind, text| self.names.of(kind, text)) {
+            Ok(None) => {}
+            Ok(Some(setting)) => {
+                let (of, mentioned) = match (form, &setting) {
+                    (keys::Form::Name(of), Setting::Text(other)) => (of, std::slice::from_ref(other)),
+                    (_, Setting::List(nodes)) if key.ends_with("-owners") => (Kind::Node, nodes.as_slice()),
+                    _ => (kind, &[][..]),
+                };
+                for other in mentioned {
+                    self.inventory.entry(of, &[other], &self.at(*line));
+                }
+                self.state(kind, names, key, setting, *line);
+            }
+            Err(_) if *value == Value::Lost => {
+                self.skip(*line, format!("`{name}`, whose value the export has cut or lost"))
+            }
+            Err(_) => self.skip(*line, format!("`{name}`, whose value is not one that it can have")),
+        }
+    }
+
+    fn state(&mut self, kind: Kind, names: &[&str], key: &str, value: Setting, line: usize) {
+        let at = self.at(line);
+        let facts = &mut self.inventory.entry(kind, names, &at).facts;
+        match facts.get(key) {
+            None => {
+                facts.insert(key.to_owned(), Fact { value, at });
+            }
+            Some(first) if first.value.agrees_with(&value) => {}
+            Some(first) => {
+                let of = names.last().map_or("the cluster".to_owned(), |name| format!("`{name}`"));
+                let text = format!(
+                    "`{key}` of {of} is {value} here, but {} at {}, which the estate has",
+                    first.value, first.at
+                );
+                self.find_once(line, text);
+            }
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! From the exports of a real cluster to an estate. Begin with [`import`].
+//!
+//! `read` makes records of each format, `merge` one inventory of all records, `estate` the files, and `folder` keeps what people
+//! have changed in them.
+
+mod estate;
+mod failovers;
+mod folder;
+mod health;
+mod inventory;
+mod keys;
+mod merge;
+mod names;
+mod notes;
+mod read;
+mod record;
+mod update;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use callboard_sim::model::version::WindowsVersion;
+
+pub use estate::ESTATE;
+pub use folder::{LAST_IMPORT, Present};
+pub use notes::{Note, Notes};
+
+use crate::source::files::{Files, MemoryFiles, Origin};
+use crate::words::names::same_name;
+use folder::LastImport;
+use inventory::{Fact, Setting};
+use record::Kind;
+
+/// The script that collects the settings of a cluster.
+pub const COLLECTOR: &str = include_str!("collect.ps1");
+
+/// Far above any cluster. Some work grows with nodes times the rest.
+const MOST: [(Kind, &str, usize); 3] = [
+    (Kind::Node, "nodes", 256),
+    (Kind::File, "configuration files and folders", 1_000),
+    (Kind::Resource, "resources", 60_000),
+];
+
+/// What the files may not say.
+#[derive(Debug, Clone, Default)]
+pub struct Options {
+    /// The release, where no file names it.
+    pub windows: Option<WindowsVersion>,
+    /// The cluster, where the files hold several.
+    pub cluster: Option<String>,
+    /// The node of the files that are not named after one.
+    pub node: Option<String>,
+}
+
+/// What came of it.
+#[derive(Debug)]
+pub struct Imported {
+    /// [`ESTATE`] and the files beside it; none if the files describe no cluster.
+    pub files: MemoryFiles,
+    /// Which of them are scenarios.
+    pub scenarios: BTreeSet<String>,
+    /// The name of the cluster.
+    pub cluster: Option<String>,
+    /// How many nodes, roles, resources and accounts the files have.
+    pub counts: [usize; 4],
+    /// The name and format of each file that was read.
+    pub formats: Vec<(String, &'static str)>,
+    /// The keys that are unknown anywhere in the estate.
+    pub unknown: BTreeSet<String>,
+    /// Findings, and what was not understood.
+    pub notes: Notes,
+}
+
+/// Why nothing was imported.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ImportError {
+    /// The name of a file that was asked for, and why it can't be read.
+    Unreadable(String, String),
+    /// The files or the folder don't fit together, for this reason.
+    Refused(String),
+}
+
+/// Whether a file is the export of a cluster, by its first lines.
+pub fn is_export(files: &dyn Files, name: &str, origin: Origin) -> bool {
+    read::start(files, name, origin).is_ok_and(|start| read::is_export(&start))
+}
+
+/// Reads any mix of exports, and merges them with what a folder has. Nothing is written.
+pub fn import(
+    files: &dyn Files,
+    names: &[(String, Origin)],
+    options: &Options,
+    present: Present<'_>,
+) -> Result<Imported, ImportError> {
+    let (mut notes, mut history, mut exports) = (Notes::default(), read::log::History::default(), Vec::new());
+    for (name, origin) in names {
+        match read::file(files, name, *origin, &mut history) {
+            Ok(export) => exports.push(export),
+            Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
+            Err(why) => notes.find(name, format!("it was not read: {why}")),
+        }
+    }
+    names::keep_one_cluster(&mut exports, options.cluster.as_deref()).map_err(|all| {
+        ImportError::Refused(format!(
+            "the files describe {}; choose one cluster with --cluster NAME",
+            all.join(" and ")
+        ))
+    })?;
+    exports.sort_by_key(|export| Reverse(export.time));
+    let last = LastImport::of(present).map_err(ImportError::Refused)?;
+    let mut inventory = merge::merge(
+        &exports,
+        &names::Names::new(&exports, &last.things),
+        options.node.as_deref(),
+        &mut notes,
+    );
+    health::report(&inventory, &mut notes);
+    if let Some(windows) = options.windows {
+        let at = "--windows-server".to_owned();
+        inventory
+            .entry(Kind::Cluster, &[], &at)
+            .facts
+            .insert("Release".to_owned(), Fact { value: Setting::text(windows.name()), at });
+    }
+    last.add_to(&mut inventory);
+    let cluster = inventory.cluster().and_then(|cluster| cluster.text("name")).map(str::to_owned);
+    if let Some((new, old)) = cluster.as_ref().zip(last.cluster()).filter(|(new, old)| !same_name(new, old)) {
+        return Err(ImportError::Refused(format!(
+            "the files describe {new}, but the folder holds {old}; choose another folder with -o"
+        )));
+    }
+    if let Some((_, what, most)) = MOST.iter().find(|(kind, _, most)| inventory.all(*kind).len() > *most) {
+        return Err(ImportError::Refused(format!("the files have more than {most} {what}")));
+    }
+    failovers::add_times(&history, &mut inventory, &mut notes);
+    let counts =
+        [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| inventory.all(kind).len());
+    let (mut files, unknown) = estate::write(&inventory, &mut notes);
+    let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
+    let describes_cluster = counts[..3] != [0; 3]
+        || [Kind::Cluster, Kind::Network].iter().any(|kind| inventory.listed.contains(kind));
+    if describes_cluster || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
+        last.update(&mut files, &inventory, present, &mut notes).map_err(ImportError::Refused)?;
+    } else {
+        files.0.clear();
+    }
+    let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
+    Ok(Imported { files, scenarios, cluster, counts, formats, unknown, notes })
+}

@@ -1,0 +1,31 @@
+//! What an import has to say beside the estate.
+
+/// Something that was said of a place in an export.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Note {
+    /// `file:line`.
+    pub place: String,
+    /// What.
+    pub text: String,
+}
+
+/// All of it.
+#[derive(Debug, Clone, Default)]
+pub struct Notes {
+    /// States of the cluster that are not healthy, and files that disagree.
+    pub findings: Vec<Note>,
+    /// What was decided or assumed.
+    pub remarks: Vec<String>,
+    /// What is in a file and not in the estate.
+    pub not_understood: Vec<Note>,
+}
+
+impl Notes {
+    pub(super) fn find(&mut self, place: &str, text: String) {
+        self.findings.push(Note { place: place.to_owned(), text });
+    }
+
+    pub(super) fn skip(&mut self, place: &str, text: String) {
+        self.not_understood.push(Note { place: place.to_owned(), text });
+    }
+}

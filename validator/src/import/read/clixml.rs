@@ -1,0 +1,142 @@
+//! `Export-Clixml`, as the tree that `ConvertTo-Json` would give.
+
+use std::collections::HashMap;
+
+use quick_xml::Reader;
+use quick_xml::escape::unescape;
+use quick_xml::events::{BytesStart, Event};
+
+use super::objects::{self, TYPE};
+use crate::import::record::{Lines, Value};
+use crate::source::{Located, Place, SourceId};
+use crate::syntax::tree::{Node, Table, Tree};
+
+const DEEPEST: usize = 64;
+/// What is referred to is a name or a short list. Anything longer would let a small file grow without end.
+const LONGEST_SHARED: usize = 2048;
+
+/// An element whose end is still to come.
+struct Open {
+    tag: String,
+    name: String,
+    id: String,
+    start: usize,
+    children: Table,
+}
+
+/// What came before is not repeated. Objects and types have their own numbers.
+#[derive(Default)]
+struct Earlier {
+    objects: HashMap<String, Node>,
+    types: HashMap<String, Node>,
+}
+
+pub(super) fn parse(source: SourceId, text: &str) -> Result<Tree, String> {
+    let mut reader = Reader::from_str(text);
+    reader.config_mut().expand_empty_elements = true;
+    let (mut open, mut earlier, mut all) = (Vec::<Open>::new(), Earlier::default(), Vec::new());
+    loop {
+        let before = reader.buffer_position() as usize;
+        match reader.read_event() {
+            Ok(Event::Start(_)) if open.len() == DEEPEST => {
+                return Err(format!("its elements are nested more than {DEEPEST} deep"));
+            }
+            Ok(Event::Start(tag)) => open.push(Open {
+                tag: tag.local_name().as_ref().to_owned(),
+                name: attribute(&tag, "N"),
+                id: attribute(&tag, "RefId"),
+                start: reader.buffer_position() as usize,
+                children: Vec::new(),
+            }),
+            Ok(Event::End(_)) => {
+                let Some(element) = open.pop() else { continue };
+                let place = Place::new(source, element.start..element.start);
+                let content = text.get(element.start..before).unwrap_or_default();
+                let siblings = open.last_mut().map_or(&mut all, |parent| &mut parent.children);
+                close(element, content, place, siblings, &mut earlier);
+            }
+            Ok(Event::Eof) if open.is_empty() => {
+                return Ok(Tree { place: Place::new(source, 0..0), node: list(all) });
+            }
+            Ok(Event::Eof) | Err(_) => {
+                return Err(format!("the XML is damaged or cut off at line {}", Lines::of(text).at(before)));
+            }
+            Ok(_) => {}
+        }
+    }
+}
+
+fn attribute(tag: &BytesStart<'_>, name: &str) -> String {
+    tag.try_get_attribute(name).ok().flatten().map(|found| decoded(&found.value)).unwrap_or_default()
+}
+
+fn list(children: Table) -> Node {
+    Node::Array(children.into_iter().map(|(_, child)| child).collect())
+}
+
+fn close(mut element: Open, content: &str, place: Place, siblings: &mut Table, earlier: &mut Earlier) {
+    const ITEMS: &str = "$items";
+    let (name, node) = match element.tag.as_str() {
+        "Props" | "MS" | "DCT" => return siblings.append(&mut element.children),
+        "En" => {
+            if let Ok([(_, key), (_, value)]) = <[_; 2]>::try_from(element.children) {
+                siblings.push((Located::new(key.text().unwrap_or_default().to_owned(), place), value));
+            }
+            return;
+        }
+        "TN" => {
+            let first = element
+                .children
+                .first()
+                .and_then(|(_, name)| name.text())
+                .filter(|name| name.len() <= LONGEST_SHARED);
+            (
+                TYPE,
+                first.map(|name| {
+                    earlier.types.entry(element.id).insert_entry(Node::String(name.to_owned())).get().clone()
+                }),
+            )
+        }
+        "TNRef" => (TYPE, earlier.types.get(&element.id).cloned()),
+        "Ref" => (element.name.as_str(), earlier.objects.get(&element.id).cloned()),
+        "Objs" | "LST" | "IE" => (ITEMS, Some(list(element.children))),
+        "ToString" => (objects::PRINTED, Some(Node::String(decoded(content)))),
+        "Obj" => {
+            let mut object = Tree { place, node: Node::Table(element.children) };
+            let object = object.take(ITEMS).unwrap_or(object);
+            let shared = match objects::value(&object) {
+                Value::Text(text) if text.len() <= LONGEST_SHARED => Some(Node::String(text)),
+                Value::List(items) => {
+                    Some(items.join("\n")).filter(|text| text.len() <= LONGEST_SHARED).map(Node::String)
+                }
+                _ => None,
+            };
+            earlier.objects.extend(shared.map(|node| (element.id, node)));
+            (element.name.as_str(), Some(object.node))
+        }
+        // From PowerShell 7 a property can be empty although it has a value. A cluster without a witness is the exception.
+        "Nil" if element.name != "QuorumResource" => return,
+        _ => (element.name.as_str(), element.children.is_empty().then(|| Node::String(decoded(content)))),
+    };
+    siblings.extend(node.map(|node| (Located::new(name.to_owned(), place), Tree { place, node })));
+}
+
+/// Without the escapes of XML, and those of PowerShell such as `_x000A_`.
+fn decoded(text: &str) -> String {
+    let text = unescape(text).unwrap_or(text.into());
+    let (mut units, mut rest): (Vec<u16>, &str) = (Vec::new(), &text);
+    while let Some((before, behind)) = rest.split_once("_x") {
+        units.extend(before.encode_utf16());
+        rest = match behind.get(..5).and_then(|code| u16::from_str_radix(code.strip_suffix('_')?, 16).ok()) {
+            Some(unit) => {
+                units.push(unit);
+                &behind[5..]
+            }
+            None => {
+                units.extend("_x".encode_utf16());
+                behind
+            }
+        };
+    }
+    String::from_utf16_lossy(&units) + rest
+}

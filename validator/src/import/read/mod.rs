@@ -1,0 +1,146 @@
+//! Recognizes the format of a file by its content, and reads it.
+
+mod clixml;
+mod cluster_exe;
+mod collected;
+mod console;
+mod delimited;
+mod directory;
+pub(super) mod log;
+mod objects;
+mod registry;
+mod security;
+mod table;
+
+use std::io::{BufRead, Read};
+
+use super::record::{Export, Kind, Lines, Record};
+use crate::reader::recognition::is_configuration;
+use crate::source::files::{Files, Origin};
+use crate::source::input::{self, FileFormat};
+use crate::source::{Sources, text};
+use crate::syntax::json;
+use log::History;
+
+/// What other tools write about a cluster, by words in it. None of it holds the settings.
+const OTHER_FILES: [(&str, &str); 7] = [
+    ("Validation Report", "a validation report"),
+    ("<html", "a web page or a report"),
+    ("MIME-Version:", "a web page or a report"),
+    ("<Event xmlns", "a list of events"),
+    ("TimeCreated", "a list of events"),
+    ("# HELP ", "monitoring data"),
+    ("<<<", "monitoring data"),
+];
+
+/// The first lines of a file of any size.
+pub(super) fn start(files: &dyn Files, name: &str, origin: Origin) -> Result<String, String> {
+    let mut start = Vec::new();
+    input::pieces(files, name, origin)
+        .map_err(|why| why.to_string())?
+        .take(1 << 16)
+        .read_to_end(&mut start)
+        .map_err(|why| why.to_string())?;
+    Ok(String::from_utf8_lossy(&start).into_owned())
+}
+
+/// Whether a file that begins so is an export, rather than an estate, a stored result or a file of one node.
+pub(super) fn is_export(start: &str) -> bool {
+    match FileFormat::of("", start) {
+        FileFormat::Registry => start.to_lowercase().contains("\"clustername\"="),
+        FileFormat::Xml => start.contains("<Objs"),
+        FileFormat::Json => {
+            start.contains("\"collected/")
+                || !start.contains("\"schema\"")
+                    && ["\"OwnerNode\"", "\"OwnerGroup\"", "\"NodeWeight\"", "\"SameSubnetDelay\""]
+                        .iter()
+                        .any(|key| start.contains(key))
+        }
+        FileFormat::Toml
+            if start.lines().any(|line| line.starts_with("[[") || line.starts_with("windows-server")) =>
+        {
+            false
+        }
+        FileFormat::Toml => {
+            let mut export = Export::default();
+            console::read(start, &mut export);
+            log::is_log(start) || export.records.iter().any(|record| record.recognized().is_some())
+        }
+    }
+}
+
+/// Reads one file. The error says why nothing of it could be read.
+pub(super) fn file(
+    files: &dyn Files,
+    name: &str,
+    origin: Origin,
+    history: &mut History,
+) -> Result<Export, String> {
+    let mut export = Export { name: name.to_owned(), ..Export::default() };
+    let start = start(files, name, origin)?;
+    if FileFormat::of("", &start) == FileFormat::Toml && log::is_log(&start) {
+        let text: &mut dyn BufRead =
+            &mut input::pieces(files, name, origin).map_err(|why| why.to_string())?;
+        log::read(text, &mut export, history).map_err(|why| why.to_string())?;
+        return Ok(export);
+    }
+    let bytes = input::bytes(files, name, origin).map_err(|why| why.to_string())?;
+    if FileFormat::of("", &start) == FileFormat::Xml && is_configuration(&start) {
+        export.format = "SSIS configuration";
+        export.records.push(
+            Record::new(Kind::File, 1)
+                .with("Content", &bytes.into_iter().map(char::from).collect::<String>()),
+        );
+        return Ok(export);
+    }
+    let text = decoded(bytes, &mut export)?;
+    let source = Sources::default().add("", "");
+    match FileFormat::of("", text.trim_start_matches("#< CLIXML")) {
+        FileFormat::Registry => registry::read(source, &text, &mut export),
+        FileFormat::Xml if start.contains("<Objs") => {
+            export.format = "CLIXML";
+            objects::read(&clixml::parse(source, &text)?, &Lines::of(&text), &mut export);
+        }
+        FileFormat::Xml => export.skip(1, "the whole file"),
+        FileFormat::Json => {
+            let (lines, (tree, complaints)) = (Lines::of(&text), json::parse(source, &text));
+            let tree = tree.ok_or_else(|| {
+                format!(
+                    "the JSON is damaged or cut off at line {}",
+                    complaints.last().map_or(1, |one| lines.at(one.place.span().start))
+                )
+            })?;
+            match tree.get("schema").and_then(|schema| schema.text()) {
+                Some("collected/1") => collected::read(&tree, &lines, &mut export),
+                Some(later) if later.starts_with("collected/") => {
+                    return Err("a later version of collect.ps1 wrote it".to_owned());
+                }
+                _ if tree.get("meta").is_some() => directory::read_sharphound(&tree, &lines, &mut export),
+                _ => {
+                    export.format = "JSON";
+                    objects::read(&tree, &lines, &mut export);
+                }
+            }
+        }
+        FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
+        FileFormat::Toml => console::read(&text, &mut export),
+    }
+    if export.reports.is_empty() && !export.records.iter().any(|record| record.recognized().is_some()) {
+        let other = OTHER_FILES.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
+        export.format =
+            other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
+    }
+    Ok(export)
+}
+
+/// Consoles and spreadsheets write a code page, and don't say which.
+fn decoded(bytes: Vec<u8>, export: &mut Export) -> Result<String, String> {
+    let text = if memchr::memchr(0, &bytes).is_none() && str::from_utf8(&bytes).is_err() {
+        export.reports.push((1, "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8".to_owned()));
+        encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned()
+    } else {
+        text::decode(bytes).map_err(|why| why.to_string())?.text
+    };
+    let text = text.trim_end_matches(['\u{1a}', '\0']);
+    Ok(if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") })
+}

@@ -1,0 +1,137 @@
+//! Importing again: a three-way merge of what the last import wrote, what people made of it, and what the new files say.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
+
+use crate::words::names::folded;
+
+/// The keys by which the entries of a list are told apart.
+const IDENTITY: [&str; 5] = ["name", "path", "resource", "key", "to"];
+
+/// The estate with people's changes and comments kept, and where the new files disagree with them. `None` if theirs is no TOML.
+pub(super) fn estate(last: &str, theirs: &str, new: &str) -> Option<(String, Vec<String>)> {
+    let [last, theirs, new] = [last, theirs, new].map(|text| text.parse::<DocumentMut>().ok());
+    let (mut theirs, mut disagreements) = (theirs?, Vec::new());
+    merge(&last.unwrap_or_default(), &mut theirs, new?.as_table(), "the estate", &mut disagreements);
+    Some((theirs.to_string(), disagreements))
+}
+
+fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements: &mut Vec<String>) {
+    let keys: Vec<&str> =
+        new.iter().chain(last.iter().filter(|(key, _)| !new.contains_key(key))).map(|(key, _)| key).collect();
+    for key in keys {
+        let (was, will) = (last.get(key), new.get(key));
+        let sample = will.or(was).unwrap_or(&Item::None);
+        let mut item = theirs.get(key).cloned().unwrap_or_default();
+        if sample.is_table() {
+            let [was, mut table, will] = [was, Some(&item), will]
+                .map(|item| item.and_then(|item| item.clone().into_table().ok()).unwrap_or_default());
+            merge(&was, &mut table, &will, &format!("[{key}]"), disagreements);
+            item = if table.is_empty() { Item::None } else { Item::Table(table) };
+        } else if sample.is_array_of_tables() {
+            let [was, list, will] = [was, Some(&item), will].map(|item| {
+                item.and_then(|item| item.clone().into_array_of_tables().ok()).unwrap_or_default()
+            });
+            item = Item::ArrayOfTables(merge_list(&was, list, &will, key, disagreements));
+        } else if key == "unknown" {
+            // What people took out of the list is known to them; so is all of a table that they wrote themselves.
+            let [was, mut open, will] = [was, Some(&item), will].map(|item| -> BTreeSet<String> {
+                item.and_then(Item::as_array)
+                    .into_iter()
+                    .flatten()
+                    .filter_map(Value::as_str)
+                    .map(str::to_owned)
+                    .collect()
+            });
+            if was == will || last.is_empty() && !theirs.is_empty() {
+                continue;
+            }
+            open.retain(|key| will.contains(key) || !was.contains(key));
+            open.extend(&will - &was);
+            item = if open.is_empty() { Item::None } else { Item::Value(open.into_iter().collect()) };
+        } else {
+            let [before, now, after] = [was, Some(&item), will].map(shown);
+            if same(&now, &after) {
+                continue;
+            }
+            if !same(&now, &before) {
+                disagreements.push(format!("`{key}` of {of} stays {now}, but the export has {after}"));
+                continue;
+            }
+            let comment = item
+                .as_value()
+                .map(|value| value.decor().clone())
+                .filter(|decor| Some(decor) != was.and_then(Item::as_value).map(Value::decor));
+            item = will.cloned().unwrap_or_default();
+            if let (Some(value), Some(comment)) = (item.as_value_mut(), comment) {
+                *value.decor_mut() = comment;
+            }
+        }
+        // Indexing keeps the comment above the key.
+        theirs[key] = item;
+    }
+}
+
+fn merge_list(
+    last: &ArrayOfTables,
+    theirs: ArrayOfTables,
+    new: &ArrayOfTables,
+    kind: &str,
+    disagreements: &mut Vec<String>,
+) -> ArrayOfTables {
+    let name = |table: &Table| {
+        IDENTITY.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ")
+    };
+    let [last, mut unseen] = [last, new]
+        .map(|list| list.iter().map(|table| (folded(&name(table)), table)).collect::<BTreeMap<_, _>>());
+    let mut merged = ArrayOfTables::new();
+    for mut table in theirs {
+        let (id, of) = (folded(&name(&table)), format!("{kind} `{}`", name(&table)));
+        match (last.get(&id), unseen.remove(&id)) {
+            (was, Some(will)) => {
+                merge(was.copied().unwrap_or(&Table::new()), &mut table, will, &of, disagreements)
+            }
+            (Some(was), None) if as_written(was) == as_written(&table) => continue,
+            (Some(_), None) => disagreements
+                .push(format!("{of} stays because it was changed by hand, but the export does not have it")),
+            (None, None) => {}
+        }
+        merged.push(table);
+    }
+    for (id, table) in unseen {
+        match last.contains_key(&id) {
+            true => {
+                disagreements.push(format!("{kind} `{}` stays removed, but the export has it", name(table)))
+            }
+            false => merged.push(unplaced(table.clone())),
+        }
+    }
+    merged
+}
+
+/// With its comments and the tables below it.
+fn as_written(table: &Table) -> String {
+    DocumentMut::from(table.clone()).to_string()
+}
+
+/// A table from another document follows the one before it.
+fn unplaced(mut table: Table) -> Table {
+    table.set_position(None);
+    for list in table.iter_mut().filter_map(|(_, item)| item.as_array_of_tables_mut()) {
+        *list = std::mem::take(list).into_iter().map(unplaced).collect();
+    }
+    table
+}
+
+/// A value without its comments, and however it is quoted.
+fn shown(item: Option<&Item>) -> String {
+    let value = item
+        .and_then(Item::as_value)
+        .and_then(|value| value.clone().decorated("", "").to_string().parse::<toml::Value>().ok());
+    value.map_or("no value".to_owned(), |value| value.to_string())
+}
+
+fn same(a: &str, b: &str) -> bool {
+    folded(a) == folded(b)
+}
