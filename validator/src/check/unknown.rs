@@ -44,7 +44,7 @@ pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked
             object: object.to_owned(),
             why: SkipReason::Unknown,
             detail: format!("`{key}` is unknown"),
-        })
+        });
     };
     let anywhere: BTreeSet<&str> = survey.unknown.iter().map(|(_, key)| *key).collect();
     findings.retain(|finding| {
@@ -58,7 +58,7 @@ pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked
         match (SILENT.iter().find(|(silent, _)| silent == key), *table) {
             (Some((_, code)), Table::Resource(resource)) => skip(code, survey.group_name(resource), key),
             (Some((_, code)), Table::Node(node)) if !survey.nodes[node].services.is_empty() => {
-                skip(code, &survey.nodes[node].name.value, key)
+                skip(code, &survey.nodes[node].name.value, key);
             }
             _ => {}
         }
