@@ -59,9 +59,9 @@ pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, 
         &|_| Ok(None),
     )?;
     let lacks = |why: &str| Err(Error::Unreadable { name: name.clone(), why: why.to_owned() });
-    if imported.counts[0] == 0 {
+    if imported.counts[0] == 0 || imported.files.0.is_empty() {
         return lacks(
-            "it names no node; put it into a folder with the output of Get-ClusterNode, and name the folder",
+            "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder",
         );
     }
     if imported.unknown.contains("windows-server") {

@@ -10,7 +10,9 @@ use callboard::output::write_json;
 use callboard::render;
 use callboard_validator::check;
 use callboard_validator::files::Files;
+use callboard_validator::files::Origin;
 use callboard_validator::finding::Report;
+use callboard_validator::import::{ESTATE, Options, import};
 use callboard_validator::source::Place;
 
 use crate::workspace;
@@ -28,12 +30,26 @@ pub enum Target {
     Reg,
     /// Choices for a hostile estate, and for the commands that are run on it.
     Commands,
+    /// An export that is lines of text: console output, CSV, LDIF.
+    ExportText,
+    /// An export that is a tree: JSON, CLIXML, the registry.
+    ExportTree,
+    /// `cluster.log`.
+    ExportLog,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 5] =
-        [Target::Estate, Target::Scenario, Target::IniXml, Target::Reg, Target::Commands];
+    pub const ALL: [Target; 8] = [
+        Target::Estate,
+        Target::Scenario,
+        Target::IniXml,
+        Target::Reg,
+        Target::Commands,
+        Target::ExportText,
+        Target::ExportTree,
+        Target::ExportLog,
+    ];
 
     /// The name of the fuzz target and of the folder with its kept inputs.
     pub fn name(self) -> &'static str {
@@ -43,6 +59,9 @@ impl Target {
             Target::IniXml => "ini_xml",
             Target::Reg => "reg",
             Target::Commands => "commands",
+            Target::ExportText => "export_text",
+            Target::ExportTree => "export_tree",
+            Target::ExportLog => "export_log",
         }
     }
 
@@ -53,6 +72,9 @@ impl Target {
             Target::Scenario => hold_file("fuzzed.toml", bytes, &["fuzzed.toml"]),
             Target::IniXml => hold_file("estates/k2/MsDtsSrvr.ini.xml", bytes, &[K2_FILE, K2]),
             Target::Reg => hold_file("estates/k2/n1.reg", bytes, &[K2_EXPORT, K2]),
+            Target::ExportText => hold_export(&[b"PS> \n", bytes].concat()),
+            Target::ExportTree => hold_export(bytes),
+            Target::ExportLog => hold_export(&[b"[=== Cluster Logs ===]\n", bytes].concat()),
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }
@@ -127,4 +149,19 @@ pub fn hold_report(report: &Report, name: &str) {
 fn lies_inside(place: Place, report: &Report) -> bool {
     let text = &report.sources.get(place.source).text;
     place.start <= place.end && text.get(place.span()).is_some()
+}
+
+/// Beside a small cluster, any bytes give a refusal or an estate that is TOML. Importing them again keeps a comment, and changes nothing.
+fn hold_export(bytes: &[u8]) {
+    const SMALL: &str = "Name,Id,NodeWeight,BuildNumber\nALMA1,1,1,17763\nALMA2,2,1,17763\nName,OwnerGroup,ResourceType\nOrders,Orders,Physical Disk\n";
+    let files = |name: &str| Ok(if name == "small" { SMALL.as_bytes() } else { bytes }.to_vec());
+    let names = ["ALMA1.txt", "small"].map(|name| (name.to_owned(), Origin::Typed));
+    let Ok(mut first) = import(&files, &names, &Options::default(), &|_| Ok(None)) else { return };
+    let estate = first.files.0.get_mut(ESTATE).expect("there is a cluster");
+    estate.extend(b"# mine\n");
+    let text = String::from_utf8(estate.clone()).expect("an estate is UTF-8");
+    assert!(text.parse::<toml::Table>().is_ok(), "{text}");
+    let again = import(&files, &names, &Options::default(), &|name| Ok(first.files.0.get(name).cloned()))
+        .expect("it was imported before");
+    assert_eq!(String::from_utf8_lossy(&again.files.0[ESTATE]), text);
 }

@@ -14,6 +14,7 @@ pub mod fuzzing;
 pub mod hostile;
 pub mod pages;
 pub mod peers;
+pub mod powershell;
 pub mod readers;
 pub mod rounds;
 pub mod twin;

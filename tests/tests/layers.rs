@@ -56,6 +56,7 @@ const CLI: &[&str] = &[
     "analysis",
     "reference",
     "inputs",
+    "exports",
     "progress",
     "io",
     "library",

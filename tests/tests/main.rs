@@ -28,6 +28,7 @@ mod harm;
 mod hop_estate;
 mod hop_programs;
 mod hop_verify;
+mod import;
 mod laws;
 mod layers;
 mod lessons;

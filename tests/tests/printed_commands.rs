@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::{Write, stderr};
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::Path;
 
 use callboard::messages::entries;
+use callboard_tests::powershell;
 use callboard_tests::{callboard, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
@@ -150,30 +150,6 @@ fn variants(snippet: &Snippet) -> Vec<Value> {
     BTreeSet::from(texts).into_iter().map(variant).collect()
 }
 
-fn powershell(program: &Path) -> Command {
-    let mut command = Command::new(program);
-    command.args(["-NoProfile", "-NonInteractive"]);
-    command.env("POWERSHELL_TELEMETRY_OPTOUT", "1").env("POWERSHELL_UPDATECHECK", "Off");
-    command
-}
-
-/// PowerShell from `PATH`, or else unpacked into `scratch`.
-fn find_powershell(scratch: &Path) -> Result<PathBuf, &'static str> {
-    let succeeds = |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
-    let starts = |program: &Path| succeeds(powershell(program).args(["-Command", "exit 0"]));
-    if starts(Path::new("pwsh")) {
-        return Ok("pwsh".into());
-    }
-    let archive = workspace().join(TOOLS).join("pwsh-linux-x64.tar.xz");
-    if !succeeds(Command::new("tar").arg("-xJf").arg(archive).current_dir(scratch)) {
-        return Err("pwsh is not on PATH, and no packed one can be unpacked");
-    }
-    let unpacked = scratch.join("pwsh/pwsh");
-    starts(&unpacked)
-        .then_some(unpacked)
-        .ok_or("the packed pwsh does not start; .ci/run names the libraries that it needs")
-}
-
 /// What the checker finds, or why it cannot run here.
 fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
     let checker = workspace().join(TOOLS).join("check-commands.ps1");
@@ -181,10 +157,10 @@ fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
         return Err("check-commands.ps1 is missing");
     }
     let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let program = find_powershell(scratch.path())?;
+
     let input = scratch.path().join("snippets.json");
     fs::write(&input, snippets.iter().flat_map(variants).collect::<Value>().to_string()).unwrap();
-    let output = powershell(&program).arg("-File").arg(checker).arg(input).arg("-Json").output().unwrap();
+    let output = powershell::command()?.arg("-File").arg(checker).arg(input).arg("-Json").output().unwrap();
     assert!(matches!(output.status.code(), Some(0 | 1)), "{}", String::from_utf8_lossy(&output.stderr));
     let mut findings: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap();
     findings.retain(|finding| {

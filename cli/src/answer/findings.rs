@@ -1,11 +1,13 @@
 //! The answer of `validate`.
 
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
 use crate::output::answer::{AnswerV1, TableV1};
 use crate::text::phrases::agree;
+use crate::text::phrases::list;
 use crate::text::plural;
 
 const MOST_ROWS: usize = 12;
@@ -74,16 +76,17 @@ pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
             .flat_map(|report| &report.not_checked)
             .filter(|one| one.why != SkipReason::NotApplicable)
     };
-    answer.unknown = skipped()
-        .map(|one| match one.why {
-            SkipReason::NeedsAnEstate => {
-                "whether the file fits its cluster; check the estate that names it".to_owned()
-            }
-            _ => format!("{} (needed by {})", one.detail, one.code),
-        })
+    let mut needed_by: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    for one in skipped().filter(|one| one.why == SkipReason::Unknown) {
+        needed_by.entry(&one.detail).or_default().insert(one.code.to_owned());
+    }
+    answer.unknown = needed_by
+        .into_iter()
+        .map(|(fact, codes)| format!("{fact} (needed by {})", list(codes, "and")))
         .collect();
-    answer.unknown.sort();
-    answer.unknown.dedup();
+    if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
+        answer.unknown.push("whether the file fits its cluster; check the estate that names it".to_owned());
+    }
     answer.basis =
         "Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`."
             .to_owned();

@@ -82,7 +82,12 @@ impl Simulated<'_> {
             harm: Harm::default(),
         };
         // The worst first: the first effect completes the first sentence.
-        draft.effects.extend(membership::coin_toss(self, &mut draft.answer, &mut draft.harm));
+        if !unknown::lacks_votes(self.estate()) {
+            draft.effects.extend(membership::coin_toss(self, &mut draft.answer, &mut draft.harm));
+        } else if self.run.last.working_members().is_empty() {
+            draft.harm.is_open = true;
+            draft.effects.push("it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states".to_owned());
+        }
         draft.add_lost_roles();
         draft.add_wrong_configurations();
         draft.add_refusals();
@@ -358,7 +363,15 @@ impl Draft<'_> {
             |risk: &&Risk| risk.lasts || self.of.steps.iter().all(|(_, action)| **action != risk.fault);
         let (estate, found) = (
             self.of.estate(),
-            &self.of.aftermath.risks.iter().filter(is_further).cloned().collect::<Vec<_>>(),
+            &self
+                .of
+                .aftermath
+                .risks
+                .iter()
+                .filter(is_further)
+                .filter(|risk| !risk.stops_cluster || !unknown::lacks_votes(self.of.estate()))
+                .cloned()
+                .collect::<Vec<_>>(),
         );
         let needs_repair = |(_, action): &(_, &Action)| {
             !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
@@ -374,7 +387,14 @@ impl Draft<'_> {
     fn add_failbacks(&mut self) {
         let estate = self.of.estate();
         let waiting = |due: &Due| match due.event {
-            Event::FailbackWindowOpened(group) => Some(role(estate, group)),
+            Event::FailbackWindowOpened(group)
+                if estate.groups[group]
+                    .preferred_owners
+                    .iter()
+                    .any(|node| self.of.run.last.is_alive(*node)) =>
+            {
+                Some(role(estate, group))
+            }
             _ => None,
         };
         let roles: Vec<String> = due::all(estate, &self.of.run.last).iter().filter_map(waiting).collect();

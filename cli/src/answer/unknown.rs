@@ -9,7 +9,6 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::ssis::Gap;
 use callboard_sim::telling::object_name;
-use callboard_sim::world::Machine;
 
 use super::impact::{Harm, Simulated};
 use super::wording::{node, resource};
@@ -49,6 +48,11 @@ pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> S
     format!("which configuration {} reads; {to_do}", resource(estate, service))
 }
 
+/// Whether a vote may exist that the simulation doesn't have.
+pub(super) fn lacks_votes(estate: &Estate) -> bool {
+    estate.unknown.iter().any(|fact| OF_QUORUM.contains(&fact.key))
+}
+
 /// For an answer about the whole estate.
 pub(super) fn add_all(answer: &mut AnswerV1, estate: &Estate) {
     let decides = |key| OF_QUORUM.contains(&key) || ["possible-owners", "depends-on"].contains(&key);
@@ -68,6 +72,7 @@ pub(super) fn add_needed(of: &Simulated<'_>, roles: &[RoleImpact], answer: &mut 
         targets().any(|target| matches!(target, Object::Cluster | Object::Node(_) | Object::Network(_)));
     let weigh = |fact: &UnknownFact| {
         let decides = match (fact.role(estate), fact.of) {
+            (Some(_), _) if fact.key == "owner-node" && is_about_members => true,
             (Some(role), _) => {
                 let is_struck = targets().any(
                     |target| matches!(target, Object::Resource(one) if estate.resources[one].group == role),
@@ -96,14 +101,6 @@ pub(super) fn add_needed(of: &Simulated<'_>, roles: &[RoleImpact], answer: &mut 
     if add(answer, estate, &weigh) == Some(Weight::Verdict) {
         harm.unknown = true;
         answer.sentences.push("The outcome depends on facts that the estate lacks.".to_owned());
-    }
-    // A witness that nobody has read may well keep the cluster running.
-    let world = &of.run.last;
-    if world.working_members().is_empty()
-        && world.nodes.iter().any(|node| node.machine == Machine::On)
-        && estate.unknown.iter().any(|fact| OF_QUORUM.contains(&fact.key))
-    {
-        harm.is_open = true;
     }
 }
 

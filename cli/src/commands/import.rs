@@ -106,7 +106,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (render::import::SECTIONS, &|name, out| render::import::section(&result, name, out)),
         io,
     )?;
-    Ok(if result.estate.is_some() { Exit::Ok } else { Exit::CouldNot })
+    Ok(if imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
 }
 
 /// What an earlier import wrote is no export.

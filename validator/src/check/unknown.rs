@@ -26,6 +26,9 @@ const NEEDS: &[(&[&str], Scope, &[&str])] = &[
     (&["type"], Scope::Role, &["CLU016", "CLU017", "CLU020", "CLU026", "CLU027", "SSIS004", "SSIS026"]),
     (&["resource"], Scope::Anything, &["SSIS026"]),
     (&["quorum-resource"], Scope::Anything, &["CLU026", "CLU027"]),
+    (&["service"], Scope::Anything, &["SSIS033"]),
+    (&["deadlock-timeout"], Scope::Itself, &["CLU013"]),
+    (&["cross-subnet-threshold"], Scope::Anything, &["CLU012"]),
     (&["preferred-owners"], Scope::Role, &["CLU006"]),
     (&["restart-action"], Scope::Itself, &["CLU004", "CLU030", "SSIS028"]),
     (&["service-name"], Scope::Itself, &["CLU021", "SSIS009"]),
@@ -46,7 +49,7 @@ pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked
             code,
             object: object.to_owned(),
             why: SkipReason::Unknown,
-            detail: format!("`{key}` is unknown"),
+            detail: format!("`{key}` was not read"),
         });
     };
     let anywhere: BTreeSet<&str> = survey.unknown.iter().map(|(_, key)| *key).collect();

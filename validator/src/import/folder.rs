@@ -95,7 +95,19 @@ impl LastImport {
                 &String::from_utf8_lossy(new),
             )
             .ok_or_else(unreadable)?;
-            disagreements.into_iter().for_each(|text| notes.find(ESTATE, text));
+            for update::Disagreement { name, key, text } in disagreements {
+                let things: Vec<&Thing> =
+                    [Kind::Resource, Kind::Group, Kind::Node, Kind::Network, Kind::Account]
+                        .into_iter()
+                        .filter_map(|kind| inventory.get(kind, &[&name]))
+                        .chain(inventory.cluster())
+                        .collect();
+                let at = things
+                    .iter()
+                    .find_map(|thing| Some(&thing.facts.get(&key)?.at))
+                    .or(things.first().map(|thing| &thing.at));
+                notes.find(at.map_or(ESTATE, String::as_str), format!("in {ESTATE}, {text}"));
+            }
             *new = encode(
                 &if theirs.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text },
                 theirs.encoding,

@@ -69,6 +69,8 @@ pub struct Imported {
     pub unknown: BTreeSet<String>,
     /// Findings, and what was not understood.
     pub notes: Notes,
+    /// Whether any file is of a known format.
+    pub is_recognized: bool,
 }
 
 /// Why nothing was imported.
@@ -137,13 +139,17 @@ pub fn import(
         [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| inventory.all(kind).len());
     let (mut files, unknown) = estate::write(&inventory, &mut notes);
     let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
-    let describes_cluster = counts[..3] != [0; 3]
-        || [Kind::Cluster, Kind::Network].iter().any(|kind| inventory.listed.contains(kind));
+    let describes_cluster = counts[1..3] != [0; 2]
+        || inventory
+            .cluster()
+            .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
+        || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind));
     if describes_cluster || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
         last.update(&mut files, &inventory, present, &mut notes).map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
     }
+    let is_recognized = exports.iter().any(|export| export.is_recognized);
     let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
-    Ok(Imported { files, scenarios, cluster, counts, formats, unknown, notes })
+    Ok(Imported { files, scenarios, cluster, counts, formats, unknown, notes, is_recognized })
 }

@@ -326,6 +326,7 @@ pub(super) struct Export {
     pub(super) name: String,
     /// What people call its format.
     pub(super) format: &'static str,
+    pub(super) is_recognized: bool,
     pub(super) records: Vec<Record>,
     /// The kinds of which it holds every one that the cluster has.
     pub(super) complete: BTreeSet<Kind>,

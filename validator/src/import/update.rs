@@ -9,15 +9,33 @@ use crate::words::names::folded;
 /// The keys by which the entries of a list are told apart.
 const IDENTITY: [&str; 5] = ["name", "path", "resource", "key", "to"];
 
+/// Where the new files say something else than people wrote.
+pub(super) struct Disagreement {
+    /// The name of the thing; empty for the cluster.
+    pub(super) name: String,
+    pub(super) key: String,
+    pub(super) text: String,
+}
+
+impl Disagreement {
+    fn new(table: &Table, key: &str, text: String) -> Self {
+        Disagreement {
+            name: table.get("name").and_then(Item::as_str).unwrap_or_default().to_owned(),
+            key: key.to_owned(),
+            text,
+        }
+    }
+}
+
 /// The estate with people's changes and comments kept, and where the new files disagree with them. `None` if theirs is no TOML.
-pub(super) fn estate(last: &str, theirs: &str, new: &str) -> Option<(String, Vec<String>)> {
+pub(super) fn estate(last: &str, theirs: &str, new: &str) -> Option<(String, Vec<Disagreement>)> {
     let [last, theirs, new] = [last, theirs, new].map(|text| text.parse::<DocumentMut>().ok());
     let (mut theirs, mut disagreements) = (theirs?, Vec::new());
     merge(&last.unwrap_or_default(), &mut theirs, new?.as_table(), "the estate", &mut disagreements);
     Some((theirs.to_string(), disagreements))
 }
 
-fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements: &mut Vec<String>) {
+fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements: &mut Vec<Disagreement>) {
     let keys: Vec<&str> =
         new.iter().chain(last.iter().filter(|(key, _)| !new.contains_key(key))).map(|(key, _)| key).collect();
     for key in keys {
@@ -56,7 +74,11 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
                 continue;
             }
             if !same(&now, &before) {
-                disagreements.push(format!("`{key}` of {of} stays {now}, but the export has {after}"));
+                disagreements.push(Disagreement::new(
+                    new,
+                    key,
+                    format!("`{key}` of {of} stays {now}, but the export has {after}"),
+                ));
                 continue;
             }
             let comment = item
@@ -78,7 +100,7 @@ fn merge_list(
     theirs: ArrayOfTables,
     new: &ArrayOfTables,
     kind: &str,
-    disagreements: &mut Vec<String>,
+    disagreements: &mut Vec<Disagreement>,
 ) -> ArrayOfTables {
     let name = |table: &Table| {
         IDENTITY.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ")
@@ -93,17 +115,22 @@ fn merge_list(
                 merge(was.copied().unwrap_or(&Table::new()), &mut table, will, &of, disagreements)
             }
             (Some(was), None) if as_written(was) == as_written(&table) => continue,
-            (Some(_), None) => disagreements
-                .push(format!("{of} stays because it was changed by hand, but the export does not have it")),
+            (Some(_), None) => disagreements.push(Disagreement::new(
+                &table,
+                "",
+                format!("{of} stays because it was changed by hand, but the export does not have it"),
+            )),
             (None, None) => {}
         }
         merged.push(table);
     }
     for (id, table) in unseen {
         match last.contains_key(&id) {
-            true => {
-                disagreements.push(format!("{kind} `{}` stays removed, but the export has it", name(table)))
-            }
+            true => disagreements.push(Disagreement::new(
+                table,
+                "",
+                format!("{kind} `{}` stays removed, but the export has it", name(table)),
+            )),
             false => merged.push(unplaced(table.clone())),
         }
     }

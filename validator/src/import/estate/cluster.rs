@@ -31,7 +31,7 @@ impl Draft<'_> {
             .cluster()
             .map_or_else(|| Section::new("[cluster]", ""), |cluster| Section::of("[cluster]", cluster));
         if !inventory.cluster().is_some_and(|cluster| cluster.has(DEFAULTS)) {
-            cluster.needs(&["same-subnet-threshold"]);
+            cluster.needs(&["same-subnet-threshold", "cross-subnet-threshold"]);
         }
 
         let mut top = Section::new("", &cluster.at);

@@ -152,7 +152,11 @@ impl<'a> Draft<'a> {
         }
         section.needs(&["type", "state", "depends-on", "possible-owners"]);
         if !resource.has(DEFAULTS) {
-            section.needs(&["restart-action"]);
+            section.needs(if resource.has("pending-timeout") {
+                &["restart-action", "deadlock-timeout"]
+            } else {
+                &["restart-action"]
+            });
         }
         section
     }

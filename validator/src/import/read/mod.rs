@@ -76,7 +76,7 @@ pub(super) fn file(
     origin: Origin,
     history: &mut History,
 ) -> Result<Export, String> {
-    let mut export = Export { name: name.to_owned(), ..Export::default() };
+    let mut export = Export { name: name.to_owned(), is_recognized: true, ..Export::default() };
     let start = start(files, name, origin)?;
     if FileFormat::of("", &start) == FileFormat::Toml && log::is_log(&start) {
         let text: &mut dyn BufRead =
@@ -126,6 +126,7 @@ pub(super) fn file(
         FileFormat::Toml => console::read(&text, &mut export),
     }
     if export.reports.is_empty() && !export.records.iter().any(|record| record.recognized().is_some()) {
+        export.is_recognized = false;
         let other = OTHER_FILES.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
