@@ -110,6 +110,11 @@ pub enum Error {
         /// The estate's file.
         name: String,
     },
+    /// Exports that don't fit together, or not into their folder.
+    NotImported {
+        /// Why, and what to do.
+        why: String,
+    },
 }
 
 impl Error {
@@ -154,6 +159,7 @@ impl Error {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Error::NotImported { why } => write!(f, "nothing was imported: {}", printable(why)),
             Error::Unreadable { name, why } => {
                 write!(f, "cannot read `{}`: {}", printable(name), printable(why))
             }

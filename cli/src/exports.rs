@@ -20,7 +20,7 @@ impl From<ImportError> for Error {
     fn from(error: ImportError) -> Self {
         match error {
             ImportError::Unreadable(name, why) => Error::Unreadable { name, why },
-            ImportError::Refused(help) => Error::Usage { what: "import", help },
+            ImportError::Refused(why) => Error::NotImported { why },
         }
     }
 }

@@ -402,3 +402,22 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     let copy = fs::read_to_string(path("copy/estate.toml")).unwrap().to_lowercase();
     assert_eq!(["alma", "7bb2d3b9", "1111111111", "sales"].iter().find(|word| copy.contains(**word)), None);
 }
+
+#[test]
+fn a_transcript_may_have_colors_json_and_rows_without_their_gaps() {
+    let found = imported(&pasted(
+        "PS> Get-ClusterGroup | ConvertTo-Json -Compress\n{\"Name\":\"Old SQL\",\"OwnerNode\":\"N1\",\"Priority\":\"3,000\"}\nPS> Get-ClusterResource\n\
+\u{1b}[32;1mName State OwnerGroup ResourceType\u{1b}[0m\nSQL Server (X) Failed Old SQL SQL Server\n",
+    ));
+    assert_has(
+        &found,
+        &[
+            ("group/Old SQL/priority", "3000"),
+            ("resource/SQL Server (X)/group", "Old SQL"),
+            ("resource/SQL Server (X)/type", "SQL Server"),
+        ],
+    );
+    assert_eq!(found.notes.findings[0].place, "pasted.txt:5");
+    let report = imported(&pasted("<html><title>Failover Cluster Validation Report</title></html>"));
+    assert!(report.files.0.is_empty() && report.notes.findings[0].text.ends_with("a validation report"));
+}

@@ -277,9 +277,16 @@ fn number(text: &str) -> Option<i64> {
         "-1" => Some(MOST),
         text => match text.strip_prefix("0x") {
             Some(digits) => u32::from_str_radix(digits, 16),
-            None => text.parse(),
+            None => ungrouped(text).parse(),
         }
         .ok()
         .map(i64::from),
     }
+}
+
+/// A whole number as a spreadsheet shows it: `900,000`, `900.000`, `6.0`. No property has a fraction.
+fn ungrouped(text: &str) -> String {
+    let text = [".0", ",0", ".00", ",00"].iter().find_map(|zero| text.strip_suffix(zero)).unwrap_or(text);
+    let groups: Vec<&str> = text.split([',', '.', '\'', ' ', '\u{202f}']).collect();
+    if groups[1..].iter().all(|group| group.len() == 3) { groups.concat() } else { text.to_owned() }
 }

@@ -135,11 +135,12 @@ pub fn import(
         return Err(ImportError::Refused(format!("the files have more than {most} {what}")));
     }
     failovers::add_times(&history, &mut inventory, &mut notes);
-    let counts =
-        [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| inventory.all(kind).len());
+    let counts = [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| {
+        inventory.all(kind).iter().filter(|one| kind != Kind::Resource || one.has("group")).count()
+    });
     let (mut files, unknown) = estate::write(&inventory, &mut notes);
     let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
-    let describes_cluster = counts[1..3] != [0; 2]
+    let describes_cluster = [Kind::Group, Kind::Resource].iter().any(|kind| !inventory.all(*kind).is_empty())
         || inventory
             .cluster()
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))

@@ -353,14 +353,22 @@ impl Export {
 }
 
 /// Finds the line of a byte.
-pub(super) struct Lines(Vec<usize>);
+pub(super) struct Lines {
+    first: usize,
+    ends: Vec<usize>,
+}
 
 impl Lines {
     pub(super) fn of(text: &str) -> Lines {
-        Lines(memchr::memchr_iter(b'\n', text.as_bytes()).collect())
+        Lines::of_part(text, 1)
+    }
+
+    /// Of a part of a file that begins in this line.
+    pub(super) fn of_part(text: &str, first: usize) -> Lines {
+        Lines { first, ends: memchr::memchr_iter(b'\n', text.as_bytes()).collect() }
     }
 
     pub(super) fn at(&self, byte: usize) -> usize {
-        self.0.partition_point(|end| *end < byte) + 1
+        self.first + self.ends.partition_point(|end| *end < byte)
     }
 }

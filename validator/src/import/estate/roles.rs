@@ -38,17 +38,15 @@ impl<'a> Draft<'a> {
         let (mut resources, unplaced): (Vec<&Thing>, Vec<&Thing>) =
             inventory.all(Kind::Resource).into_iter().partition(|one| is_placed(one));
         for resource in unplaced {
-            let places: BTreeSet<&String> =
-                resource.facts.values().map(|fact| &fact.at).chain([&resource.at]).collect();
-            places.into_iter().for_each(|at| {
-                self.notes.skip(
-                    at,
-                    format!(
-                        "the resource `{}`, whose role is in no file; add the output of Get-ClusterResource",
-                        resource.name()
-                    ),
-                )
-            });
+            let mut skip = |at: &str, what: &str| {
+                self.notes.skip(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()))
+            };
+            skip(&resource.at, "");
+            resource
+                .facts
+                .iter()
+                .filter(|(key, _)| *key != DEFAULTS)
+                .for_each(|(key, fact)| skip(&fact.at, &format!("`{key} = {}` of ", fact.value)));
         }
         resources.sort_by_cached_key(|one| one.text("group").map(folded));
         let core =

@@ -12,7 +12,6 @@ pub(super) struct Line<'a> {
 }
 
 pub(super) fn read(text: &str, export: &mut Export) {
-    export.format = "console output";
     let text = text.replace('\u{a0}', " ").replace('\u{feff}', "");
     let lines = tidy(&text);
     let groups = cluster_exe::groups(&lines);

@@ -60,7 +60,7 @@ pub(super) fn read_ldif(text: &str, export: &mut Export) {
 
 fn attribute(column: &str, written: &str) -> Value {
     let Some(encoded) = written.strip_prefix(':') else { return Value::Text(written.trim().to_owned()) };
-    match STANDARD.decode(encoded.trim()) {
+    match STANDARD.decode(encoded.replace([' ', '\t'], "")) {
         Ok(bytes) if security::is_binary(column) => security::attribute(column, &bytes),
         bytes => bytes.ok().and_then(|bytes| String::from_utf8(bytes).ok()).map_or(Value::Lost, Value::Text),
     }

@@ -6,6 +6,7 @@ mod collected;
 mod console;
 mod delimited;
 mod directory;
+mod json;
 pub(super) mod log;
 mod objects;
 mod registry;
@@ -19,7 +20,7 @@ use crate::reader::recognition::is_configuration;
 use crate::source::files::{Files, Origin};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
-use crate::syntax::json;
+
 use log::History;
 
 /// What other tools write about a cluster, by words in it. None of it holds the settings.
@@ -102,34 +103,20 @@ pub(super) fn file(
             objects::read(&clixml::parse(source, &text)?, &Lines::of(&text), &mut export);
         }
         FileFormat::Xml => export.skip(1, "the whole file"),
-        FileFormat::Json => {
-            let (lines, (tree, complaints)) = (Lines::of(&text), json::parse(source, &text));
-            let tree = tree.ok_or_else(|| {
-                format!(
-                    "the JSON is damaged or cut off at line {}",
-                    complaints.last().map_or(1, |one| lines.at(one.place.span().start))
-                )
-            })?;
-            match tree.get("schema").and_then(|schema| schema.text()) {
-                Some("collected/1") => collected::read(&tree, &lines, &mut export),
-                Some(later) if later.starts_with("collected/") => {
-                    return Err("a later version of collect.ps1 wrote it".to_owned());
-                }
-                _ if tree.get("meta").is_some() => directory::read_sharphound(&tree, &lines, &mut export),
-                _ => {
-                    export.format = "JSON";
-                    objects::read(&tree, &lines, &mut export);
-                }
-            }
-        }
         FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
-        FileFormat::Toml => console::read(&text, &mut export),
+        FileFormat::Json | FileFormat::Toml => {
+            export.format = "console output";
+            console::read(&json::take_out(source, &text, &mut export)?, &mut export);
+        }
     }
     if export.reports.is_empty() && !export.records.iter().any(|record| record.recognized().is_some()) {
         export.is_recognized = false;
         let other = OTHER_FILES.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
+        if origin == Origin::Typed {
+            export.reports.push((1, format!("nothing was taken from it: it is {}", export.format)));
+        }
     }
     Ok(export)
 }
@@ -142,6 +129,17 @@ fn decoded(bytes: Vec<u8>, export: &mut Export) -> Result<String, String> {
     } else {
         text::decode(bytes).map_err(|why| why.to_string())?.text
     };
+    // PowerShell 7 colors its headings, also in a transcript.
+    let text: String = text
+        .split("\u{1b}[")
+        .enumerate()
+        .map(|(at, part)| {
+            part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';')
+                .strip_prefix('m')
+                .filter(|_| at > 0)
+                .unwrap_or(part)
+        })
+        .collect();
     let text = text.trim_end_matches(['\u{1a}', '\0']);
     Ok(if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") })
 }

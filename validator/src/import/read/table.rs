@@ -6,6 +6,7 @@ use unicode_width::UnicodeWidthChar;
 
 use super::console::{Line, begins_block};
 use crate::import::record::{Export, Record, Value, column, is_heading, is_state};
+use crate::words::resource_types::ResourceType;
 
 /// Wider than any console, and than `Out-String -Width 4096`.
 const WIDEST: usize = 8192;
@@ -131,8 +132,11 @@ fn cells(text: &str, row: &[char], borders: &[usize], state: Option<usize>) -> O
             [0].iter().chain(borders).zip(ends).map(|(start, end)| cell(row, *start..end)).collect(),
         );
     }
-    // With the state at the end, only the name can have blanks.
     let words: Vec<&str> = text.split_whitespace().collect();
+    if let Some(cells) = of_resource(&words).filter(|_| (count, state) == (4, Some(1))) {
+        return Some(cells);
+    }
+    // With the state at the end, only the name can have blanks.
     let extra = words.len().checked_sub(count).filter(|extra| *extra == 0 || state == Some(count - 1))?;
     is_state(words[state? + extra]).then(|| {
         [words[..=extra].join(" ")]
@@ -140,6 +144,20 @@ fn cells(text: &str, row: &[char], borders: &[usize], state: Option<usize>) -> O
             .chain(words[extra + 1..].iter().map(|word| (*word).to_owned()))
             .collect()
     })
+}
+
+/// Name, state, role and type, where one word is a state and the last words are a known type.
+fn of_resource(words: &[&str]) -> Option<Vec<String>> {
+    let state = words
+        .iter()
+        .position(|word| is_state(word))
+        .filter(|at| !words[at + 1..].iter().any(|word| is_state(word)))?;
+    let rest = words[state + 1..].join(" ");
+    let (role, kind) = ResourceType::NAMED
+        .iter()
+        .filter_map(|(_, kind)| Some((rest.strip_suffix(kind)?.strip_suffix(' ')?, *kind)))
+        .max_by_key(|(_, kind)| kind.len())?;
+    Some([&words[..state].join(" "), words[state], role, kind].map(str::to_owned).to_vec())
 }
 
 /// Appends the second line of wrapped cells. A cell is wrapped only where the next word had no room.

@@ -1,0 +1,62 @@
+//! JSON by itself, one value after another, or between the prompts of a console.
+
+use serde::de::IgnoredAny;
+
+use super::{collected, directory, objects};
+use crate::import::record::{Export, Lines};
+use crate::source::SourceId;
+use crate::syntax::json;
+
+/// Reads every value that begins a line. Gives the text without them, its lines where they were.
+pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Result<String, String> {
+    let (mut others, mut rest, mut number) = (String::new(), text, 1);
+    while let Some(line) = rest.split_inclusive('\n').next() {
+        let taken = if begins_value(line) {
+            let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
+            if let Some(Err(error)) = values.next() {
+                return Err(format!(
+                    "the JSON is damaged or cut off at line {}",
+                    number + error.line().saturating_sub(1)
+                ));
+            }
+            let value = &rest[..values.byte_offset()];
+            read(source, value, number, export)?;
+            others.extend(value.matches('\n'));
+            value
+        } else {
+            others.push_str(line);
+            line
+        };
+        number += taken.matches('\n').count();
+        rest = &rest[taken.len()..];
+        if taken.len() < line.len() && begins_value(rest) {
+            return Err(format!("line {number} has more than one JSON value"));
+        }
+    }
+    Ok(others)
+}
+
+fn begins_value(line: &str) -> bool {
+    let start: String =
+        line.chars().take_while(|c| *c != '\n').filter(|c| !c.is_whitespace()).take(2).collect();
+    ["{", "{\"", "[", "[{"].contains(&start.as_str())
+}
+
+fn read(source: SourceId, text: &str, first_line: usize, export: &mut Export) -> Result<(), String> {
+    let lines = Lines::of_part(text, first_line);
+    let tree = json::parse(source, text).0.ok_or_else(|| {
+        format!("the JSON from line {first_line} on is nested too deeply, or has a value that cannot be read")
+    })?;
+    match tree.get("schema").and_then(|schema| schema.text()) {
+        Some("collected/1") => collected::read(&tree, &lines, export),
+        Some(later) if later.starts_with("collected/") => {
+            return Err("a later version of collect.ps1 wrote it".to_owned());
+        }
+        _ if tree.get("meta").is_some() => directory::read_sharphound(&tree, &lines, export),
+        _ => {
+            export.format = "JSON";
+            objects::read(&tree, &lines, export);
+        }
+    }
+    Ok(())
+}
