@@ -25,12 +25,19 @@ impl Names {
             };
             names.add(kind, name, &["id", "sid", "distinguishedname"].map(|column| record.text(column)));
         }
+        // An account that is exported without its logon name is found by its distinguished name, and then by its SID.
         for thing in earlier {
-            names.add(
-                thing.kind,
-                Some(thing.name()),
-                &["Sid", "DistinguishedName"].map(|key| thing.text(key)),
-            );
+            names.add(thing.kind, Some(thing.name()), &[thing.text("DistinguishedName")]);
+        }
+        for column in ["distinguishedname", "sid"] {
+            for record in exports.iter().flat_map(|export| &export.records) {
+                if record.recognized() == Some(Kind::Account) && record.text("samaccountname").is_none() {
+                    names.add(Kind::Account, names.account(record).as_deref(), &[record.text(column)]);
+                }
+            }
+        }
+        for thing in earlier {
+            names.add(thing.kind, Some(thing.name()), &[thing.text("Sid")]);
         }
         for record in exports.iter().flat_map(|export| &export.records) {
             names.add(Kind::Group, record.text("ownergroup"), &[]);
