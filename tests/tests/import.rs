@@ -66,7 +66,7 @@ fn facts(imported: &Imported) -> BTreeMap<String, String> {
     fn add(path: &str, value: &toml::Value, all: &mut BTreeMap<String, String>) {
         match value {
             toml::Value::Table(table) => {
-                table.iter().for_each(|(key, value)| add(&format!("{path}/{key}"), value, all))
+                table.iter().for_each(|(key, value)| add(&format!("{path}/{key}"), value, all));
             }
             toml::Value::Array(items) if items.iter().any(toml::Value::is_table) => {
                 for item in items {

@@ -38,7 +38,7 @@ pub(super) fn add_times(history: &History, inventory: &mut Inventory, notes: &mu
                     .insert(key.to_owned(), Fact { value, at });
             }
             None => {
-                notes.skip(&at, format!("`{key} = {value}` of `{name}`, which no file lists as a resource"))
+                notes.skip(&at, format!("`{key} = {value}` of `{name}`, which no file lists as a resource"));
             }
         }
     }

@@ -185,7 +185,8 @@ const KEYS: &[(Kind, Form, &str)] = &[
 
 /// The key of a property, and how its value is read.
 pub(super) fn of(kind: Kind, column: &str) -> Option<(&'static str, Form)> {
-    static BY_COLUMN: LazyLock<BTreeMap<(Kind, String), (&str, Form)>> = LazyLock::new(|| {
+    type ByColumn = BTreeMap<(Kind, String), (&'static str, Form)>;
+    static BY_COLUMN: LazyLock<ByColumn> = LazyLock::new(|| {
         let mut all = BTreeMap::new();
         for (kind, form, keys) in KEYS {
             for (column, key) in keys.split(' ').map(|key| key.split_once('=').unwrap_or((key, key))) {

@@ -138,7 +138,7 @@ impl Merging<'_> {
         for property in &record.properties {
             match (kind, property.column.as_str(), record.text("ownergroup")) {
                 (Kind::Resource, "ownernode", Some(role)) => {
-                    self.take_property(Kind::Group, &[&self.names.of(Kind::Group, role)], property)
+                    self.take_property(Kind::Group, &[&self.names.of(Kind::Group, role)], property);
                 }
                 _ => self.take_property(kind, &names, property),
             }
@@ -284,7 +284,7 @@ impl Merging<'_> {
                 self.state(kind, names, key, setting, *line);
             }
             Err(_) if *value == Value::Lost => {
-                self.skip(*line, format!("`{name}`, whose value the export has cut or lost"))
+                self.skip(*line, format!("`{name}`, whose value the export has cut or lost"));
             }
             Err(_) => self.skip(*line, format!("`{name}`, whose value is not one that it can have")),
         }

@@ -112,7 +112,7 @@ fn merge_list(
         let (id, of) = (folded(&name(&table)), format!("{kind} `{}`", name(&table)));
         match (last.get(&id), unseen.remove(&id)) {
             (was, Some(will)) => {
-                merge(was.copied().unwrap_or(&Table::new()), &mut table, will, &of, disagreements)
+                merge(was.copied().unwrap_or(&Table::new()), &mut table, will, &of, disagreements);
             }
             (Some(was), None) if as_written(was) == as_written(&table) => continue,
             (Some(_), None) => disagreements.push(Disagreement::new(

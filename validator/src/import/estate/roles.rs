@@ -39,7 +39,7 @@ impl<'a> Draft<'a> {
             inventory.all(Kind::Resource).into_iter().partition(|one| is_placed(one));
         for resource in unplaced {
             let mut skip = |at: &str, what: &str| {
-                self.notes.skip(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()))
+                self.notes.skip(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()));
             };
             skip(&resource.at, "");
             resource
@@ -118,7 +118,7 @@ impl<'a> Draft<'a> {
             Some("Offline" | "Failed") => section.put_text("state", Some("Offline")),
             // Without a state, one that is meant to stay offline is taken to be so.
             None if resource.number("persistent-state") == Some(0) => {
-                section.put_text("state", Some("Offline"))
+                section.put_text("state", Some("Offline"));
             }
             _ => {}
         }

@@ -64,11 +64,11 @@ fn record(kind: Kind, row: &Tree, node: &str, lines: &Lines) -> Record {
                 property.value = row
                     .get("Content")
                     .and_then(Tree::text)
-                    .map_or(Value::Lost, |text| Value::Text(text.to_owned()))
+                    .map_or(Value::Lost, |text| Value::Text(text.to_owned()));
             }
             column if security::is_binary(column) => {
                 property.value =
-                    bytes(&property.value).map_or(Value::Lost, |bytes| security::attribute(column, &bytes))
+                    bytes(&property.value).map_or(Value::Lost, |bytes| security::attribute(column, &bytes));
             }
             _ => {}
         }

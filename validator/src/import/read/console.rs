@@ -132,7 +132,7 @@ fn list(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
                 value.push_str(line.text.trim());
             }
             (_, Some((name, value))) if taken == 0 || name != first => {
-                found.push((name, value.to_owned(), line.number))
+                found.push((name, value.to_owned(), line.number));
             }
             _ => break,
         }

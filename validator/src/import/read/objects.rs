@@ -53,8 +53,8 @@ pub(super) fn record(tree: &Tree, lines: &Lines) -> Record {
             match &child.node {
                 Node::Table(private) if key.value == "PrivateProperties" => {
                     private.iter().for_each(|(key, child)| {
-                        record.put(&key.value, value(child), lines.at(key.place.span().start))
-                    })
+                        record.put(&key.value, value(child), lines.at(key.place.span().start));
+                    });
                 }
                 _ => record.put(&key.value, value(child), lines.at(key.place.span().start)),
             }

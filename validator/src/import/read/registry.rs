@@ -24,7 +24,7 @@ const SECRETS: [&str; 8] =
 pub(super) fn read(source: SourceId, text: &str, export: &mut Export) {
     let (lines, (file, problems)) = (Lines::of(text), registry_export::read(source, text));
     problems.iter().for_each(|problem| {
-        export.skip(lines.at(problem.place.span().start), "a line that `reg export` does not write")
+        export.skip(lines.at(problem.place.span().start), "a line that `reg export` does not write");
     });
     let keys: Vec<&ExportedKey> = file.keys.iter().filter(|key| !key.deleted).collect();
     // A hive that was loaded by hand has another name. SQL Server has a value of this name too, further down.

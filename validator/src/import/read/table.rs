@@ -59,7 +59,7 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     for (row, shown) in rows.iter().zip(&screen) {
         match cells(row.text, shown, &borders, state) {
             Some(cells) if !cells[0].is_empty() && state.is_none_or(|state| !cells[state].is_empty()) => {
-                table.push((row.number, cells))
+                table.push((row.number, cells));
             }
             Some(cells) if table.last_mut().is_some_and(|(_, above)| continues(above, &cells, &borders)) => {}
             _ => export.skip(row.number, "a row that does not fit the columns of its table"),
