@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::estate::ESTATE;
 use super::inventory::{Inventory, Thing};
+use super::names::{Alias, Names};
 use super::notes::Notes;
 use super::record::Kind;
 use super::update;
@@ -22,7 +23,8 @@ pub type Present<'a> = &'a dyn Fn(&str) -> Result<Option<Vec<u8>>, String>;
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct LastImport {
     schema: String,
-    pub(super) things: Vec<Thing>,
+    things: Vec<Thing>,
+    pub(super) names: Vec<Alias>,
     listed: BTreeSet<Kind>,
     complete: BTreeSet<Kind>,
     /// What it would have written into an empty folder. One character is one byte.
@@ -57,12 +59,14 @@ impl LastImport {
         &self,
         files: &mut MemoryFiles,
         inventory: &Inventory,
+        names: Names,
         present: Present<'_>,
         notes: &mut Notes,
     ) -> Result<(), String> {
         let this = LastImport {
             schema: SCHEMA.to_owned(),
             things: inventory.things(),
+            names: names.still_in(inventory),
             listed: inventory.listed.clone(),
             complete: inventory.complete.clone(),
             files: files

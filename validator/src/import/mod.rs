@@ -110,12 +110,8 @@ pub fn import(
     })?;
     exports.sort_by_key(|export| Reverse(export.time));
     let last = LastImport::of(present).map_err(ImportError::Refused)?;
-    let mut inventory = merge::merge(
-        &exports,
-        &names::Names::new(&exports, &last.things),
-        options.node.as_deref(),
-        &mut notes,
-    );
+    let known = names::Names::new(&exports, &last.names);
+    let mut inventory = merge::merge(&exports, &known, options.node.as_deref(), &mut notes);
     health::report(&inventory, &mut notes);
     if let Some(windows) = options.windows {
         let at = "--windows-server".to_owned();
@@ -146,7 +142,7 @@ pub fn import(
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
         || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind));
     if describes_cluster || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
-        last.update(&mut files, &inventory, present, &mut notes).map_err(ImportError::Refused)?;
+        last.update(&mut files, &inventory, known, present, &mut notes).map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::inventory::Thing;
+use super::inventory::Inventory;
 use super::record::{Export, Kind, Record, Value};
 use crate::words::names::{after, computer, folded, same_name};
 
@@ -10,8 +10,11 @@ use crate::words::names::{after, computer, folded, same_name};
 #[derive(Default)]
 pub(super) struct Names(BTreeMap<(Kind, String), String>);
 
+/// One entry of [`Names`].
+pub(super) type Alias = ((Kind, String), String);
+
 impl Names {
-    pub(super) fn new(exports: &[Export], earlier: &[Thing]) -> Names {
+    pub(super) fn new(exports: &[Export], earlier: &[Alias]) -> Names {
         let mut names = Names::default();
         for record in exports.iter().flat_map(|export| &export.records) {
             let (kind, name) = match record.recognized() {
@@ -25,10 +28,10 @@ impl Names {
             };
             names.add(kind, name, &["id", "sid", "distinguishedname"].map(|column| record.text(column)));
         }
-        // An account that is exported without its logon name is found by its distinguished name, and then by its SID.
-        for thing in earlier {
-            names.add(thing.kind, Some(thing.name()), &[thing.text("DistinguishedName")]);
+        for (id, name) in earlier {
+            names.0.entry(id.clone()).or_insert_with(|| name.clone());
         }
+        // An account that is exported without its logon name is found by its distinguished name, and then by its SID.
         for column in ["distinguishedname", "sid"] {
             for record in exports.iter().flat_map(|export| &export.records) {
                 if record.recognized() == Some(Kind::Account) && record.text("samaccountname").is_none() {
@@ -36,14 +39,16 @@ impl Names {
                 }
             }
         }
-        for thing in earlier {
-            names.add(thing.kind, Some(thing.name()), &[thing.text("Sid")]);
-        }
         for record in exports.iter().flat_map(|export| &export.records) {
             names.add(Kind::Group, record.text("ownergroup"), &[]);
             names.add(Kind::Node, record.text("ownernode").map(computer), &[]);
         }
         names
+    }
+
+    /// For the next import. It must read the same files in the same way, so it learns no name that this one lacked.
+    pub(super) fn still_in(self, inventory: &Inventory) -> Vec<Alias> {
+        self.0.into_iter().filter(|((kind, _), name)| inventory.get(*kind, &[name]).is_some()).collect()
     }
 
     fn add(&mut self, kind: Kind, name: Option<&str>, ids: &[Option<&str>]) {
