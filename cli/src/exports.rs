@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::import::{self, ESTATE, ImportError, Options};
 
@@ -27,12 +28,26 @@ impl From<ImportError> for Error {
 
 /// The file of a path, or those of its folder that could be exports.
 pub(crate) fn files_of(path: &Path) -> Vec<(String, Origin)> {
+    files_with(path, &ENDINGS)
+}
+
+fn files_with(path: &Path, endings: &[&str]) -> Vec<(String, Origin)> {
     let path = path_of(&name_of(path));
     if path.is_dir() {
-        files_below(&path, &ENDINGS).iter().map(|file| (name_of(file), Origin::Named)).collect()
+        files_below(&path, endings).iter().map(|file| (name_of(file), Origin::Named)).collect()
     } else {
         vec![(name_of(&path), Origin::Typed)]
     }
+}
+
+/// The configuration files and registry exports of nodes in a folder of exports. Its estate may have no place for them.
+pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
+    let is_artefact = |(name, origin): &(String, Origin)| {
+        *origin == Origin::Named
+            && !import::is_export(io.files.as_ref(), name, *origin)
+            && io.files.read_named(name).is_ok_and(|bytes| check::is_ours(name, bytes))
+    };
+    files_with(path, &["xml", "reg"]).into_iter().filter(is_artefact).map(|(name, _)| name).collect()
 }
 
 /// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.

@@ -374,6 +374,19 @@ fn every_command_takes_an_export_or_a_folder_of_them() {
 }
 
 #[test]
+fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_cluster() {
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    fs::write(scratch.path().join("nodes.csv"), "Name,Id,NodeWeight\nN1,1,1\nN2,2,1\n").unwrap();
+    fs::write(scratch.path().join("MsDtsSrvr.ini.xml"), "<DtsServiceConfiguration><TopLevelFolders>")
+        .unwrap();
+    for release in [&[][..], &["--windows-server", "2019"]] {
+        let said = callboard(&[&["validate", scratch.path().to_str().unwrap()], release].concat());
+        assert!(said.code == 1 && said.out.contains("MsDtsSrvr.ini.xml"), "{said:?}");
+        assert_eq!(said.err.contains("not checked as a cluster"), release.is_empty(), "{said:?}");
+    }
+}
+
+#[test]
 fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     const STAND_INS: &str = "design/import/tests/Alma.ps1";
     let Some(mut shell) = powershell::or_skip("collect.ps1", &[STAND_INS]) else { return };

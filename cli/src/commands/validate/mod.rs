@@ -110,8 +110,19 @@ impl Targets {
     fn of(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Targets, Error> {
         let mut targets = Targets { in_folders: BTreeSet::new(), asked: Vec::new(), beside: Vec::new() };
         for path in paths {
-            if let Some(name) = exports::as_estate(path, io)? {
-                targets.asked.push(name);
+            if let Some(cluster) = exports::as_estate(path, io).transpose() {
+                let artefacts = exports::artefacts_beside(path, io);
+                match cluster {
+                    Ok(name) => targets.asked.push(name),
+                    Err(error) if artefacts.is_empty() => return Err(error),
+                    Err(Error::Unreadable { why, .. } | Error::NotImported { why }) => {
+                        let warning = format!("`{}` is not checked as a cluster: {why}", name_of(path));
+                        writeln!(io.err, "warning: {}", crate::text::printable(&warning))?;
+                    }
+                    Err(error) => return Err(error),
+                }
+                targets.in_folders.extend(artefacts.iter().cloned());
+                targets.beside.extend(artefacts);
                 continue;
             }
             let files = match Input::of(path, io)? {
