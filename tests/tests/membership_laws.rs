@@ -103,3 +103,9 @@ fn the_last_member_leaves_the_cluster_to_a_forced_node_that_it_has_not_missed_ye
     ];
     hold("ag2", &steps.map(|step| format!("{step} at=0ms")), 0);
 }
+
+#[test]
+fn a_witness_that_is_kept_offline_before_it_started_has_no_vote() {
+    let steps = ["node-hang N1 at=0s", "fail Witness at=0s", "fail Witness at=25s", "offline Witness at=26s"];
+    hold("k2", &steps.map(str::to_owned), 0);
+}

@@ -1,6 +1,7 @@
 //! What an operator asks of resources and groups; refused where Windows would refuse.
 
 use crate::decisions::placement;
+use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::ownership::owner_works;
 use crate::engine::groups::{anti_affinity, attempts, group_sets, moves, ownership, start_order};
@@ -135,11 +136,22 @@ pub(crate) fn offline_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     if offline::goes_down_with(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
         return refuse(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
     }
-    cx.world.resources[resource].wanted = false;
+    keep_offline(cx, resource);
     if cx.world.resources[resource].state == ResourceState::Offline {
         return; // It succeeds, and keeps the resource offline from now on.
     }
     stop(cx, resource);
+}
+
+/// A witness that is offline already changes no state, and loses its vote all the same.
+fn keep_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
+    let was_wanted = std::mem::take(&mut cx.world.resources[resource].wanted);
+    if was_wanted
+        && cx.world.resources[resource].state == ResourceState::Offline
+        && online::is_witness(cx, resource)
+    {
+        cx.report(News::WitnessChanged);
+    }
 }
 
 /// Its dependents come back with it, except an availability group, which stays in the Resolving state until somebody starts
@@ -162,7 +174,7 @@ pub(crate) fn offline_group(cx: &mut StepContext<'_>, group: GroupId) {
         return refuse(cx, Verb::Offline, Object::Group(group), Reason::Locked);
     }
     for resource in &cx.estate.groups[group].resources {
-        cx.world.resources[*resource].wanted = false;
+        keep_offline(cx, *resource);
     }
     start_order::forget(cx, group);
     cx.world.groups[group].persistent = false;

@@ -191,7 +191,7 @@ fn refused_at_the_end(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reas
     }
 }
 
-pub(super) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+pub(crate) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
 }
 
