@@ -281,7 +281,7 @@ fn what_is_wrong(said: &Said, format: &str) -> Option<String> {
     }
     if matches!(format, "json" | "sarif")
         && (said.code < 2 || !said.out.is_empty())
-        && let Err(why) = serde_json::from_str::<serde_json::Value>(&said.out)
+        && let Err(why) = serde_json::from_str::<serde::de::IgnoredAny>(&said.out)
     {
         return Some(why.to_string());
     }

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use crate::analysis::outcome::Course;
 use crate::analysis::outcome::{Outcome, Terms};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::progress::Progress;
+use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
@@ -115,7 +117,11 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
 /// A scenario is simulated, and its result read as `run` would write it.
 fn scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, Error> {
     match Outcome::of(io.files.as_ref(), name, Terms::default()) {
-        Ok(outcome) => {
+        Ok(mut outcome) => {
+            // Of a trace, which can be far larger than the rest, only the answers to clients are compared.
+            if let Course::Played(played) = &mut outcome.course {
+                played.run.trace.retain(|record| matches!(record.what, RecordKind::ClientAnswered { .. }));
+            }
             let json = serde_json::to_string(&RunsV1::of(&[outcome])).expect("outputs are JSON");
             Ok(runs::end_states(&json).expect("what was just written is runs/1"))
         }

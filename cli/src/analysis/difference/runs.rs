@@ -8,14 +8,12 @@ use super::compare::{alone, common};
 use super::comparison::Comparison;
 use super::{EndState, Resource};
 
-/// The output of `run` or `what-if`, as far as it is compared.
-#[derive(Debug, Deserialize)]
-#[serde(tag = "schema")]
-enum Output {
-    #[serde(rename = "runs/1")]
-    Runs { runs: Vec<Run> },
-    #[serde(rename = "what-if/1")]
-    WhatIf { run: Box<Run> },
+/// No tagged enum: serde would keep the whole trace in memory to find the tag.
+#[derive(Deserialize)]
+struct Output {
+    schema: String,
+    runs: Option<Vec<Run>>,
+    run: Option<Run>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -103,8 +101,11 @@ fn unpaired_by_file(
 /// The end states of a JSON text by title; further runs of one title are numbered. The error says why it is none of ours.
 pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     let runs = match serde_json::from_str(json) {
-        Ok(Output::Runs { runs }) => runs,
-        Ok(Output::WhatIf { run }) => vec![*run],
+        Ok(Output { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
+        Ok(Output { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],
+        Ok(Output { schema, .. }) => {
+            return Err(format!("it is neither runs/1 nor what-if/1: `{schema}` has no runs here"));
+        }
         Err(why) => return Err(format!("it is neither runs/1 nor what-if/1: {why}")),
     };
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
