@@ -4,6 +4,7 @@
 //!
 //! * [`run::run`]: simulates a scenario; [`run::Run::verdict`] says whether everything that it expects held.
 //! * [`chain::play`]: simulates a what-if.
+//! * [`live::Simulation`]: takes one order after the other, and goes on when the estate changes.
 //! * [`sweep::explore`]: looks for faults that break what an estate promises.
 //! * [`sample::simulated_run::RunSimulator`]: draws failures and repairs over years.
 //!
@@ -19,6 +20,7 @@ pub mod engine;
 pub mod history;
 pub mod impact;
 pub mod judge;
+pub mod live;
 pub mod model;
 pub mod run;
 pub mod sample;

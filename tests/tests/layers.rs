@@ -7,6 +7,7 @@ use callboard_tests::workspace;
 
 /// The folders and files of `sim/src`, from the top down.
 const SIM: &[&str] = &[
+    "live",
     "trade_off",
     "impact",
     "sweep",
@@ -31,8 +32,8 @@ const SIM: &[&str] = &[
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "import", "redact", "settings", "check", "lower", "rules", "survey", "reader", "recorded", "finding",
-    "document", "artefact", "syntax", "source", "words",
+    "import", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader", "recorded",
+    "finding", "document", "artefact", "syntax", "source", "words",
 ];
 
 #[test]
@@ -49,6 +50,7 @@ fn nothing_in_validator_calls_a_layer_above() {
 const CLI: &[&str] = &[
     "commands",
     "commands/options",
+    "server",
     "export",
     "render",
     "answer",

@@ -109,3 +109,11 @@ fn a_witness_that_is_kept_offline_before_it_started_has_no_vote() {
     let steps = ["node-hang N1 at=0s", "fail Witness at=0s", "fail Witness at=25s", "offline Witness at=26s"];
     hold("k2", &steps.map(str::to_owned), 0);
 }
+
+#[test]
+fn a_witness_whose_failure_stopped_the_cluster_starts_when_it_forms_again() {
+    let asked = "what-if shipped:k2 node-hang N1 at=0s then fail Witness at=0s then fail Witness at=25s --format json";
+    let said = callboard_tests::callboard(&asked.split(' ').collect::<Vec<_>>());
+    let result: serde_json::Value = serde_json::from_str(&said.out).expect("it is JSON");
+    assert_eq!(result["run"]["final"]["resources"]["Witness"]["state"], "Online");
+}

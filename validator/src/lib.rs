@@ -6,12 +6,14 @@
 //! * [`check::scenario`]: a scenario to simulate. [`check::Rehearsal::play`] gives a run with the verdict of `callboard run`.
 //! * [`outcome::Outcome::of`]: the same for any scenario of a suite, also where Windows would refuse the estate.
 //! * [`import::import`]: the exports of a real cluster in, an estate out.
+//! * [`change::LiveCluster`]: a simulated cluster whose settings are read and written one by one.
 //! * [`what_if::read`]: an estate and orders or faults in, something for `callboard_sim::chain::play` out.
 //!
 //! Nothing here touches a disk. Files come from a [`files::Files`]: a function that reads them, [`files::MemoryFiles`], or
 //! `callboard::files()`. `docs/library.md` in the project has a complete program for each use.
 
 pub mod artefact;
+pub mod change;
 pub mod check;
 pub mod document;
 pub mod finding;

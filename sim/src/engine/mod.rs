@@ -4,7 +4,7 @@
 //! layer above must know travels up as news, which [`step`] delivers when the layer below is done.
 
 pub mod canonical;
-mod context;
+pub(crate) mod context;
 pub mod due;
 pub(crate) mod groups;
 pub(crate) mod membership;

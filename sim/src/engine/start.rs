@@ -229,7 +229,7 @@ fn bring_online_with_dependents(
 }
 
 /// An address on a node that is not in its network, or in one that is not for clients (`wsfc:W-IP-01`).
-fn is_out_of_place(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
+pub(crate) fn is_out_of_place(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = estate.resources[resource].kind else {
         return false;
     };

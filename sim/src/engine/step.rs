@@ -70,16 +70,21 @@ fn play(scenario: &Scenario, world: &mut World, choices: &mut impl Choices, told
     told.clear();
     let mut cx = StepContext::new(scenario, world, choices, told);
     handle(&mut cx, event);
-    hear(&mut cx);
-    forced::check_unaware(&mut cx);
-    regroup::keep_going(&mut cx);
-    hear(&mut cx);
+    conclude(&mut cx);
+}
+
+/// Everything that follows at the same moment from what was just done.
+pub(crate) fn conclude(cx: &mut StepContext<'_>) {
+    hear(cx);
+    forced::check_unaware(cx);
+    regroup::keep_going(cx);
+    hear(cx);
     cx.note_settled();
-    forming::observe_core_group(&mut cx);
-    while groups::follow_up(&mut cx) {
-        hear(&mut cx);
+    forming::observe_core_group(cx);
+    while groups::follow_up(cx) {
+        hear(cx);
     }
-    hear(&mut cx);
+    hear(cx);
     cx.note_settled();
 }
 
@@ -88,6 +93,9 @@ fn hear(cx: &mut StepContext<'_>) {
     while let Some(news) = cx.next_news() {
         match news {
             News::GroupDown(group) => moves::on_group_down(cx, group),
+            // The same failure may have stopped the cluster, which forgets it.
+            News::RestartsUsedUp(resource)
+                if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
             News::RestartsUsedUp(resource) => failover::fail_over(cx, resource),
             News::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
             News::PeersFellSilent => heartbeats::await_the_silent(cx),

@@ -80,6 +80,10 @@ impl Diagnostics {
     pub fn hang(&mut self, phase: SimTime, interval: Millis, now: SimTime) {
         self.silent_since = self.last(phase, interval, now).at;
         self.hung = true;
+        // An earlier silence that cost no result can't matter, and would tell equal states apart.
+        if now.since(self.silent_since) < interval {
+            self.mended_at = self.silent_since;
+        }
     }
 
     /// It answers again.

@@ -134,7 +134,7 @@ fn delete<T>(values: &mut BTreeMap<String, T>, key: &str) {
     }
 }
 
-fn as_text(data: &ExportedData) -> Option<String> {
+pub(crate) fn as_text(data: &ExportedData) -> Option<String> {
     match data {
         ExportedData::Sz(text) | ExportedData::ExpandSz(text) => Some(text.clone()),
         ExportedData::Dword(number) => Some(number.to_string()),

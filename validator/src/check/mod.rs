@@ -451,3 +451,17 @@ fn report(
         estate: estate.map(Box::new),
     }
 }
+
+/// The model of an estate, without asking the rules. If there is none, the report is that of [`estate`].
+pub(crate) fn model(files: &dyn Files, name: &str) -> Report {
+    let mut reader = Reader::new(files);
+    let lowered = reader.text(name, None).zip(reader.toml(name, None)).and_then(|(source, tree)| {
+        let document =
+            size::is_readable(&tree, &mut reader).then(|| reader.document::<EstateDocument>(tree))?;
+        lower::estate(&Survey::build(document, source, &mut reader), &Script::default(), &mut reader)
+    });
+    match lowered {
+        Some((model, _)) => report(reader, None, Some(model)),
+        None => estate(files, name),
+    }
+}

@@ -169,6 +169,10 @@ pub struct NetworkDocument {
     pub nodes: Field<Vec<Located<String>>>,
     /// Keys of this table that were not read. Answers that need one of them say so.
     pub unknown: Vec<Located<String>>,
+    /// Address of the subnet; not simulated.
+    pub address: Field<String>,
+    /// AddressMask; not simulated.
+    pub address_mask: Field<String>,
 }
 
 /// Defaults for all nodes.
@@ -469,6 +473,14 @@ pub struct ResourceDocument {
     pub folder: Vec<Located<FolderDocument>>,
     /// Keys of this table that were not read. Answers that need one of them say so.
     pub unknown: Vec<Located<String>>,
+    /// IP Address: SubnetMask; not simulated.
+    pub subnet_mask: Field<String>,
+    /// IP Address: ProbePort of a load balancer; not simulated.
+    pub probe_port: Field<u16>,
+    /// Network Name: HostRecordTTL in seconds; not simulated.
+    pub host_record_ttl: Field<u32>,
+    /// Network Name: RegisterAllProvidersIP; not simulated.
+    pub register_all_providers_ip: Field<Flag>,
 }
 
 /// A registry checkpoint.

@@ -8,13 +8,14 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::world::ResourceState;
 
 use super::estate::ESTATE;
-use super::inventory::{Fact, Inventory, Setting, quoted};
+use super::inventory::{Fact, Inventory, Setting};
 use super::notes::Notes;
 use super::read::log::{Direction, History, Move};
 use super::record::Kind;
 use crate::check;
 use crate::finding::Severity;
 use crate::source::files::MemoryFiles;
+use crate::syntax::quoted;
 use crate::words::names::same_name;
 
 /// A time agrees within a second or a fifth, as in `docs/observed.md`.

@@ -6,6 +6,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::record::Kind;
+use crate::syntax::quoted;
 use crate::words::names::{folded, same_name};
 
 /// The value of a fact.
@@ -47,15 +48,6 @@ impl fmt::Display for Setting {
             Setting::LeftOut => f.write_str("not set"),
         }
     }
-}
-
-/// A string of TOML on one line.
-pub(super) fn quoted(text: &str) -> String {
-    if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
-        return format!("'{text}'");
-    }
-    // TOML has the escapes of JSON, and needs one more.
-    serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f")
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]

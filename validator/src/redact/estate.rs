@@ -161,6 +161,7 @@ impl Rewriter<'_> {
             }
             Content::CommandLine => stand_ins.secret(text),
             Content::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
+            Content::Setting if value.key.ends_with("-mask") && is_mask(text) => text.to_owned(),
             Content::Setting if format_words::is_setting(value.key, text) => text.to_owned(),
             Content::Setting => match text.split_once('@') {
                 Some((state, node)) if format_words::is_setting(value.key, state) => {
@@ -205,4 +206,11 @@ fn quoted(text: &str) -> String {
     }
     // TOML has JSON's escapes, and one more character that needs them.
     serde_json::Value::from(text).to_string().replace('\u{7f}', r"\u007f")
+}
+
+/// A subnet mask tells a size, and nothing of an address.
+fn is_mask(text: &str) -> bool {
+    text.parse::<std::net::Ipv4Addr>()
+        .map(u32::from)
+        .is_ok_and(|bits| bits.leading_ones() == bits.count_ones())
 }

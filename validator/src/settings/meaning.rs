@@ -115,3 +115,9 @@ fn unit(key: &str) -> Unit {
         _ => Unit::Milliseconds,
     }
 }
+
+/// A value as Windows stores it: `"15min"` is a restart period of 900000, and `"High"` a priority of 3000.
+pub(crate) fn stored_number(key: &str, text: &str) -> Option<i64> {
+    let of_time = || Some(times::parse_time(text)?.0 / Quantity::Number(1).time(unit(key))?.0);
+    if text == "-1" { Some(u32::MAX.into()) } else { number(key, text).or_else(of_time)?.try_into().ok() }
+}

@@ -1,6 +1,6 @@
 //! The settings in which two estates differ, whether or not a simulation shows an effect.
 
-mod meaning;
+pub(crate) mod meaning;
 mod stated;
 
 use std::collections::BTreeSet;

@@ -73,3 +73,12 @@ impl Complaints {
         list
     }
 }
+
+/// A text as a string of TOML.
+pub(crate) fn quoted(text: &str) -> String {
+    if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
+        return format!("'{text}'");
+    }
+    // TOML has the escapes of JSON, and needs one more.
+    serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f")
+}

@@ -33,7 +33,7 @@ pub(crate) fn on_interruption_ended(cx: &mut StepContext<'_>, line: u16) {
     }
 }
 
-fn perform(cx: &mut StepContext<'_>, action: &Action) {
+pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
     if is_announced(action) {
         let (object, node) = action.target();
         let node = node.or_else(|| cx.node_of(object));

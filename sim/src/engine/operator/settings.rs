@@ -11,6 +11,7 @@ use crate::model::ids::*;
 use crate::model::scenario::{Settable, Setting};
 use crate::model::verb::Verb;
 use crate::world::ResourceState;
+use crate::world::World;
 use crate::world::reason::Reason;
 
 pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
@@ -46,21 +47,30 @@ fn refusal(cx: &StepContext<'_>, of: Settable, member: Option<NodeId>, after: &E
         return Some(Reason::ClusterIsDown);
     }
     let Settable::Resource(resource) = of else { return None };
-    let rests = matches!(cx.world.resources[resource].state, ResourceState::Offline | ResourceState::Failed);
-    let (old, new) = (&cx.estate.resources[resource], &after.resources[resource]);
-    if !rests && !may_depend(cx, &old.depends_on, &new.depends_on) {
-        Some(Reason::NotWhileOnline)
-    } else if !rests && !new.possible_owners.contains(cx.world.owner_of(cx.estate, resource)) {
-        Some(Reason::OwnerExcluded)
-    } else {
+    let new = &after.resources[resource];
+    refusal_to_change(cx.estate, cx.world, resource, &new.depends_on, new.possible_owners)
+}
+
+/// Why a resource cannot get these dependencies and possible owners at this moment.
+pub(crate) fn refusal_to_change(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+    depends_on: &DependencyExpression,
+    owners: NodeSet,
+) -> Option<Reason> {
+    if matches!(world.resources[resource].state, ResourceState::Offline | ResourceState::Failed) {
         None
+    } else if !may_depend(world, &estate.resources[resource].depends_on, depends_on) {
+        Some(Reason::NotWhileOnline)
+    } else {
+        (!owners.contains(world.owner_of(estate, resource))).then_some(Reason::OwnerExcluded)
     }
 }
 
-/// Whether a resource that is online or on its way may get other dependencies (`wsfc:W-DEP-10`): it may, unless one of
-/// several alternatives is taken away while it is online. That the new ones must hold is our reading.
-fn may_depend(cx: &StepContext<'_>, old: &DependencyExpression, new: &DependencyExpression) -> bool {
-    let online = |provider: ResourceId| cx.world.resources[provider].state == ResourceState::Online;
+/// What runs keeps a true expression, and its alternatives that are online (`wsfc:W-DEP-10`).
+fn may_depend(world: &World, old: &DependencyExpression, new: &DependencyExpression) -> bool {
+    let online = |provider: ResourceId| world.resources[provider].state == ResourceState::Online;
     let mut alternatives = old.alternatives().flat_map(|part| &part.any_of);
     let taken_away = |provider: &ResourceId| !new.providers().any(|kept| kept == *provider);
     old == new || new.satisfied(online) && !alternatives.any(|one| online(*one) && taken_away(one))
@@ -85,7 +95,7 @@ fn heartbeat_settings(cluster: &Cluster) -> impl PartialEq {
 }
 
 /// What decides who votes.
-fn voting(cluster: &Cluster) -> impl PartialEq {
+pub(crate) fn voting(cluster: &Cluster) -> impl PartialEq {
     let witness = cluster.witness.map(|witness| witness.resource);
     let breaker = (cluster.lower_quorum_priority_node, cluster.preferred_site.as_deref());
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)

@@ -153,12 +153,18 @@ pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: Service
     if cx.world.services[service].is_some() || cx.world.nodes[node].machine != Machine::On {
         return;
     }
+    start_outside_cluster(cx, service, Reason::RestartedByScm);
+}
+
+/// A service that does not run starts. A resource that has not missed it yet never will.
+pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
+    let node = cx.estate.services[service].node;
     let resource = cx.world.resources.ids().find(|resource| {
         let state = &cx.world.resources[*resource];
         let behind = cx.estate.service_of(*resource, node) == Some(service);
         behind && state.state == ResourceState::Online && cx.world.owner_of(cx.estate, *resource) == node
     });
-    start(cx, service, resource, Reason::RestartedByScm);
+    start(cx, service, resource, reason);
     if let Some(resource) = resource {
         health::mend_resource(cx, resource);
     }

@@ -181,8 +181,8 @@ impl Draft<'_> {
         let with_mask = || {
             Some(format!(
                 "{}/{}",
-                network.text("Address")?,
-                network.text("AddressMask")?.parse::<Ipv4Addr>().ok()?.to_bits().count_ones()
+                network.text("address")?,
+                network.text("address-mask")?.parse::<Ipv4Addr>().ok()?.to_bits().count_ones()
             ))
         };
         Some(with_mask().unwrap_or_else(|| network.name().to_owned()))

@@ -1,0 +1,109 @@
+//! What clients can use, by name, so that it is followed from one estate to the next.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::impact::services;
+use crate::model::estate::Estate;
+use crate::model::ids::{ResourceId, ServiceId};
+use crate::model::time::{Millis, SimTime};
+use crate::world::World;
+
+/// Something that clients use.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Workload {
+    /// A resource.
+    Resource(String),
+    /// A Windows service, in small letters: on any node, inside or outside the cluster.
+    Service(String),
+}
+
+#[derive(Debug)]
+enum Provider {
+    Resource(ResourceId),
+    AnyOf(Vec<ServiceId>),
+}
+
+impl Provider {
+    fn works(&self, estate: &Estate, world: &World) -> bool {
+        match self {
+            Provider::Resource(resource) => world.serving(estate, *resource),
+            Provider::AnyOf(services) => services
+                .iter()
+                .filter_map(|service| world.services[*service])
+                .any(|running| running.by.is_none_or(|resource| world.serving(estate, resource))),
+        }
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+struct Outages {
+    past: Millis,
+    since: Option<SimTime>,
+}
+
+/// The outages of everything that has worked at some time.
+#[derive(Debug, Clone, Default)]
+pub struct Availability {
+    watched: Arc<Vec<(Workload, Provider)>>,
+    works: Vec<bool>,
+    outages: BTreeMap<Workload, Outages>,
+}
+
+impl Availability {
+    /// What has worked, still exists and does not work.
+    pub fn offline(&self) -> impl Iterator<Item = &Workload> {
+        self.outages.iter().filter(|(_, outages)| outages.since.is_some()).map(|(workload, _)| workload)
+    }
+
+    /// What works.
+    pub fn online(&self) -> impl Iterator<Item = &Workload> {
+        self.watched.iter().zip(&self.works).filter(|(_, works)| **works).map(|((workload, _), _)| workload)
+    }
+
+    /// For how long each was offline in all.
+    pub fn downtimes(&self, now: SimTime) -> impl Iterator<Item = (&Workload, Millis)> {
+        self.outages.iter().map(move |(workload, outages)| {
+            (workload, outages.past + now.since(outages.since.unwrap_or(now)))
+        })
+    }
+
+    /// Looks at the things of this estate from here on.
+    pub(super) fn watch(&mut self, estate: &Estate, world: &World) {
+        let mut installed: BTreeMap<String, Vec<ServiceId>> = BTreeMap::new();
+        for (id, service) in estate.services.pairs() {
+            installed.entry(service.name.to_lowercase()).or_default().push(id);
+        }
+        let used = estate.groups.ids().flat_map(|role| services(estate, role));
+        let mut watched: Vec<_> = used
+            .map(|id| (Workload::Resource(estate.resources[id].name.clone()), Provider::Resource(id)))
+            .collect();
+        watched
+            .extend(installed.into_iter().map(|(name, all)| (Workload::Service(name), Provider::AnyOf(all))));
+        self.works = watched.iter().map(|(_, provider)| provider.works(estate, world)).collect();
+        for (workload, outages) in &mut self.outages {
+            if !watched.iter().zip(&self.works).any(|((known, _), works)| !works && known == workload) {
+                outages.end(world.now);
+            }
+        }
+        self.watched = Arc::new(watched);
+    }
+
+    pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
+        for ((workload, provider), worked) in self.watched.iter().zip(&mut self.works) {
+            match (std::mem::replace(worked, provider.works(estate, world)), *worked) {
+                (true, false) => self.outages.entry(workload.clone()).or_default().since = Some(world.now),
+                (false, true) => {
+                    self.outages.get_mut(workload).into_iter().for_each(|outages| outages.end(world.now))
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+impl Outages {
+    fn end(&mut self, now: SimTime) {
+        self.past = self.past + now.since(self.since.take().unwrap_or(now));
+    }
+}

@@ -1,0 +1,298 @@
+//! A world moves to another estate, in which the same things have other ids. Cut links and running packages stay behind.
+
+use std::collections::BTreeMap;
+
+use crate::containers::sparse::Sparse;
+use crate::engine::canonical::{forget_timers, owner_of};
+use crate::engine::start::is_out_of_place;
+use crate::model::estate::Estate;
+use crate::model::ids::*;
+use crate::model::scenario::Scenario;
+use crate::model::ssis::{FolderStore, ServiceConfig, built_in_defaults};
+use crate::model::storage::{File, Volume};
+use crate::world::event::Event;
+use crate::world::*;
+
+/// The new id of each old thing that is still there.
+type NewIds<I> = IdVec<I, Option<I>>;
+
+struct Mapping {
+    nodes: NewIds<NodeId>,
+    networks: NewIds<NetworkId>,
+    groups: NewIds<GroupId>,
+    sets: NewIds<GroupSetId>,
+    resources: NewIds<ResourceId>,
+    services: NewIds<ServiceId>,
+    checkpoints: NewIds<CheckpointId>,
+}
+
+/// The name of each thing of a kind, after that of its owner.
+type Names = fn(&Estate) -> Vec<(&str, &str)>;
+
+fn new_ids<I: Id>(old: &Estate, new: &Estate, names: Names) -> NewIds<I> {
+    let known: BTreeMap<(&str, &str), usize> = names(new).into_iter().zip(0..).collect();
+    names(old).iter().map(|name| known.get(name).copied().map(I::from_index)).collect()
+}
+
+fn kept<I: Id>(ids: &NewIds<I>) -> impl Iterator<Item = (I, I)> {
+    ids.pairs().filter_map(|(old, new)| Some((old, (*new)?)))
+}
+
+fn carried<I: Id, T>(ids: &NewIds<I>, old: &Sparse<I, T>, carry: impl Fn(&T) -> Option<T>) -> Sparse<I, T> {
+    let mut new = Sparse::default();
+    for (id, value) in old.ids().filter_map(|id| Some((ids[id]?, carry(old.get(id)?)?))) {
+        new.set(id, value);
+    }
+    new
+}
+
+/// The world of `before` in the estate of `after`, which learns of files that are gone but that a service has read.
+pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World {
+    let map = Mapping::between(before, &after.estate);
+    let services: Vec<_> = kept(&map.services)
+        .map(|(from, to)| {
+            (
+                to,
+                old.services[from].map(|running| RunningService {
+                    by: running.by.and_then(|resource| map.resources[resource]),
+                    loaded: running.loaded.map(|loaded| map.loaded(before, loaded, &mut after.estate)),
+                    ..running
+                }),
+            )
+        })
+        .collect();
+    let mut new = World {
+        now: old.now,
+        clock: old.clock,
+        dns_lost: old.dns_lost,
+        ad_lost: old.ad_lost,
+        queue: queue::Queue::default(),
+        ..World::unscripted(after)
+    };
+    for (service, running) in services {
+        new.services[service] = running;
+    }
+    map.carry_membership(old, &mut new);
+    map.carry_groups(old, &mut new);
+    map.carry_resources(&after.estate, old, &mut new);
+    forget_timers(&mut new);
+    for (due, event) in old.queue.find(|_| true) {
+        let Some(event) = map.event(event) else { continue };
+        let timer = new.queue.schedule(due, event);
+        if let Some(owned) = owner_of(&mut new, event) {
+            *owned = Some(timer);
+        }
+    }
+    new
+}
+
+impl Mapping {
+    fn between(old: &Estate, new: &Estate) -> Mapping {
+        Mapping {
+            nodes: new_ids(old, new, |of| of.cluster.nodes.iter().map(|one| ("", &*one.name)).collect()),
+            networks: new_ids(old, new, |of| {
+                of.cluster.networks.iter().map(|one| ("", &*one.name)).collect()
+            }),
+            groups: new_ids(old, new, |of| of.groups.iter().map(|one| ("", &*one.name)).collect()),
+            sets: new_ids(old, new, |of| of.group_sets.iter().map(|one| ("", &*one.name)).collect()),
+            resources: new_ids(old, new, |of| {
+                of.resources.iter().map(|one| (&*one.type_name, &*one.name)).collect()
+            }),
+            services: new_ids(old, new, |of| {
+                of.services.iter().map(|one| (&*of.cluster.nodes[one.node].name, &*one.name)).collect()
+            }),
+            checkpoints: new_ids(old, new, |of| {
+                of.checkpoints.iter().map(|one| (&*of.resources[one.resource].name, &*one.key)).collect()
+            }),
+        }
+    }
+
+    fn node(&self, node: Option<NodeId>) -> Option<NodeId> {
+        self.nodes[node?]
+    }
+
+    fn set(&self, nodes: NodeSet) -> NodeSet {
+        nodes.iter().filter_map(|node| self.nodes[node]).collect()
+    }
+
+    fn votes(&self, votes: Votes) -> Votes {
+        Votes { nodes: self.set(votes.nodes), ..votes }
+    }
+
+    fn carry_membership(&self, old: &World, new: &mut World) {
+        let added = new.view.difference(self.set(self.nodes.ids().collect()));
+        for (from, to) in kept(&self.nodes) {
+            new.set_cluster_service(to, old.nodes[from].cluster);
+            new.nodes[to] = NodeWorld {
+                registry: new.nodes[to].registry.clone(),
+                old_copies: None,
+                stale_roles: old.nodes[from]
+                    .stale_roles
+                    .iter()
+                    .filter_map(|role| self.groups[*role])
+                    .collect(),
+                ..old.nodes[from].clone()
+            };
+        }
+        for (from, to) in kept(&self.networks) {
+            new.networks[to] =
+                NetworkWorld { failed: self.set(old.networks[from].failed), ..old.networks[from] };
+        }
+        new.view = self.set(old.view).union(added);
+        new.database = self.set(old.database).union(added);
+        new.leaving = self.set(old.leaving);
+        new.waited_for = self.set(old.waited_for);
+        new.votes = self.votes(old.votes);
+        (new.forced, new.forming) = (old.forced, old.forming);
+        (new.witness_reachable, new.witness_lost_at) = (old.witness_reachable, old.witness_lost_at);
+        new.before_force = old.before_force.map(|(newest, votes)| (self.set(newest), self.votes(votes)));
+        new.others = old
+            .others
+            .iter()
+            .map(|side| Partition {
+                nodes: self.set(side.nodes),
+                view: self.set(side.view),
+                votes: self.votes(side.votes),
+                ..*side
+            })
+            .collect();
+        new.missed = carried(&self.nodes, &old.missed, |nodes| Some(self.set(*nodes)));
+        new.drains =
+            carried(&self.nodes, &old.drains, |drain| Some(Drain { to: self.node(drain.to), ..*drain }));
+    }
+
+    fn carry_groups(&self, old: &World, new: &mut World) {
+        for (from, to) in kept(&self.groups) {
+            let group = &old.groups[from];
+            new.groups[to] = GroupWorld {
+                owner: self.nodes[group.owner].unwrap_or(new.groups[to].owner),
+                moving: group.moving.and_then(|moving| Some(Moving { to: self.nodes[moving.to]?, ..moving })),
+                default_owner: self.node(group.default_owner),
+                drained_from: self.node(group.drained_from),
+                ..*group
+            };
+        }
+        for (from, to) in kept(&self.sets) {
+            new.group_sets[to] = old.group_sets[from];
+        }
+        new.failovers = carried(&self.groups, &old.failovers, |past| Some(past.clone()));
+        new.blocked = carried(&self.groups, &old.blocked, |why| Some(*why));
+        new.failbacks = carried(&self.groups, &old.failbacks, |failback| match *failback {
+            Failback::Policy => Some(Failback::Policy),
+            Failback::To(node) => self.nodes[node].map(Failback::To),
+        });
+        new.waiting = carried(&self.groups, &old.waiting, |wait| match wait.stage {
+            StartStage::Owner(node) => {
+                Some(StartWait { stage: StartStage::Owner(self.nodes[node]?), ..*wait })
+            }
+            _ => Some(*wait),
+        });
+    }
+
+    fn carry_resources(&self, estate: &Estate, old: &World, new: &mut World) {
+        for resource in estate.resources.ids() {
+            (new.resources[resource].since, new.resources[resource].timer) = (old.now, None);
+        }
+        for (from, to) in kept(&self.resources) {
+            new.resources[to] = old.resources[from];
+            new.resources[to].faults.no_path = self.set(old.resources[from].faults.no_path);
+        }
+        new.restarts = carried(&self.resources, &old.restarts, |past| Some(past.clone()));
+        // Nobody can start an address of another subnet. The name that depends on it does, when it gets there.
+        for (resource, info) in estate.resources.pairs() {
+            if !new.resources[resource].wanted
+                && is_out_of_place(estate, resource, new.owner_of(estate, resource))
+                && info.dependents.iter().any(|name| new.resources[*name].wanted)
+            {
+                (new.resources[resource].wanted, new.resources[resource].parked) = (true, true);
+            }
+        }
+    }
+
+    fn loaded(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
+        let source = match loaded.source {
+            LoadedFrom::Configured(file) => LoadedFrom::Configured(self.file(&old.files[file], new)),
+            LoadedFrom::DefaultFile(file) => LoadedFrom::DefaultFile(self.file(&old.files[file], new)),
+            LoadedFrom::BuiltIn { event, tried } => {
+                let tried = tried.map(|file| self.file(&old.files[file], new));
+                return Loaded { source: LoadedFrom::BuiltIn { event, tried }, content: built_in_defaults() };
+            }
+        };
+        let same =
+            new.contents.find(|content| locations(content) == locations(&old.contents[loaded.content]));
+        Loaded { source, content: same.unwrap_or_else(|| new.contents.push(ServiceConfig::Unknown)) }
+    }
+
+    fn file(&self, file: &File, new: &mut Estate) -> FileId {
+        let volume = match file.volume {
+            Volume::Local(node) => self.nodes[node].map(Volume::Local),
+            Volume::Disk(disk) => self.resources[disk].map(Volume::Disk),
+            Volume::Share => None,
+        }
+        .unwrap_or(Volume::Share);
+        new.files
+            .find(|known| known.volume == volume && known.path.eq_ignore_ascii_case(&file.path))
+            .unwrap_or_else(|| {
+                new.file_contents.push(None);
+                new.files.push(File { volume, path: file.path.clone() })
+            })
+    }
+
+    fn event(&self, event: Event) -> Option<Event> {
+        Some(match event {
+            Event::RegroupSettled(of) => Event::RegroupSettled(self.nodes[of]?),
+            Event::WitnessArbitrated(of) => Event::WitnessArbitrated(self.nodes[of]?),
+            Event::ClusterServiceHangSeen(of) => Event::ClusterServiceHangSeen(self.nodes[of]?),
+            Event::RepliesTimedOut(of) => Event::RepliesTimedOut(self.nodes[of]?),
+            Event::QuarantineEnded(of) => Event::QuarantineEnded(self.nodes[of]?),
+            Event::NodeLeft(of) => Event::NodeLeft(self.nodes[of]?),
+            Event::ShutdownTimeoutExpired(of) => Event::ShutdownTimeoutExpired(self.nodes[of]?),
+            Event::NodeBooted(of) => Event::NodeBooted(self.nodes[of]?),
+            Event::JoinSettled(of) => Event::JoinSettled(self.nodes[of]?),
+            Event::ClusterServiceRestartDue(of) => Event::ClusterServiceRestartDue(self.nodes[of]?),
+            Event::HeartbeatsMissed(by, of) => Event::HeartbeatsMissed(self.nodes[by]?, self.nodes[of]?),
+            Event::HeartbeatsLate(by, of) => Event::HeartbeatsLate(self.nodes[by]?, self.nodes[of]?),
+            Event::HeartbeatsMissedOneWay(by, of) => {
+                Event::HeartbeatsMissedOneWay(self.nodes[by]?, self.nodes[of]?)
+            }
+            Event::ResiliencyPeriodEnded(of) => Event::ResiliencyPeriodEnded(self.groups[of]?),
+            Event::HelpArrived(of) => Event::HelpArrived(self.groups[of]?),
+            Event::GroupArrived(of) => Event::GroupArrived(self.groups[of]?),
+            Event::GroupWaitOver(of) => Event::GroupWaitOver(self.groups[of]?),
+            Event::FailbackWindowOpened(of) => Event::FailbackWindowOpened(self.groups[of]?),
+            Event::OnlineCompleted(of) => Event::OnlineCompleted(self.resources[of]?),
+            Event::OfflineCompleted(of) => Event::OfflineCompleted(self.resources[of]?),
+            Event::PendingExpired(of) => Event::PendingExpired(self.resources[of]?),
+            Event::CallDeadlocked(of) => Event::CallDeadlocked(self.resources[of]?),
+            Event::HealthCheckDue(of) => Event::HealthCheckDue(self.resources[of]?),
+            Event::RestartDue(of) => Event::RestartDue(self.resources[of]?),
+            Event::RetryDue(of) => Event::RetryDue(self.resources[of]?),
+            Event::LeaseExpired(of) => Event::LeaseExpired(self.resources[of]?),
+            Event::TerminateEnded(of) => Event::TerminateEnded(self.resources[of]?),
+            Event::NetworkNoticed(of) => Event::NetworkNoticed(self.networks[of]?),
+            Event::GroupSetReady(of) => Event::GroupSetReady(self.sets[of]?),
+            Event::ServiceRecoveryDue(of) => Event::ServiceRecoveryDue(self.services[of]?),
+            Event::CheckpointSaveDue(of) => Event::CheckpointSaveDue(self.checkpoints[of]?),
+            Event::WitnessRetryDue | Event::VotesDue => event,
+            Event::ScenarioStarted
+            | Event::ScriptStepDue(_)
+            | Event::InterruptionEnded(_)
+            | Event::PackageFinished(_) => return None,
+        })
+    }
+}
+
+/// What a configuration says, without ids. `Err` tells whether it is unknown or invalid.
+fn locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
+    let ServiceConfig::Valid(configuration) = content else {
+        return Err(matches!(content, ServiceConfig::Unknown));
+    };
+    Ok(configuration
+        .folders
+        .iter()
+        .map(|folder| match &folder.store {
+            FolderStore::SqlServer { server_name, .. } => server_name.as_str(),
+            FolderStore::FileSystem { store_path, .. } => store_path.as_str(),
+        })
+        .collect())
+}

@@ -1,0 +1,309 @@
+//! A description and its simulation, kept in step.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use callboard_sim::live::Simulation;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{DataId, EntryId, GroupId, Id, NodeId, ResourceId, ServiceId};
+use callboard_sim::model::states::{NodeState, ResourceState};
+use callboard_sim::model::time::SimTime;
+use callboard_sim::world::reason::Reason;
+use serde_json::{Value as Json, json};
+
+use super::description::{Description, Kind, items, items_mut, text};
+use super::registry::{Registry, RegistryData};
+use crate::check;
+use crate::finding::Severity;
+use crate::words::names::{folded, same_name};
+
+/// Why the cluster does not do something.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Refusal(pub String);
+
+impl From<Reason> for Refusal {
+    fn from(reason: Reason) -> Self {
+        Refusal(reason.to_string())
+    }
+}
+
+impl From<String> for Refusal {
+    fn from(why: String) -> Self {
+        Refusal(why)
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for Refusal {}
+
+/// A simulated cluster with [`read`](LiveCluster::read) and [`write`](LiveCluster::write). A clone is cheap.
+#[derive(Debug, Clone)]
+pub struct LiveCluster {
+    pub(super) description: Arc<Description>,
+    pub(super) simulation: Simulation,
+    /// Machines and disks that can be added, and how new resources behave.
+    pub(super) spare: Arc<Description>,
+    /// Checkpoints whose key was deleted, with the moment at which their resource had come online.
+    pub(super) unwatched: Vec<(String, SimTime)>,
+    index: Arc<BTreeMap<(Kind, String), usize>>,
+}
+
+fn lower(description: &Description) -> Result<Estate, Refusal> {
+    let (_, report) = description.checked(check::model);
+    let mut errors: Vec<_> =
+        report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
+    errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));
+    let why = errors.first().map_or("the cluster would be invalid", |finding| &finding.message);
+    report.estate.map(|estate| *estate).ok_or_else(|| Refusal(why.to_owned()))
+}
+
+fn index_of(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
+    let mut index = BTreeMap::new();
+    let mut add = |kind, names: Vec<&str>| {
+        for (at, name) in names.into_iter().enumerate() {
+            index.insert((kind, folded(name)), at);
+        }
+    };
+    add(Kind::Node, estate.cluster.nodes.iter().map(|one| &*one.name).collect());
+    add(Kind::Role, estate.groups.iter().map(|one| &*one.name).collect());
+    add(Kind::Resource, estate.resources.iter().map(|one| &*one.name).collect());
+    Arc::new(index)
+}
+
+impl LiveCluster {
+    /// The cluster as described. A node or a resource that is added later is as in `spare`, if that has one of its name.
+    pub fn new(description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
+        let estate = lower(&description)?;
+        let mut cluster = LiveCluster {
+            index: index_of(&estate),
+            simulation: Simulation::new(estate),
+            description: Arc::new(description),
+            spare: Arc::new(spare),
+            unwatched: Vec::new(),
+        };
+        cluster.copy_registries_back();
+        Ok(cluster)
+    }
+
+    /// Its settings. States and owner nodes are those of the last change: [`LiveCluster::snapshot`] has the present ones.
+    pub fn description(&self) -> &Description {
+        &self.description
+    }
+
+    /// What can be added.
+    pub fn spare(&self) -> &Description {
+        &self.spare
+    }
+
+    /// Its simulation.
+    pub fn simulation(&self) -> &Simulation {
+        &self.simulation
+    }
+
+    /// Its model.
+    pub fn estate(&self) -> &Estate {
+        self.simulation.estate()
+    }
+
+    /// Gives an order, injects a fault, or lets time pass.
+    pub fn simulate<T>(&mut self, act: impl FnOnce(&mut Simulation) -> T) -> T {
+        let before = self.simulation.transitions();
+        let result = act(&mut self.simulation);
+        if self.simulation.transitions() != before {
+            self.copy_registries_back();
+        }
+        result
+    }
+
+    /// Keeps something with a thing that is not simulated. `key` begins with a capital letter.
+    pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
+        Arc::make_mut(&mut self.description).put(kind, name, key, value);
+    }
+
+    fn position(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
+        self.index
+            .get(&(kind, folded(name)))
+            .copied()
+            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
+    }
+
+    /// The node of this name.
+    pub fn node(&self, name: &str) -> Result<NodeId, Refusal> {
+        self.position(Kind::Node, name).map(Id::from_index)
+    }
+
+    /// The role of this name.
+    pub fn role(&self, name: &str) -> Result<GroupId, Refusal> {
+        self.position(Kind::Role, name).map(Id::from_index)
+    }
+
+    /// The resource of this name.
+    pub fn resource(&self, name: &str) -> Result<ResourceId, Refusal> {
+        self.position(Kind::Resource, name).map(Id::from_index)
+    }
+
+    /// The service of this name on a node.
+    pub fn service(&self, node: &str, name: &str) -> Result<ServiceId, Refusal> {
+        self.estate()
+            .services_on(self.node(node)?)
+            .find(|service| same_name(&self.estate().services[*service].name, name))
+            .ok_or_else(|| Refusal(format!("the service {name} is not installed on {node}")))
+    }
+
+    /// The name of the node that owns a role.
+    pub fn owner(&self, role: &str) -> Option<&str> {
+        Some(&self.estate().cluster.nodes[self.simulation.world().groups[self.role(role).ok()?].owner].name)
+    }
+
+    /// An estate that begins as the cluster stands.
+    pub fn snapshot(&self) -> Description {
+        let (mut now, estate, world) =
+            (Description::clone(&self.description), self.estate(), self.simulation.world());
+        let mut put = |kind, name: &str, key, value: Json, default: Json| {
+            // What goes without saying is said only where the estate says it.
+            let is_said = value != default || now.get(kind, name)[key] == default;
+            now.put(kind, name, key, if is_said { value } else { Json::Null });
+        };
+        for (id, node) in estate.cluster.nodes.pairs() {
+            let state = match world.node_state(id) {
+                NodeState::Up => "Up",
+                NodeState::Paused => "Paused",
+                _ => "Down",
+            };
+            put(Kind::Node, &node.name, "state", json!(state), json!("Up"));
+        }
+        let is_online = |id: ResourceId| world.resources[id].state == ResourceState::Online;
+        for (id, role) in estate.groups.pairs() {
+            let owner = Some(world.groups[id].owner)
+                .filter(|node| matches!(world.node_state(*node), NodeState::Up | NodeState::Paused));
+            put(
+                Kind::Role,
+                &role.name,
+                "owner-node",
+                json!(owner.map(|node| &estate.cluster.nodes[node].name)),
+                Json::Null,
+            );
+            let runs = role.resources.is_empty() || role.resources.iter().copied().any(is_online);
+            put(
+                Kind::Role,
+                &role.name,
+                "persistent-state",
+                json!(u8::from(world.groups[id].persistent)),
+                json!(u8::from(runs)),
+            );
+        }
+        for (id, resource) in estate.resources.pairs() {
+            let wanted = world.resources[id].wanted;
+            let online = is_online(id) || wanted && resource.starts_online && estate.is_alternative(id);
+            put(
+                Kind::Resource,
+                &resource.name,
+                "state",
+                json!(if online { "Online" } else { "Offline" }),
+                json!("Online"),
+            );
+            put(
+                Kind::Resource,
+                &resource.name,
+                "persistent-state",
+                json!(u8::from(wanted)),
+                json!(u8::from(online)),
+            );
+        }
+        now
+    }
+
+    /// Takes times, loads, clients, packages and the like from another estate, and its promises beside the own ones.
+    pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        let mut promises = items(&next.get(Kind::Estate, "")["promise"]).to_vec();
+        for ((kind, name), theirs) in
+            other.things.iter().filter(|(id, _)| self.description.things.contains_key(id))
+        {
+            for key in kind.annotations().iter().filter(|key| !theirs[**key].is_null() || **key == "ssis") {
+                next.put(*kind, name, key, theirs[key].clone());
+            }
+            for folder in items(&theirs["folder"]) {
+                for own in next.edit(*kind, name)["folder"]
+                    .as_array_mut()
+                    .into_iter()
+                    .flatten()
+                    .filter(|own| same_name(text(&own["path"]), text(&folder["path"])))
+                {
+                    own["packages"] = folder["packages"].clone();
+                }
+            }
+        }
+        let all = items_mut(&mut next.edit(Kind::Estate, "")["promise"]);
+        promises.retain(|promise| !all.contains(promise));
+        all.extend(promises);
+        self.commit(next)
+    }
+
+    /// Puts an edited snapshot in force, unless no cluster can be like that.
+    pub(super) fn commit(&mut self, next: Description) -> Result<(), Refusal> {
+        let estate = lower(&next)?;
+        (self.description, self.index) = (Arc::new(next), index_of(&estate));
+        self.simulate(|simulation| simulation.reconfigure(estate));
+        Ok(())
+    }
+
+    /// The engine saves and restores checkpoints, which is all that it changes of a description.
+    fn copy_registries_back(&mut self) {
+        let (estate, world) = (self.simulation.estate(), self.simulation.world());
+        let before = Arc::clone(&self.description);
+        let differs = |registry: Option<&Registry>, entry: EntryId, data: Option<DataId>| {
+            let entry = &estate.entries[entry];
+            registry.and_then(|all| all.get(&entry.key, &entry.value)).map(|data| &data.text)
+                != data.map(|data| &estate.data[data])
+        };
+        let copy = |to: &mut Registry, entry: EntryId, data: Option<DataId>| {
+            let (entry, text) = (&estate.entries[entry], data.map(|data| &estate.data[data]));
+            // The engine knows no types: the value is taken from where the engine took it.
+            let sources = before
+                .registries
+                .values()
+                .map(|all| &**all)
+                .chain(before.checkpoints.iter().filter_map(|one| one.copy.as_ref()));
+            let data: Option<&RegistryData> = sources
+                .filter_map(|all| all.get(&entry.key, &entry.value))
+                .find(|data| Some(&data.text) == text);
+            to.set(&entry.key, &entry.value, data.cloned());
+        };
+        for (id, checkpoint) in estate.checkpoints.pairs() {
+            let resource = &estate.resources[checkpoint.resource].name;
+            let at = before
+                .checkpoints
+                .iter()
+                .position(|one| one.resource == *resource && same_name(&one.key, &checkpoint.key));
+            let Some((at, saved)) = at.zip(world.checkpoints[id].as_ref()) else { continue };
+            if before.checkpoints[at].copy.is_none() {
+                Arc::make_mut(&mut self.description).checkpoints[at].copy = Some(Registry::default());
+            }
+            for (&entry, &data) in checkpoint.covers.iter().zip(saved) {
+                if differs(before.checkpoints[at].copy.as_ref(), entry, data) {
+                    copy(
+                        Arc::make_mut(&mut self.description).checkpoints[at].copy.get_or_insert_default(),
+                        entry,
+                        data,
+                    );
+                }
+                for (node, state) in estate.cluster.nodes.iter().zip(world.nodes.iter()) {
+                    if differs(before.registry(&node.name), entry, state.registry[entry]) {
+                        copy(
+                            Arc::make_mut(&mut self.description).registry_mut(&node.name),
+                            entry,
+                            state.registry[entry],
+                        );
+                    }
+                }
+            }
+        }
+    }
+}

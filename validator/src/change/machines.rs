@@ -1,0 +1,143 @@
+//! Services and the registry of a node, with the checkpoints that watch it.
+
+use callboard_sim::model::ids::{CheckpointId, NodeId};
+use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::model::time::SimTime;
+use callboard_sim::world::Machine;
+use callboard_sim::world::reason::Reason;
+
+use super::cluster::{LiveCluster, Refusal};
+use super::description::{Checkpoint, Description, Kind, entry, items_mut, text};
+use super::setting::Value;
+use super::write::json_of;
+use crate::words::names::{folded, same_name};
+
+impl LiveCluster {
+    /// A node whose machine runs.
+    pub fn reach(&self, name: &str) -> Result<NodeId, Refusal> {
+        let node = self.node(name)?;
+        if self.simulation.world().nodes[node].machine == Machine::On {
+            Ok(node)
+        } else {
+            Err(Refusal(format!("{name} does not answer")))
+        }
+    }
+
+    /// A start type installs the service, and none removes it.
+    pub(super) fn configure_service(
+        &mut self,
+        node: &str,
+        service: &str,
+        key: &str,
+        to: &Value,
+    ) -> Result<(), Refusal> {
+        self.reach(node)?;
+        let mut next = self.snapshot();
+        let services = &mut next.edit(Kind::Node, node)["service"];
+        entry(services, "name", service)[key] = json_of(to);
+        if key == "start-type" && *to == Value::None {
+            items_mut(services).retain(|one| !same_name(text(&one["name"]), service));
+        }
+        self.commit(next)
+    }
+
+    pub(super) fn run_service(&mut self, node: &str, service: &str, runs: bool) -> Result<(), Refusal> {
+        self.reach(node)?;
+        let service = self.service(node, service)?;
+        if runs {
+            self.simulate(|simulation| simulation.start_service(service))?;
+        } else {
+            self.simulate(|simulation| simulation.stop_service(service));
+        }
+        Ok(())
+    }
+
+    /// A new checkpoint has the values of the owner node (`wsfc:W-CHK-06`).
+    pub(super) fn set_checkpoint(
+        &mut self,
+        resource: &str,
+        key: &str,
+        is_saved: bool,
+    ) -> Result<(), Refusal> {
+        let resource = self.estate().resources[self.resource(resource)?].name.clone();
+        let mut next = self.snapshot();
+        match (
+            next.checkpoints.iter().position(|one| one.resource == resource && same_name(&one.key, key)),
+            is_saved,
+        ) {
+            (Some(_), true) => return Err(Reason::KeyAlreadyRegistered.into()),
+            (None, true) if key.starts_with('\\') => return Err(Reason::KeyBeginsWithBackslash.into()),
+            (None, true) => next.checkpoints.push(Checkpoint { resource, key: key.to_owned(), copy: None }),
+            (Some(at), false) => drop(next.checkpoints.remove(at)),
+            (None, false) => return Err(Reason::KeyNotRegistered.into()),
+        }
+        self.unwatched.retain(|(unwatched, _)| !same_name(unwatched, key));
+        self.commit(next)
+    }
+
+    pub(super) fn set_registry_value(
+        &mut self,
+        node: &str,
+        key: &str,
+        name: &str,
+        to: &Value,
+    ) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        next.registry_mut(node).set(
+            key,
+            name,
+            if let Value::Data(data) = to { Some(data.clone()) } else { None },
+        );
+        self.commit_registry(next, node, key)
+    }
+
+    /// Creates a registry key, if it is missing.
+    pub fn create_key(&mut self, node: &str, key: &str) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        next.registry_mut(node).create(key);
+        self.commit_registry(next, node, key)
+    }
+
+    /// Deletes a registry key with all below it. A checkpoint of such a key saves nothing until its resource next comes online,
+    /// even if the key is created again (github.com/knandu/control-plane-experiment, docs/day-05.6.md).
+    pub fn delete_key(&mut self, node: &str, key: &str) -> Result<(), Refusal> {
+        let (id, estate) = (self.reach(node)?, self.estate());
+        let ended = estate.checkpoints.pairs().filter(|(_, one)| {
+            is_at_or_below(&one.key, key) && self.simulation.world().owner_of(estate, one.resource) == id
+        });
+        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.watch_of(checkpoint)).collect();
+        self.unwatched.extend(ended);
+        let mut next = self.snapshot();
+        next.registry_mut(node).retain(&|other| !is_at_or_below(other, key));
+        if let Some((parent, _)) = key.rsplit_once('\\') {
+            next.registry_mut(node).create(parent);
+        }
+        self.commit_registry(next, node, key)
+    }
+
+    fn watch_of(&self, checkpoint: CheckpointId) -> (String, SimTime) {
+        let checkpoint = &self.estate().checkpoints[checkpoint];
+        (folded(&checkpoint.key), self.simulation.world().resources[checkpoint.resource].since)
+    }
+
+    /// Lowering gives the engine the new values. It is then told of the edit, and decides whether a checkpoint saves it.
+    fn commit_registry(&mut self, next: Description, node: &str, key: &str) -> Result<(), Refusal> {
+        let node = self.reach(node)?;
+        self.commit(next)?;
+        let estate = self.estate();
+        let watching = estate.checkpoints.pairs().filter(|(id, one)| {
+            is_at_or_below(key, &one.key) && !self.unwatched.contains(&self.watch_of(*id))
+        });
+        let edited = watching
+            .flat_map(|(_, one)| one.covers.iter().copied())
+            .find(|entry| is_at_or_below(&estate.entries[*entry].key, key));
+        edited.map_or(Ok(()), |entry| {
+            self.order(&Action::RegistryEdit {
+                node,
+                entry,
+                data: self.simulation.world().nodes[node].registry[entry],
+            })
+        })
+    }
+}

@@ -1,0 +1,264 @@
+//! Which settings a cluster has, and what each holds.
+
+use callboard_sim::model::cluster::WitnessKind;
+use callboard_sim::model::service::StartType;
+use callboard_sim::model::states::{NodeState, NodeStatus, ResourceState};
+use serde_json::Value as Json;
+
+use super::cluster::LiveCluster;
+use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind, items, text, texts};
+use super::properties::{Fallback, PROPERTIES, Property};
+use super::setting::{Setting, Value, Volume, Witness};
+use crate::settings::meaning::stored_number;
+use crate::words::names::same_name;
+use crate::words::resource_types::ResourceType;
+
+impl LiveCluster {
+    /// Every setting of everything that exists.
+    pub fn settings(&self) -> Vec<Setting> {
+        let kinds = [Kind::Estate, Kind::Cluster, Kind::Quorum].into_iter().chain(Kind::NAMED);
+        kinds
+            .flat_map(|kind| {
+                self.description.names(kind).into_iter().flat_map(move |name| self.settings_of(kind, &name))
+            })
+            .collect()
+    }
+
+    /// The settings of one thing.
+    pub fn settings_of(&self, kind: Kind, name: &str) -> Vec<Setting> {
+        let of_kind: &[fn(String) -> Setting] = match kind {
+            Kind::Estate | Kind::Cluster => &[],
+            Kind::Quorum => &[|_| Setting::Witness],
+            Kind::Network => &[|name| Setting::Other { kind: Kind::Network, name, key: "" }],
+            Kind::Node => &[Setting::Node],
+            Kind::Role => &[Setting::Role, Setting::Owner, Setting::PreferredOwners],
+            Kind::Resource => {
+                &[Setting::Resource, Setting::State, Setting::PossibleOwners, Setting::Dependencies]
+            }
+        };
+        let own = || name.to_owned();
+        let mut all: Vec<Setting> = of_kind.iter().map(|setting| setting(own())).collect();
+        all.extend(self.properties_of(kind, name).map(|property| Setting::Property(own(), property)));
+        let thing = self.description.get(kind, name);
+        all.extend(
+            kind.other_keys().iter().filter(|key| !thing[**key].is_null()).map(|key| Setting::Other {
+                kind,
+                name: own(),
+                key,
+            }),
+        );
+        if kind == Kind::Resource {
+            all.extend(
+                self.description
+                    .checkpoints()
+                    .filter(|(resource, ..)| same_name(resource, name))
+                    .map(|(_, key, _)| Setting::Checkpoint { resource: own(), key: key.to_owned() }),
+            );
+            all.extend(self.description.contents(&Volume::Disk(own())));
+        } else if kind == Kind::Node {
+            for service in items(&thing["service"]) {
+                let service = || text(&service["name"]).to_owned();
+                all.extend([
+                    Setting::StartType { node: own(), service: service() },
+                    Setting::ServiceAccount { node: own(), service: service() },
+                    Setting::Service { node: own(), service: service() },
+                ]);
+            }
+            let values = self.description.registry(name).into_iter().flat_map(|registry| registry.values());
+            all.extend(values.map(|(key, name, _)| Setting::RegistryValue {
+                node: own(),
+                key: key.to_owned(),
+                name: name.to_owned(),
+            }));
+            all.extend(self.description.contents(&Volume::Local(own())));
+        }
+        all
+    }
+
+    /// The properties that a thing has.
+    pub fn properties_of(&self, kind: Kind, name: &str) -> impl Iterator<Item = &'static Property> + use<> {
+        let of_type =
+            ResourceType::named(if kind == Kind::Resource { self.description.type_of(name) } else { "" });
+        PROPERTIES.iter().filter(move |property| {
+            property.of == kind && (!property.is_private() || property.types.contains(&of_type))
+        })
+    }
+
+    /// What a command would read. Where the estate is silent this is what the simulation assumes: see [`LiveCluster::knows`].
+    pub fn read(&self, setting: &Setting) -> Value {
+        self.value_of(setting).unwrap_or(Value::None)
+    }
+
+    fn value_of(&self, setting: &Setting) -> Option<Value> {
+        let (described, estate, world) = (&self.description, self.estate(), self.simulation.world());
+        Some(match setting {
+            Setting::Node(name) => self.node_state(name)?,
+            Setting::Role(name) => (described.has(Kind::Role, name)
+                || same_name(name, AVAILABLE_STORAGE)
+                || same_name(name, CORE_ROLE))
+            .then_some(Value::PRESENT)?,
+            Setting::Resource(name) => {
+                let resource = &estate.resources[self.resource(name).ok()?];
+                Value::Resource {
+                    kind: resource.type_name.clone(),
+                    role: estate.groups[resource.group].name.clone(),
+                }
+            }
+            Setting::Owner(role) => Value::Text(self.owner(role)?.to_owned()),
+            Setting::State(name) => match self.resource(name).map(|resource| world.resources[resource].state)
+            {
+                Ok(ResourceState::Failed) | Err(_) => Value::OFFLINE,
+                Ok(state) => Value::Word(state.name()),
+            },
+            Setting::Property(name, property) => self.property(name, property)?,
+            Setting::PreferredOwners(role) => {
+                Value::Sequence(texts(&described.get(Kind::Role, role)["preferred-owners"]))
+            }
+            Setting::PossibleOwners(name) => Value::Set(
+                estate.resources[self.resource(name).ok()?]
+                    .possible_owners
+                    .iter()
+                    .map(|node| estate.cluster.nodes[node].name.clone())
+                    .collect(),
+            ),
+            Setting::Dependencies(name) => Value::Dependencies(described.dependencies(name)),
+            Setting::Witness => self.witness()?,
+            Setting::Checkpoint { resource, key } => described
+                .checkpoints()
+                .any(|one| same_name(one.0, resource) && same_name(one.1, key))
+                .then_some(Value::PRESENT)?,
+            Setting::StartType { node, service } => {
+                Value::Word(match estate.services[self.service(node, service).ok()?].start_type {
+                    StartType::Automatic => "Automatic",
+                    StartType::Manual => "Manual",
+                    StartType::Disabled => "Disabled",
+                })
+            }
+            Setting::ServiceAccount { node, service } => {
+                Value::Text(self.stated_service(node, service)["account"].as_str()?.to_owned())
+            }
+            Setting::Service { node, service } => {
+                match self.service(node, service).ok().and_then(|service| world.services[service]) {
+                    Some(running) if running.by.is_none() => Value::RUNNING,
+                    _ => Value::STOPPED,
+                }
+            }
+            Setting::RegistryValue { node, key, name } => {
+                Value::Data(described.registry(node)?.get(key, name)?.clone())
+            }
+            Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
+                self.mounted_on(volume).ok()?;
+                described.content(setting)?
+            }
+            Setting::Update(node) => {
+                (described.get(Kind::Node, node)["Updated"] == true).then_some(Value::DONE)?
+            }
+            Setting::Other { kind, name, key: "" } => described.has(*kind, name).then_some(Value::PRESENT)?,
+            Setting::Other { kind, name, key } => Value::Other(described.get(*kind, name)[key].clone()),
+        })
+    }
+
+    fn node_state(&self, name: &str) -> Option<Value> {
+        let (node, world) = (self.node(name).ok()?, self.simulation.world());
+        Some(Value::Word(match (world.node_state(node), world.nodes[node].status) {
+            (NodeState::Paused, NodeStatus::DrainFailed) => "Paused, drain Failed",
+            (NodeState::Paused, NodeStatus::DrainInProgress) => "Paused, drain InProgress",
+            (state, _) => state.name(),
+        }))
+    }
+
+    fn witness(&self) -> Option<Value> {
+        let cluster = &self.estate().cluster;
+        let name = self.estate().resources[cluster.witness?.resource].name.clone();
+        let kind = match cluster.witness?.kind {
+            WitnessKind::Disk if cluster.disk_only => Witness::DiskOnly,
+            WitnessKind::Disk => Witness::Disk,
+            WitnessKind::FileShare => Witness::Share(
+                self.description.get(Kind::Resource, &name)["share-path"].as_str().map(str::to_owned),
+            ),
+            WitnessKind::Cloud => Witness::Cloud,
+        };
+        Some(Value::Witness(kind, name))
+    }
+
+    fn property(&self, name: &str, property: &Property) -> Option<Value> {
+        let thing = self.description.get(property.of, name);
+        let number = match (&thing[property.key], &property.fallback) {
+            _ if thing.is_null() && property.of != Kind::Cluster => return None,
+            (stated, Fallback::NoNames) => return Some(Value::Set(texts(stated))),
+            (Json::Null, Fallback::Number(number)) => *number,
+            (Json::Null, Fallback::OfCluster(read)) => read(&self.estate().cluster),
+            (Json::Null, Fallback::OfResource(read)) => {
+                read(&self.estate().resources[self.resource(name).ok()?])
+            }
+            (Json::Null, _) => {
+                return Some(Value::Text(thing[format!("Default.{}", property.key)].as_str()?.to_owned()));
+            }
+            (stated, _) => {
+                let written = stated.as_str().map_or_else(|| stated.to_string(), str::to_owned);
+                return if property.is_number() {
+                    stored_number(property.key, &written).map(Value::Number)
+                } else {
+                    Some(Value::Text(written))
+                };
+            }
+        };
+        number.try_into().ok().map(Value::Number)
+    }
+
+    fn stated_service(&self, node: &str, service: &str) -> &Json {
+        items(&self.description.get(Kind::Node, node)["service"])
+            .iter()
+            .find(|one| same_name(text(&one["name"]), service))
+            .unwrap_or(&Json::Null)
+    }
+
+    /// Whether the estate tells what a setting holds: by a value, or by leaving out a key that has a default.
+    pub fn knows(&self, setting: &Setting) -> bool {
+        let described = &self.description;
+        let was_read = |kind, name: &str, key: &str| !described.is_unknown(kind, name, key);
+        let has = |kind, name: &str, key: &str| {
+            !described.get(kind, name)[key].is_null() || was_read(kind, name, key)
+        };
+        let lists =
+            |kind: Kind, name: &str| described.has(kind, name) || was_read(Kind::Estate, "", kind.table());
+        let exists = || self.read(setting) != Value::None;
+        match setting {
+            Setting::Node(name) => lists(Kind::Node, name) && has(Kind::Node, name, "state"),
+            Setting::Role(name) => lists(Kind::Role, name),
+            Setting::Resource(name) => lists(Kind::Resource, name) && has(Kind::Resource, name, "type"),
+            Setting::Owner(role) => has(Kind::Role, role, "owner-node"),
+            Setting::State(name) => has(Kind::Resource, name, "state"),
+            Setting::Property(name, property) => {
+                has(property.of, name, property.key)
+                    && (property.has_default() || exists() || !described.has(property.of, name))
+            }
+            Setting::PreferredOwners(role) => has(Kind::Role, role, "preferred-owners"),
+            Setting::PossibleOwners(name) => has(Kind::Resource, name, "possible-owners"),
+            Setting::Dependencies(name) => has(Kind::Resource, name, "depends-on"),
+            Setting::Witness => {
+                exists()
+                    || was_read(Kind::Estate, "", "quorum") && was_read(Kind::Quorum, "", "quorum-resource")
+            }
+            Setting::Checkpoint { resource, .. } => {
+                exists()
+                    || was_read(Kind::Estate, "", "checkpoint")
+                    || !described.has(Kind::Resource, resource)
+            }
+            Setting::StartType { node, service } | Setting::Service { node, service } => {
+                !self.stated_service(node, service).is_null() || was_read(Kind::Node, node, "service")
+            }
+            Setting::ServiceAccount { node, service } => exists() || self.service(node, service).is_err(),
+            Setting::RegistryValue { node, .. } => described.registry(node).is_some(),
+            Setting::Folder(volume, _) | Setting::File(volume, _) => {
+                exists()
+                    || was_read(volume.kind(), volume.name(), "file")
+                        && has(volume.kind(), volume.name(), "volumes")
+            }
+            Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),
+            Setting::Update(_) => true,
+            Setting::Other { kind, name, key: "" } => lists(*kind, name),
+            Setting::Other { kind, name, key } => has(*kind, name, key),
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! The registry of a node, or the copy of a key that a checkpoint holds.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::registry::is_at_or_below;
+
+use crate::artefact::registry_export::{ExportedData, RegistryExport};
+use crate::artefact::registry_values::{as_text, relative_to_hklm};
+
+/// What a registry value holds.
+#[derive(Debug, Clone, PartialEq)]
+pub struct RegistryData {
+    /// The number of its type, such as [`RegistryData::STRING`].
+    pub kind: u32,
+    /// A DWORD in decimal, several strings as lines, and bytes in hexadecimal.
+    pub text: String,
+}
+
+impl RegistryData {
+    /// `REG_SZ`.
+    pub const STRING: u32 = 1;
+    /// `REG_EXPAND_SZ`.
+    pub const EXPAND_STRING: u32 = 2;
+    /// `REG_DWORD`.
+    pub const DWORD: u32 = 4;
+    /// `REG_MULTI_SZ`.
+    pub const MULTI_STRING: u32 = 7;
+
+    fn of(data: &ExportedData) -> Option<RegistryData> {
+        let kind = match data {
+            ExportedData::Sz(_) | ExportedData::Deleted => Self::STRING,
+            ExportedData::ExpandSz(_) => Self::EXPAND_STRING,
+            ExportedData::Dword(_) => Self::DWORD,
+            ExportedData::MultiSz(_) => Self::MULTI_STRING,
+            ExportedData::Binary { kind, .. } => *kind,
+        };
+        Some(RegistryData { kind, text: as_text(data)? })
+    }
+
+    fn exported(&self) -> String {
+        let wide = |text: String| {
+            text.encode_utf16().flat_map(u16::to_le_bytes).map(|byte| format!("{byte:02x}")).collect()
+        };
+        let bytes: Vec<String> = match (self.kind, self.text.parse::<u32>()) {
+            (Self::STRING, _) if !self.text.contains(char::is_control) => return quoted(&self.text),
+            (Self::DWORD, Ok(number)) => return format!("dword:{number:08x}"),
+            (Self::STRING | Self::EXPAND_STRING, _) => wide(format!("{}\0", self.text)),
+            (Self::MULTI_STRING, _) => wide(format!("{}\0\0", self.text.replace('\n', "\0"))),
+            _ => self
+                .text
+                .as_bytes()
+                .chunks(2)
+                .map(|digits| String::from_utf8_lossy(digits).into_owned())
+                .collect(),
+        };
+        format!("hex({:x}):{}", self.kind, bytes.join(","))
+    }
+}
+
+fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
+}
+
+#[derive(Debug, Clone)]
+struct Key {
+    path: String,
+    values: BTreeMap<String, (String, RegistryData)>,
+}
+
+/// Keys below `HKEY_LOCAL_MACHINE`, with their values.
+#[derive(Debug, Clone, Default)]
+pub struct Registry(BTreeMap<String, Key>);
+
+impl Registry {
+    pub(super) fn of(export: &RegistryExport) -> Registry {
+        let mut registry = Registry::default();
+        for key in &export.keys {
+            match relative_to_hklm(&key.path.value) {
+                Some(path) if key.deleted => registry.retain(&|other| !is_at_or_below(other, path)),
+                Some(path) => {
+                    registry.create(path);
+                    for value in &key.values {
+                        registry.set(
+                            path,
+                            value.name.as_ref().map_or("", |name| &name.value),
+                            RegistryData::of(&value.data.value),
+                        );
+                    }
+                }
+                None => {}
+            }
+        }
+        registry
+    }
+
+    /// The path of each key.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.0.values().map(|key| key.path.as_str())
+    }
+
+    /// Each value with its key and its name.
+    pub fn values(&self) -> impl Iterator<Item = (&str, &str, &RegistryData)> {
+        self.0
+            .values()
+            .flat_map(|key| key.values.values().map(|(name, data)| (key.path.as_str(), name.as_str(), data)))
+    }
+
+    /// One value.
+    pub fn get(&self, key: &str, name: &str) -> Option<&RegistryData> {
+        Some(&self.0.get(&key.to_lowercase())?.values.get(&name.to_lowercase())?.1)
+    }
+
+    /// Whether both hold the same values.
+    pub fn has_values_of(&self, other: &Registry) -> bool {
+        self.values().count() == other.values().count()
+            && other.values().all(|(key, name, data)| {
+                self.get(key, name).is_some_and(|own| own.text.eq_ignore_ascii_case(&data.text))
+            })
+    }
+
+    pub(super) fn create(&mut self, key: &str) {
+        self.0
+            .entry(key.to_lowercase())
+            .or_insert_with(|| Key { path: key.to_owned(), values: BTreeMap::new() });
+    }
+
+    pub(super) fn set(&mut self, key: &str, name: &str, data: Option<RegistryData>) {
+        if data.is_some() {
+            self.create(key);
+        }
+        let Some(key) = self.0.get_mut(&key.to_lowercase()) else { return };
+        match data {
+            Some(data) => key.values.insert(name.to_lowercase(), (name.to_owned(), data)),
+            None => key.values.remove(&name.to_lowercase()),
+        };
+    }
+
+    pub(super) fn retain(&mut self, keeps: &dyn Fn(&str) -> bool) {
+        self.0.retain(|_, key| keeps(&key.path));
+    }
+
+    /// One key with all below it.
+    pub(super) fn below(&self, root: &str) -> Registry {
+        let mut copy = self.clone();
+        copy.retain(&|key| is_at_or_below(key, root));
+        copy
+    }
+
+    /// As `reg export` writes it.
+    pub(super) fn exported(&self) -> String {
+        let mut text = "Windows Registry Editor Version 5.00\r\n".to_owned();
+        for key in self.0.values() {
+            text += &format!("\r\n[HKEY_LOCAL_MACHINE\\{}]\r\n", key.path);
+            for (name, data) in key.values.values() {
+                text += &format!(
+                    "{}={}\r\n",
+                    if name.is_empty() { "@".to_owned() } else { quoted(name) },
+                    data.exported()
+                );
+            }
+        }
+        text
+    }
+}

@@ -1,0 +1,285 @@
+//! Nodes, roles, resources and the witness come and go.
+
+use std::sync::Arc;
+
+use callboard_sim::live::PATIENCE;
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind};
+use serde_json::{Value as Json, json};
+
+use super::cluster::{LiveCluster, Refusal};
+use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind, text, texts};
+use super::setting::{Setting, Value, Witness};
+use super::write::json_of;
+use crate::words::names::{folded, same_name};
+
+impl LiveCluster {
+    fn carry_out(&mut self, action: &Action) -> Result<(), Refusal> {
+        self.order(action)?;
+        self.simulate(|simulation| simulation.settle(PATIENCE));
+        Ok(())
+    }
+
+    pub(super) fn set_node(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
+        let Ok(node) = self.node(name) else {
+            return if *to == Value::None { Ok(()) } else { self.add_node(name) };
+        };
+        let action = match to {
+            Value::None => return self.evict(name),
+            _ if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
+            _ if !self.simulation.world().is_alive(node) => {
+                Action::NodeStart { node, how: StartKind::Normal }
+            }
+            _ if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
+            _ => Action::Resume { node, failback: Some(ResumeFailback::No) },
+        };
+        self.order(&action)
+    }
+
+    /// A machine of which nothing is known is taken to be set up like the first node.
+    fn add_node(&mut self, name: &str) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        let first = self.estate().cluster.nodes.as_slice()[0].name.as_str();
+        let (source, like) =
+            if self.spare.has(Kind::Node, name) { (&self.spare, name) } else { (&self.description, first) };
+        let mut node = source.get(Kind::Node, like).clone();
+        let is_free =
+            |number: &u64| self.estate().cluster.nodes.iter().all(|other| u64::from(other.number) != *number);
+        let number = json!(node["Number"].as_u64().into_iter().chain(1..).find(is_free));
+        if !node["node-id"].is_null() {
+            node["node-id"] = number.clone();
+        }
+        (node["name"], node["Number"], node["state"], node["node-weight"]) =
+            (json!(name), number, Json::Null, Json::Null);
+        for network in next.names(Kind::Network) {
+            let theirs = &source.get(Kind::Network, &network)["nodes"];
+            let is_attached = match &node["Networks"] {
+                Json::Null => theirs.is_null() || texts(theirs).iter().any(|one| same_name(one, like)),
+                earlier => texts(earlier).contains(&network),
+            };
+            match &mut next.edit(Kind::Network, &network)["nodes"] {
+                Json::Array(members) if is_attached => members.push(json!(name)),
+                all @ Json::Null if !is_attached => *all = json!(self.description.names(Kind::Node)),
+                _ => {}
+            }
+        }
+        next.registries.extend(
+            source.registries.get(&folded(like)).map(|registry| (folded(name), Arc::clone(registry))),
+        );
+        next.insert(Kind::Node, node);
+        self.commit(next)
+    }
+
+    fn evict(&mut self, name: &str) -> Result<(), Refusal> {
+        let node = self.node(name)?;
+        if let Some(tied) =
+            self.estate().resources.iter().find(|resource| resource.possible_owners.iter().eq([node]))
+        {
+            return Err(Refusal(format!("{name} is the only possible owner of {}", tied.name)));
+        }
+        if self.simulation.world().is_alive(node) {
+            self.carry_out(&Action::NodeStop { node, how: StopKind::ClusterService })?;
+        }
+        let mut next = self.snapshot();
+        let mut machine = next.remove(Kind::Node, name);
+        machine["Networks"] = self
+            .estate()
+            .cluster
+            .networks
+            .iter()
+            .filter(|network| network.nodes.contains(node))
+            .map(|network| json!(network.name))
+            .collect();
+        let is_meant = |one: &Json| same_name(text(one), name) || *one == machine["Number"];
+        for (kind, key) in [
+            (Kind::Network, "nodes"),
+            (Kind::Role, "preferred-owners"),
+            (Kind::Resource, "possible-owners"),
+            (Kind::Role, "default-owner"),
+            (Kind::Cluster, "lower-quorum-priority-node-id"),
+        ] {
+            for holder in next.names(kind) {
+                match &mut next.edit(kind, &holder)[key] {
+                    Json::Array(nodes) => nodes.retain(|one| !is_meant(one)),
+                    one if is_meant(one) => *one = Json::Null,
+                    _ => {}
+                }
+            }
+        }
+        let spare = Arc::make_mut(&mut self.spare);
+        spare.registries.extend(next.registries.remove_entry(&folded(name)));
+        spare.insert(Kind::Node, machine);
+        self.commit(next)
+    }
+
+    pub(super) fn set_presence(&mut self, kind: Kind, name: &str, exists: bool) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        match (exists, self.spare.get(kind, name)) {
+            (true, Json::Null) => next.insert(kind, json!({ "name": name })),
+            (true, spare) => next.insert(kind, spare.clone()),
+            (false, _) => Arc::make_mut(&mut self.spare).insert(kind, next.remove(kind, name)),
+        }
+        self.commit(next)
+    }
+
+    pub(super) fn set_role(&mut self, name: &str, exists: bool) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        if exists {
+            if next.has(Kind::Role, name) {
+                return Err(Refusal(format!("the role {name} already exists")));
+            }
+            next.insert(Kind::Role, json!({ "name": name }));
+        } else {
+            if !self.estate().groups[self.role(name)?].resources.is_empty() {
+                return Err(Refusal(format!("the role {name} still has resources")));
+            }
+            next.remove(Kind::Role, name);
+        }
+        self.commit(next)
+    }
+
+    pub(super) fn set_resource(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
+        if matches!(self.read(&Setting::Witness), Value::Witness(_, witness) if same_name(&witness, name)) {
+            return Err(Refusal(format!("{name} is the witness")));
+        }
+        match (self.resource(name), to) {
+            (Err(_), Value::Resource { kind, role }) => self.add_resource(name, kind, role),
+            (Ok(resource), Value::Resource { kind, role })
+                if same_name(kind, self.description.type_of(name)) =>
+            {
+                self.move_resource(resource, role)
+            }
+            (Ok(_), Value::Resource { .. }) => Err(Refusal(format!("the resource {name} already exists"))),
+            (resource, _) => {
+                self.carry_out(&Action::OfflineResource(resource?))?;
+                let mut next = self.snapshot();
+                Arc::make_mut(&mut self.spare).insert(Kind::Resource, remove_resource(&mut next, name));
+                self.commit(next)
+            }
+        }
+    }
+
+    fn add_resource(&mut self, name: &str, kind: &str, role: &str) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        let mut resource = json!({ "name": name, "type": kind, "group": self.role_for_resource(&mut next, role)?, "state": "Offline" });
+        if same_name(self.spare.type_of(name), kind) {
+            let spare = self.spare.get(Kind::Resource, name);
+            // A disk that was taken out of the cluster still has its files.
+            let contents: &[&str] = if spare["Removed"] == true { &["file", "folder"] } else { &[] };
+            for key in [Kind::Resource.annotations(), Kind::Resource.other_keys(), contents].concat() {
+                resource[key] = spare[key].clone();
+            }
+        }
+        next.insert(Kind::Resource, resource);
+        self.commit(next)
+    }
+
+    /// The name of a role as it is spelled. The two that every cluster has come into the estate when they are needed.
+    fn role_for_resource(&self, next: &mut Description, role: &str) -> Result<String, Refusal> {
+        match (self.role(role), [CORE_ROLE, AVAILABLE_STORAGE].into_iter().find(|name| same_name(name, role)))
+        {
+            (Err(_), Some(name)) => {
+                next.insert(Kind::Role, json!({ "name": name, "Implied": name == AVAILABLE_STORAGE }));
+                Ok(name.to_owned())
+            }
+            (role, _) => Ok(self.estate().groups[role?].name.clone()),
+        }
+    }
+
+    /// With all that is connected to it by dependencies (`wsfc:W-GRP-06`).
+    fn move_resource(&mut self, resource: ResourceId, role: &str) -> Result<(), Refusal> {
+        let (estate, mut next) = (self.estate(), self.snapshot());
+        let (from, to) =
+            (&estate.groups[estate.resources[resource].group].name, self.role_for_resource(&mut next, role)?);
+        let may_run = self.owner(from) == self.owner(&to)
+            || same_name(from, AVAILABLE_STORAGE)
+            || same_name(&to, AVAILABLE_STORAGE);
+        let mut connected = vec![resource];
+        while let Some(one) = connected.pop().map(|id| &estate.resources[id]) {
+            if next.role_of(&one.name) == to {
+                continue;
+            }
+            if !may_run && self.read(&Setting::State(one.name.clone())) != Value::OFFLINE {
+                return Err(Refusal(format!(
+                    "{} is online, and the roles {from} and {to} are on different nodes (error 5019)",
+                    one.name
+                )));
+            }
+            next.put(Kind::Resource, &one.name, "group", json!(to));
+            connected.extend(one.depends_on.providers().chain(one.dependents.iter().copied()));
+        }
+        self.commit(next)
+    }
+
+    /// As `Set-ClusterQuorum`: it makes and removes the resource of a share, and takes a disk from Available Storage and back.
+    pub(super) fn set_witness(&mut self, to: &Value) -> Result<(), Refusal> {
+        let mut next = self.snapshot();
+        match (self.read(&Setting::Witness), to) {
+            (Value::Witness(Witness::Share(_), old), Value::Witness(Witness::Share(_), new))
+                if same_name(&old, new) => {}
+            (Value::Witness(Witness::Disk | Witness::DiskOnly, disk), _) => {
+                let role = self.role_for_resource(&mut next, AVAILABLE_STORAGE)?;
+                next.put(Kind::Resource, &disk, "group", json!(role));
+            }
+            (Value::Witness(_, old), _) => drop(remove_resource(&mut next, &old)),
+            _ => {}
+        }
+        let (quorum_type, resource) = match to {
+            Value::Witness(witness, name) => (self.place_witness(&mut next, witness, name)?, json!(name)),
+            _ => ("NodeMajority", Json::Null),
+        };
+        if quorum_type == "DiskOnly" || !next.get(Kind::Quorum, "")["quorum-type"].is_null() {
+            next.put(Kind::Quorum, "", "quorum-type", json!(quorum_type));
+        }
+        next.state(Kind::Quorum, "", "quorum-resource", resource);
+        self.commit(next)
+    }
+
+    /// Gives the type of quorum.
+    fn place_witness(
+        &self,
+        next: &mut Description,
+        witness: &Witness,
+        name: &str,
+    ) -> Result<&'static str, Refusal> {
+        let (quorum_type, kind) = match witness {
+            Witness::Disk => ("NodeAndDiskMajority", "Physical Disk"),
+            Witness::DiskOnly => ("DiskOnly", "Physical Disk"),
+            Witness::Share(_) => ("NodeAndFileShareMajority", "File Share Witness"),
+            Witness::Cloud => ("NodeAndCloudMajority", "Cloud Witness"),
+        };
+        if next.has(Kind::Resource, name) && next.type_of(name) != kind {
+            return Err(Refusal(format!("the resource {name} is no {kind}")));
+        }
+        if matches!(witness, Witness::Disk | Witness::DiskOnly)
+            && self.read(&Setting::State(name.to_owned())) != Value::ONLINE
+        {
+            return Err(Refusal(format!("the disk {name} is not online")));
+        }
+        if !next.has(Kind::Resource, name) {
+            next.insert(Kind::Resource, json!({ "name": name, "type": kind }));
+        }
+        let role = self.role_for_resource(next, CORE_ROLE)?;
+        next.put(Kind::Resource, name, "group", json!(role));
+        if let Witness::Share(path) = witness {
+            next.state(Kind::Resource, name, "share-path", json!(path));
+        }
+        Ok(quorum_type)
+    }
+}
+
+/// With its checkpoints, and out of the dependencies of others.
+fn remove_resource(next: &mut Description, name: &str) -> Json {
+    for other in next.names(Kind::Resource) {
+        let mut parts = next.dependencies(&other);
+        if parts.iter().flatten().any(|provider| same_name(provider, name)) {
+            parts.iter_mut().for_each(|any| any.retain(|provider| !same_name(provider, name)));
+            parts.retain(|any| !any.is_empty());
+            next.put(Kind::Resource, &other, "depends-on", json_of(&Value::Dependencies(parts)));
+        }
+    }
+    next.checkpoints.retain(|checkpoint| !same_name(&checkpoint.resource, name));
+    let mut removed = next.remove(Kind::Resource, name);
+    removed["Removed"] = json!(true);
+    removed
+}

@@ -1,0 +1,119 @@
+//! Changes one setting, or refuses as the cluster would.
+
+use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::world::reason::Reason;
+use serde_json::{Value as Json, json};
+
+use super::cluster::{LiveCluster, Refusal};
+use super::description::Kind;
+use super::properties::Property;
+use super::setting::{Setting, Value};
+
+impl LiveCluster {
+    /// Begins a change. What takes time, such as a move, goes on when the simulation does.
+    pub fn write(&mut self, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+        match setting {
+            Setting::StartType { node, service } => self.configure_service(node, service, "start-type", to),
+            Setting::ServiceAccount { node, service } => self.configure_service(node, service, "account", to),
+            Setting::Service { node, service } => self.run_service(node, service, *to == Value::RUNNING),
+            Setting::RegistryValue { node, key, name } => self.set_registry_value(node, key, name, to),
+            Setting::Folder(volume, path) => self.set_folder(volume, path, *to != Value::None),
+            Setting::File(volume, path) => self.set_file(volume, path, to),
+            Setting::Rights { volume, path, account } => self.set_rights(volume, path, account, to),
+            Setting::Update(node) => {
+                self.order(&Action::NodeReboot(self.node(node)?))?;
+                self.note(Kind::Node, node, "Updated", json!(*to == Value::DONE));
+                Ok(())
+            }
+            _ if self.simulation.world().working_members().is_empty() => Err(Reason::ClusterIsDown.into()),
+            Setting::Node(node) => self.set_node(node, to),
+            Setting::Role(role) => self.set_role(role, *to != Value::None),
+            Setting::Resource(resource) => self.set_resource(resource, to),
+            Setting::Witness => self.set_witness(to),
+            Setting::Owner(role) => {
+                self.order(&Action::Move { group: self.role(role)?, to: Some(self.node(&to.to_string())?) })
+            }
+            Setting::State(resource) if *to == Value::ONLINE => {
+                self.order(&Action::OnlineResource(self.resource(resource)?))
+            }
+            Setting::State(resource) => self.order(&Action::OfflineResource(self.resource(resource)?)),
+            Setting::Property(name, property) => self.set_property(name, property, to),
+            Setting::PreferredOwners(role) => self.set_key(Kind::Role, role, "preferred-owners", json_of(to)),
+            Setting::PossibleOwners(resource) => self.set_possible_owners(resource, to),
+            Setting::Dependencies(resource) => self.set_dependencies(resource, to),
+            Setting::Checkpoint { resource, key } => self.set_checkpoint(resource, key, *to != Value::None),
+            Setting::Other { kind, name, key: "" } => self.set_presence(*kind, name, *to != Value::None),
+            Setting::Other { kind, name, key } => self.set_key(*kind, name, key, json_of(to)),
+        }
+    }
+
+    /// Begins an order or a fault.
+    pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
+        Ok(self.simulate(|simulation| simulation.order(action))?)
+    }
+
+    fn set_key(&mut self, kind: Kind, name: &str, key: &str, value: Json) -> Result<(), Refusal> {
+        if !self.description.has(kind, name) {
+            return Err(Refusal(format!("there is no {} {name}", kind.word())));
+        }
+        let mut next = self.snapshot();
+        next.state(kind, name, key, value);
+        self.commit(next)
+    }
+
+    fn set_property(&mut self, name: &str, property: &'static Property, to: &Value) -> Result<(), Refusal> {
+        // A key that the estate left out is left out again when it gets its old value back.
+        let (note, thing) = (format!("Default.{}", property.key), self.description.get(property.of, name));
+        let default = if thing[property.key].is_null() {
+            json_of(&self.read(&Setting::Property(name.to_owned(), property)))
+        } else {
+            thing[&note].clone()
+        };
+        let value = json_of(to);
+        self.set_key(property.of, name, property.key, if value == default { Json::Null } else { value })?;
+        self.note(property.of, name, &note, default);
+        Ok(())
+    }
+
+    fn set_possible_owners(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
+        let resource = self.resource(name)?;
+        let owners: NodeSet = to.names().iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
+        self.simulation.may_change(resource, &self.estate().resources[resource].depends_on, owners)?;
+        let value = if owners == self.estate().cluster.all_nodes() { Json::Null } else { json_of(to) };
+        self.set_key(Kind::Resource, name, "possible-owners", value)
+    }
+
+    fn set_dependencies(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
+        let resource = self.resource(name)?;
+        let mut expression = DependencyExpression::default();
+        for any in if let Value::Dependencies(parts) = to { &parts[..] } else { &[] } {
+            expression.parts.push(DependencyPart {
+                any_of: any.iter().map(|provider| self.resource(provider)).collect::<Result<_, _>>()?,
+            });
+        }
+        self.simulation.may_change(
+            resource,
+            &expression,
+            self.estate().resources[resource].possible_owners,
+        )?;
+        self.set_key(Kind::Resource, name, "depends-on", json_of(to))
+    }
+}
+
+/// A value as an estate states it; null leaves the key out.
+pub(super) fn json_of(value: &Value) -> Json {
+    let json = match value {
+        Value::None | Value::Unknown => Json::Null,
+        Value::Number(number) => json!(number),
+        Value::Text(text) => json!(text),
+        Value::Sequence(names) | Value::Set(names) => json!(names),
+        Value::Dependencies(parts) => json!(parts),
+        Value::Other(json) => return json.clone(),
+        Value::Word(_) | Value::Resource { .. } | Value::Witness(..) | Value::File(_) | Value::Data(_) => {
+            json!(value.to_string())
+        }
+    };
+    if json == json!([]) || json == "" { Json::Null } else { json }
+}
