@@ -2,6 +2,7 @@
 
 use std::{fmt, io};
 
+use callboard_validator::change::Refusal;
 use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::InvalidArgument;
@@ -115,6 +116,11 @@ pub enum Error {
         /// Why, and what to do.
         why: String,
     },
+    /// A change can't be planned or started.
+    Refused {
+        /// Why.
+        why: String,
+    },
 }
 
 impl Error {
@@ -159,6 +165,7 @@ impl Error {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Error::Refused { why } => f.write_str(&printable(why)),
             Error::NotImported { why } => write!(f, "nothing was imported: {}", printable(why)),
             Error::Unreadable { name, why } => {
                 write!(f, "cannot read `{}`: {}", printable(name), printable(why))
@@ -232,5 +239,11 @@ impl From<io::Error> for Error {
             io::ErrorKind::BrokenPipe => Error::ClosedPipe,
             _ => Error::Output(error),
         }
+    }
+}
+
+impl From<Refusal> for Error {
+    fn from(Refusal(why): Refusal) -> Self {
+        Error::Refused { why }
     }
 }

@@ -13,6 +13,10 @@ pub enum Exit {
     CouldNot,
     /// 4: nothing matched.
     NothingMatched,
+    /// 3: a plan is stale, or for another cluster.
+    Stale,
+    /// 3010 on Windows, and its lowest byte elsewhere: the change script waits for a person.
+    YourTurn,
 }
 
 impl Exit {
@@ -22,7 +26,9 @@ impl Exit {
             Exit::Ok => 0,
             Exit::Failed => 1,
             Exit::CouldNot => 2,
+            Exit::Stale => 3,
             Exit::NothingMatched => 4,
+            Exit::YourTurn => 194,
         }
     }
 }

@@ -18,6 +18,9 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 // Reads what a command line asks for, answers it, and chooses who writes the answer.
 pub mod commands;
 
+// The simulated cluster that answers PowerShell.
+mod server;
+
 // Text from data: for other programs, and for people.
 pub mod export;
 pub mod render;
@@ -92,6 +95,10 @@ enum Command {
     Compare(commands::compare::Args),
     Diff(commands::diff::Args),
     Hop(commands::hop::Args),
+    Plan(commands::change::plan::Args),
+    Apply(commands::change::apply::Args),
+    Gate(commands::change::gate::Args),
+    Serve(commands::serve::Args),
     Redact(commands::redact::Args),
     Lesson(commands::lesson::Args),
     Explain(commands::explain::Args),
@@ -106,6 +113,8 @@ impl Command {
     fn writes_folder(&self) -> bool {
         matches!(self, Command::Redact(args) if args.writes_folder())
             || matches!(self, Command::Import(args) if args.writes_folder())
+            || matches!(self, Command::Apply(args) if args.writes_folder())
+            || matches!(self, Command::Plan(args) if args.plan_file().is_some())
     }
 
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -120,6 +129,10 @@ impl Command {
             Command::Compare(args) => commands::compare::run(args, io),
             Command::Diff(args) => commands::diff::run(args, io),
             Command::Hop(args) => commands::hop::run(args, io),
+            Command::Plan(args) => commands::change::plan::run(args, io),
+            Command::Apply(args) => commands::change::apply::run(args, io),
+            Command::Gate(args) => commands::change::gate::run(args, io),
+            Command::Serve(args) => commands::serve::run(args, io),
             Command::Redact(args) => commands::redact::run(args, io),
             Command::Lesson(args) => commands::lesson::run(args, io),
             Command::Explain(args) => commands::explain::run(args, io),

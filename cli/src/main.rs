@@ -13,5 +13,8 @@ fn main() -> ExitCode {
     let mut out = UntilClosed::new(anstream::stdout().lock());
     let mut err = UntilClosed::new(anstream::stderr());
     let mut io = callboard::io::Io::process(&mut out, &mut err);
-    callboard::run(std::env::args_os(), &mut io).into()
+    match callboard::run(std::env::args_os(), &mut io) {
+        callboard::exit::Exit::YourTurn => std::process::exit(3010),
+        exit => exit.into(),
+    }
 }

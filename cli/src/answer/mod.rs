@@ -11,6 +11,7 @@ mod impact;
 pub(crate) mod import;
 mod membership;
 mod obstacles;
+pub(crate) mod plan;
 pub(crate) mod redact;
 mod risks;
 pub(crate) mod runs;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::impact::RoleImpact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
@@ -157,4 +158,21 @@ fn command(estate: &Estate, fact: &UnknownFact) -> &'static str {
         ("network", _) | (_, Object::Network(_)) => "Get-ClusterNetwork | Format-List *",
         _ => "Get-Cluster | Format-List *",
     }
+}
+
+/// For a plan: the facts of the roles that it touches, and of the votes if it touches those. Tells whether one may decide.
+pub(super) fn add_of_change(
+    answer: &mut AnswerV1,
+    estate: &Estate,
+    roles: &[GroupId],
+    touches_votes: bool,
+) -> bool {
+    let weigh = |fact: &UnknownFact| {
+        match fact.role(estate) {
+            Some(role) => roles.contains(&role) && ["possible-owners", "depends-on"].contains(&fact.key),
+            None => touches_votes && OF_QUORUM.contains(&fact.key),
+        }
+        .then_some(Weight::Verdict)
+    };
+    add(answer, estate, &weigh).is_some()
 }

@@ -1,5 +1,6 @@
 //! The commands: each reads, calls the library, renders, and ends with an exit code.
 
+pub(crate) mod change;
 pub mod compare;
 pub mod diff;
 pub mod explain;
@@ -14,18 +15,24 @@ pub mod rules;
 pub mod run;
 pub mod sample;
 pub mod schema;
+pub(crate) mod serve;
 pub mod sweep;
 pub mod validate;
 pub mod what_if;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use callboard_sim::model::estate::Estate;
+use callboard_validator::change::Description;
 use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::survey::ResourceType;
 
+use crate::disk::name_of;
+use crate::disk::write::{self, NewContent};
 use crate::error::Error;
+use crate::inputs;
 use crate::io::Io;
 use crate::render;
 use crate::text::printable;
@@ -82,4 +89,38 @@ fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Res
         writeln!(io.err, "warning: {more} more; `callboard validate` shows them")?;
     }
     Ok(())
+}
+
+/// An estate, or the exports of a cluster, in the form that can be changed.
+fn described(path: &Path, io: &mut Io<'_>) -> Result<Description, Error> {
+    let name = inputs::estate(path, io)?;
+    playable(&name, io)?;
+    Description::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
+}
+
+/// Writes files into a folder, all or none. `replaces` says what becomes of one that is there with other content.
+fn write_folder(
+    folder: &Path,
+    files: Vec<(String, Vec<u8>)>,
+    replaces: fn(&[u8], &[u8]) -> Result<bool, &'static str>,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    inputs::refuse_shipped(&name_of(folder))?;
+    let mut changed = Vec::new();
+    for (name, bytes) in files {
+        let path = folder.join(name);
+        let unwritable = |why: String| Error::Unwritable { name: name_of(&path), why };
+        std::fs::create_dir_all(path.parent().unwrap_or(folder))
+            .map_err(|why| unwritable(why.to_string()))?;
+        inputs::clean([path.as_path()].into_iter(), io)?;
+        let present = write::present(&path, false).map_err(unwritable)?;
+        if present
+            .as_ref()
+            .map_or(Ok(true), |old| if *old == bytes { Ok(false) } else { replaces(old, &bytes) })
+            .map_err(|why| unwritable(why.to_owned()))?
+        {
+            changed.push(NewContent { path, bytes, replaces: present, is_asked_for: false });
+        }
+    }
+    Ok(write::write(&changed)?)
 }

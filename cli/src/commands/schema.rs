@@ -11,6 +11,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::output::answer::{AnswerV1, Answered};
+use crate::output::apply::ApplyV1;
 use crate::output::comparison::ComparisonV1;
 use crate::output::diff::DiffV1;
 use crate::output::explain::ExplainV1;
@@ -19,6 +20,7 @@ use crate::output::hops::HopsV1;
 use crate::output::import::ImportV1;
 use crate::output::lesson::LessonV1;
 use crate::output::placement::PlacementV1;
+use crate::output::plan::PlanV1;
 use crate::output::redact::RedactV1;
 use crate::output::runs::RunsV1;
 use crate::output::sample::{LifeV1, RareV1, SampleV1};
@@ -65,6 +67,8 @@ pub const SCHEMAS: [NamedSchema; 19] = [
 /// The length of [`SCHEMAS`] is part of its public type, so it can't take these.
 const FURTHER_SCHEMAS: &[NamedSchema] = &[
     ("answer", schema_of::<AnswerV1>),
+    ("apply", schema_of::<ApplyV1>),
+    ("plan", schema_of::<Answered<'static, PlanV1>>),
     ("import", schema_of::<Answered<'static, ImportV1>>),
     ("redact", schema_of::<Answered<'static, RedactV1>>),
 ];

@@ -1,6 +1,7 @@
 //! Output contracts: structs of their own, so that internals are free to change. Additions only.
 
 pub mod answer;
+pub(crate) mod apply;
 pub mod comparison;
 pub mod diff;
 mod due;
@@ -13,6 +14,7 @@ mod json;
 pub mod lesson;
 pub mod overlaps;
 pub mod placement;
+pub(crate) mod plan;
 pub(crate) mod redact;
 pub mod runs;
 pub mod sample;

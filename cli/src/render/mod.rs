@@ -12,6 +12,7 @@ pub mod lesson;
 pub mod message;
 pub mod page;
 pub mod placement;
+pub(crate) mod plan;
 pub mod run;
 pub mod sample;
 pub mod sequence;

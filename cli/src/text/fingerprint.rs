@@ -9,6 +9,11 @@ pub(crate) fn fingerprint(parts: &[&str]) -> String {
     format!("{hash:016x}")
 }
 
+/// For what somebody may want to forge.
+pub(crate) fn sha256(bytes: &[u8]) -> String {
+    hmac_sha256::Hash::hash(bytes).map(|byte| format!("{byte:02x}")).concat()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

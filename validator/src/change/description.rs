@@ -276,16 +276,7 @@ impl Description {
     /// Without what a change between the two has no use for, and what may be secret: registry keys that are neither of SSIS nor
     /// saved by a checkpoint, and command lines that stay.
     pub fn reduced_for(&self, other: &Description) -> Description {
-        let mut reduced = self.clone();
-        let saved: Vec<&str> = self.checkpoints().chain(other.checkpoints()).map(|(_, key, _)| key).collect();
-        for registry in reduced.registries.values_mut() {
-            let is_of_ssis = |key: &str| {
-                keys::is_attempt(key)
-                    || key.split('\\').any(|part| same_name(part, "SSIS") || same_name(part, "MSDTS"))
-            };
-            Arc::make_mut(registry)
-                .retain(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
-        }
+        let mut reduced = self.clone().with_keys_of(&[self, other]);
         for resource in
             self.names(Kind::Resource).iter().filter(|name| self.type_of(name) == other.type_of(name))
         {
@@ -296,6 +287,24 @@ impl Description {
             }
         }
         reduced
+    }
+
+    /// With only the registry keys of SSIS, and those that a checkpoint of these estates saves.
+    pub fn with_keys_of(mut self, estates: &[&Description]) -> Description {
+        let saved: Vec<&str> =
+            estates.iter().flat_map(|estate| estate.checkpoints()).map(|(_, key, _)| key).collect();
+        let is_of_ssis = |key: &str| {
+            keys::is_attempt(key)
+                || key
+                    .rsplit('\\')
+                    .next()
+                    .is_some_and(|last| same_name(last, "SSIS") || same_name(last, "MSDTS"))
+        };
+        for registry in self.registries.values_mut() {
+            Arc::make_mut(registry)
+                .retain(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
+        }
+        self
     }
 
     pub(super) fn edit(&mut self, kind: Kind, name: &str) -> &mut Json {

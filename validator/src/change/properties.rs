@@ -147,4 +147,9 @@ impl Property {
     pub fn needs_restart(&self) -> bool {
         self.is_private() && !self.types.contains(&SqlServer) || self.key == "separate-monitor"
     }
+
+    /// Whether its value is kept from the screen.
+    pub fn may_hold_password(&self) -> bool {
+        matches!(self.key, "command-line" | "startup-parameters")
+    }
 }

@@ -25,6 +25,20 @@ impl RegistryData {
     pub const DWORD: u32 = 4;
     /// `REG_MULTI_SZ`.
     pub const MULTI_STRING: u32 = 7;
+    /// `REG_QWORD`.
+    pub const QWORD: u32 = 11;
+
+    /// The type as PowerShell calls it.
+    pub fn type_name(&self) -> &'static str {
+        match self.kind {
+            Self::STRING => "String",
+            Self::EXPAND_STRING => "ExpandString",
+            Self::DWORD => "DWord",
+            Self::MULTI_STRING => "MultiString",
+            Self::QWORD => "QWord",
+            _ => "Binary",
+        }
+    }
 
     fn of(data: &ExportedData) -> Option<RegistryData> {
         let kind = match data {

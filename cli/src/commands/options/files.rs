@@ -88,7 +88,7 @@ fn real_folder(path: &Path) -> Result<PathBuf, Error> {
 }
 
 /// Makes sure, before any work, that the result can be written and replaces nothing that people wrote.
-fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error> {
+pub(crate) fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error> {
     let name = name_of(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
     inputs::refuse_shipped(&name)?;

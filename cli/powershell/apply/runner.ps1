@@ -1,0 +1,348 @@
+[CmdletBinding(SupportsShouldProcess = $true)]
+param(
+    # Run only the next step, then stop. With -Undo: take back only the last one.
+    [switch]$Step,
+    # Take back what was changed, from any point.
+    [switch]$Undo,
+    # You have done the step that the script asked for and cannot check.
+    [switch]$Done,
+    # Print the result as JSON (apply/1) instead of text.
+    [switch]$Json
+)
+
+function Text([string]$Escaped) {
+    # This file is pure ASCII. In (Text 'M\u00FCller') the letter after M is written as its number.
+    [regex]::Unescape($Escaped)
+}
+
+#==============================================================================
+# THE PLAN. Only this part and the header differ from script to script.
+# Each change has a command that reads the setting, one that makes the change,
+# and one that takes it back. Without From, the step has just made the object.
+# Without To, the step removes it. Also: what else changes with it.
+#==============================================================================
+#PLAN#
+
+#==============================================================================
+# THE RUNNER (version 1). It is the same in every script, and tested once.
+# It reads a setting, changes it, and reads it again. It keeps no log: each time
+# it starts, it asks the cluster how far the plan has come.
+#==============================================================================
+$ErrorActionPreference = 'Stop'
+Set-StrictMode -Off      # whatever your own session uses
+if ($Json) { $WarningPreference = 'SilentlyContinue' }
+$File = ".\$($MyInvocation.MyCommand.Name)"
+$Folder = $PSScriptRoot
+$Began = $false          # true as soon as a command may have changed something
+$Current = $Steps[-1]    # the step that runs now, or ran last
+$Standing = 0            # so many steps are done, counted from the first
+$Silent = @()            # nodes that do not answer
+
+$Changes = @($Steps | ForEach-Object { $_.Changes })
+$Settings = $null        # each setting once, with the changes that it goes through
+
+$Result = [ordered]@{
+    schema = 'apply/1'; plan = $Plan.Id; lineage = [ordered]@{ cluster = $Plan.Cluster; id = $Plan.ClusterId }
+    exit = 0; message = ''; changed = $false; restart_required = $false; override = $Plan.Override; differences = @(); steps = @()
+}
+foreach ($s in $Steps) {
+    $Result.steps += [ordered]@{
+        id = $s.Id; outcome = 'not-reached'; before = @(); after = @(); seconds = 0; predicted_seconds = $s.Seconds
+    }
+}
+
+# ---- The run -----------------------------------------------------------------
+
+function Invoke-Plan {
+    Assert-Place
+    Initialize-Setting
+    $made = Find-Position
+    if ($made -lt 0) { Stop-Run 3 'The cluster is not as this plan expects it.' }
+    $unknown = @($Settings.Values | Where-Object { $_.Problem -and $_.Course[-1].Number -gt $made })
+    if ($unknown.Count -gt 0 -and -not $Undo) { Stop-Run 2 $unknown[0].Problem }
+    $needs = @($Plan.Needs | Where-Object { $made -eq 0 -or -not $_.OnlyAtStart })
+    if ($made -lt $Changes.Count -and -not $Undo) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' }
+    Say $Plan.Title
+    Say "Checked: this is the cluster $((Get-Cluster).Name), as the plan expects it. $made of $($Changes.Count) changes are made."
+
+    $order = $Steps
+    $script:Standing = $Steps.Count
+    if ($Undo) {
+        $order = $Steps | Sort-Object -Property { $_.Id } -Descending
+        $script:Standing = 0
+    }
+    foreach ($s in $order) {
+        # Forwards: the changes that are not made yet. Backwards: those that are.
+        $part = @($s.Changes | Where-Object { ($_.Number -le $made) -eq [bool]$Undo })
+        if ($part.Count -gt 0) {
+            Invoke-Step $s $part
+            if ($Step) { break }
+        }
+        elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
+    }
+    if ($WhatIfPreference) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan }
+}
+
+function Invoke-Step($s, $Part) {
+    $script:Current = $s
+    $script:Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
+    $report = $Result.steps[$s.Id - 1]
+    $start = Get-Date
+    Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title) (about $($s.Seconds) s)"
+
+    if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
+    if (-not $WhatIfPreference) { $report.outcome = 'failed' }      # until all of it is done
+    if ($Undo) { $Part = $Part | Sort-Object -Property { $_.Number } -Descending }
+    foreach ($c in $Part) {
+        # A change without Do or Undo goes away together with the object that it belongs to.
+        if ($Undo -and $c.Undo) { Invoke-Change $c $c.Undo $c.To $c.From $report }
+        if (-not $Undo -and $c.Do) { Invoke-Change $c $c.Do $c.From $c.To $report }
+    }
+    if (-not $WhatIfPreference) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
+    $report.seconds = [int]((Get-Date) - $start).TotalSeconds
+    $script:Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
+}
+
+function Invoke-Change($Change, [scriptblock]$Command, [string]$From, [string]$To, $Report) {
+    $text = Format-Plain $(if ($From) { "$($Change.What): $From -> $To" } else { "$($Change.What): $To" })
+    if ($WhatIfPreference) {
+        Say "  What if: $text"
+        Say "          $Command"
+    }
+    elseif ($PSCmdlet.ShouldProcess($text, "$text`n$Command", 'Make this change?')) { Set-Setting $Change $Command $From $To }
+    else { throw "You answered No to this change: $text" }
+    $Result.changed = $true         # with -WhatIf: would change
+    $Report.before += "$($Change.What): $From"
+    $Report.after += "$($Change.What): $To"
+}
+
+function Set-Setting($Change, [scriptblock]$Command, [string]$From, [string]$To) {
+    $now = Read-Setting $Change
+    if (Test-Same $now $To) { return }
+    if ($From -and -not (Test-Same $now $From) -and -not (Test-DrainFailed $now)) { throw "$($Change.What) was $From. Somebody has just made it $now." }
+
+    $script:Began = $true
+    $ConfirmPreference = 'None'     # The question was asked above.
+    $answer = 'The command reported no error.'
+    try { & $Command | Out-Null }
+    catch {
+        if ($Result.exit) { throw } # The command itself ended the run.
+        $answer = "The command answered: $($_.Exception.Message)"
+    }
+    # The cluster decides whether it worked: an answer can get lost after the change was made.
+    $now = Read-Setting $Change
+    if (-not (Test-Same $now $To)) { throw "$($Change.What) should be $To, but it is $now. $answer" }
+}
+
+# ---- Is this the right place, and how far has the plan come? ------------------
+
+function Assert-Place {
+    if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
+        Stop-Run 2 'This server restricts scripts (Constrained Language Mode). Sign this file with a certificate that the server trusts.'
+    }
+    if (-not (Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue | Where-Object { [string]$_.Status -eq 'Running' })) {
+        Stop-Run 2 "The Cluster service does not run on ${env:COMPUTERNAME}. Run this file on a node of the cluster $($Plan.Cluster)."
+    }
+    # These identifiers mean High and System integrity, in every language of Windows.
+    if (-not (whoami.exe /groups | Where-Object { $_ -match 'S-1-16-(12288|16384)' })) {
+        Stop-Run 2 'Administrator rights are missing. Start Windows PowerShell with "Run as administrator".'
+    }
+    $cluster = Get-Cluster
+    if ($cluster.PSObject.TypeNames[0] -like 'Deserialized.*') {
+        Stop-Run 2 'This is PowerShell 7. It changes only copies of the cluster objects. Use Windows PowerShell (powershell.exe).'
+    }
+    if (($Plan.Cluster -and -not (Test-Same $cluster.Name $Plan.Cluster)) -or ($Plan.ClusterId -and -not (Test-Same $cluster.Id $Plan.ClusterId))) {
+        Stop-Run 3 "This is the cluster $($cluster.Name), $($cluster.Id). The plan is for $($Plan.Cluster), $($Plan.ClusterId)."
+    }
+    if ($Plan.NotOn | Where-Object { Test-Same $_ $env:COMPUTERNAME }) {
+        Stop-Run 2 "${env:COMPUTERNAME} leaves the cluster in this plan. Run this file on another node."
+    }
+}
+
+function Initialize-Setting {
+    $script:Settings = New-Object System.Collections.Specialized.OrderedDictionary ([StringComparer]::Ordinal)
+    foreach ($c in $Changes) { $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; Course = @() } }
+    for ($i = 0; $i -lt $Changes.Count; $i++) {
+        foreach ($c in @($Changes[$i]) + @($Changes[$i].Also | Where-Object { $_ })) {
+            $c.Number = $i + 1
+            $Settings[$c.What].Course += $c
+        }
+    }
+}
+
+function Read-All {
+    # Reads every setting of the plan. On a node that is down, a setting stays unknown.
+    foreach ($c in $Settings.Values) {
+        $c.Now = $null; $c.Problem = $null
+        try { $c.Now = Read-Setting $c } catch { $c.Problem = $_.Exception.Message }
+    }
+}
+
+function Find-Position {
+    # Returns how many changes are made, or -1 if the cluster fits no point of the plan.
+    Read-All
+    $fits = @()
+    $nearest = $null
+    for ($made = 0; $made -le $Changes.Count; $made++) {
+        $wrong = @(Compare-Point $made)
+        if ($wrong.Count -eq 0) { $fits += $made }
+        elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong }
+    }
+    if ($fits.Count -eq 1) { return $fits[0] }
+    if ($fits.Count -gt 1) {
+        # Too much is unknown, or a drain has failed: then it is tried again, or taken back.
+        $unknown = @($Settings.Values | Where-Object { $_.Problem })
+        if ($unknown.Count -eq 0) { return $fits[-[int][bool]$Undo] }
+        Stop-Run 2 $unknown[0].Problem
+    }
+    $Result.differences = $nearest
+    return -1
+}
+
+function Compare-Point([int]$Made) {
+    # What differs from the rehearsal after this many changes?
+    # For each setting the last change that is made decides. If none is made, the first one to come.
+    foreach ($setting in $Settings.Values) {
+        if ($null -eq $setting.Now) { continue }
+        $last = $next = $null
+        foreach ($c in $setting.Course) { if ($c.Number -le $Made) { $last = $c } elseif (-not $next) { $next = $c } }
+        if ($last -and -not ($next -and -not $next.From)) { $should = $last.To; $not = $last.From }
+        else { $should = $next.From; $not = $next.To }
+        # Around the birth and the end of its object any value is good, except the planned one.
+        $good = if ($should) { [string]::Equals($setting.Now, $should, 'OrdinalIgnoreCase') } else { -not (Test-Same $setting.Now $not) }
+        if ($good) { continue }
+        if (-not $Began -and (($last.Number -eq $Made -and $last.To -eq 'Paused') -or ($next.Number -eq $Made + 1 -and $next.To -eq 'Paused'))) {
+            if (Test-DrainFailed $setting.Now) { continue }
+        }
+        if (-not $should) { $should = "anything but $not" }
+        [ordered]@{ setting = $setting.What; expected = $should; found = $setting.Now }
+    }
+}
+
+function Test-DrainFailed([string]$Now) {
+    # Half-way between Up and Paused. The script can go on from there, and back.
+    $Now -ceq 'Paused, drain Failed'
+}
+
+function Assert-Fact($Facts, [int]$Exit, [string]$Why) {
+    $Result.differences = @(foreach ($fact in $Facts) {
+            $now = Read-Setting $fact
+            if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
+        })
+    if ($Result.differences.Count -gt 0) { Stop-Run $Exit $Why }
+}
+
+function Read-Setting($Setting) {
+    try { $text = [string](& $Setting.Read) }
+    catch { throw "Cannot read: $($Setting.What). $($_.Exception.Message)" }
+    if ($text) { $text } else { 'none' }
+}
+
+# ---- The end -----------------------------------------------------------------
+
+function Complete-Plan {
+    # Reads everything once more: a later command can spoil an earlier setting.
+    Read-All
+    $made = @($Steps | Where-Object { $_.Id -le $Standing } | ForEach-Object { $_.Changes }).Count
+    $Result.differences = @(Compare-Point $made)
+    if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands worked, but the cluster is not as planned.' }
+
+    if ($Standing -eq 0) { return Write-End 'UNDONE. The cluster is as it was before step 1.' }
+    if ($Standing -lt $Steps.Count) {
+        $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
+        return Write-End "Done up to step $Standing of $($Steps.Count). $(Get-Standing)", "The same command goes on with step $($next.Id): $($next.Title)"
+    }
+    Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.'
+    $lines = @("DONE. $(Get-Standing)")
+    if (-not $Steps[-1].NoWayBack) { $lines += "To go back: $File -Undo" }
+    $lines += $Settings.Values | Where-Object { $_.Problem } | ForEach-Object { "Not checked. $($_.Problem)" }
+    Write-End $lines
+}
+
+function Stop-Run([int]$Exit, [string]$Why) {
+    # Ends the run from any place. The last lines of this file report it.
+    $Result.exit = $Exit
+    throw $Why
+}
+
+function Request-Person([string]$Task) {
+    # For what this script cannot do, such as restarting the node that it runs on.
+    $Result.restart_required = $true
+    $Result.steps[$Current.Id - 1].outcome = 'waiting'
+    Stop-Run 3010 $Task
+}
+
+function Get-Note([string]$Id) {
+    if (-not $Folder) { throw 'This plan has a step that you must confirm. Run it as a file.' }
+    Join-Path $Folder "done-$($Plan.Id.Substring(0, 12))-$Id.txt"
+}
+
+function Read-Confirmation([string]$Id) { if (Test-Path -LiteralPath (Get-Note $Id)) { 'done' } }
+
+function Request-Confirmation([string]$Id, [string]$Task) {
+    # For what this script can neither do nor read. Your word is kept in a file beside it.
+    if (-not $Done -or $Result.changed) { Request-Person "$Task Then run this file with -Done." }
+    if ($Undo) { Remove-Item -LiteralPath (Get-Note $Id) } else { Set-Content -LiteralPath (Get-Note $Id) -Value $Task }
+}
+
+function Write-Stop([string]$Why) {
+    $lines = @($Why)
+    foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
+    if ($Result.exit -in 2, 3) {
+        if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
+        return Write-End (@('NOT STARTED. Nothing was changed.') + $lines + 'checklist.md has the same steps by hand.')
+    }
+    if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
+    else {
+        $head = 'STOPPED'; $first = 'remove the cause'
+        $lines += "Often the cause:  $($Current.Risk)"
+    }
+    $other = if ($Undo) { "To go forward:    $File" } else { "To go back:       $File -Undo" }
+    Write-End (@("$head. $(Get-Title)") + $lines + @(
+            "Now:              $(Get-Standing)"
+            "To go on:         $first, then run the same command again. It continues where it stopped."
+            $other
+        ))
+}
+
+function Write-End([string[]]$Lines) {
+    if ($Plan.Override) { $Lines += "The gate is overridden: $($Plan.Override)" }
+    Say ''
+    foreach ($line in $Lines) { Say $line }
+    $Result.message = $Lines -join "`n"
+}
+
+function Get-Title {
+    $word = if ($Undo) { 'Take back step' } else { 'Step' }
+    "$word $($Current.Id) of $($Steps.Count): $($Current.Title)"
+}
+
+function Get-Standing { if ($Standing) { $Steps[$Standing - 1].Now } else { $Plan.Now } }
+
+# ---- Names -------------------------------------------------------------------
+
+function Test-Same([string]$One, [string]$Other) {
+    # Not -eq: it ignores invisible characters, so another name could pass for this one.
+    [string]::Equals($One, $Other, 'OrdinalIgnoreCase')
+}
+
+function Format-Plain([string]$Line) {
+    # A name may hold characters that command the console. They are shown as "?".
+    ($Line -replace '[\r\n\t]+', ' ') -replace '[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|#(?=#\w*\[)|(?<=^\s*):(?=:)', '?'
+}
+
+function Say([string]$Line) { if (-not $Json) { Write-Host (Format-Plain $Line) } }
+
+#SETTINGS#
+try { Invoke-Plan }
+catch {
+    if ($Result.exit -eq 0) { $Result.exit = if ($Began) { 1 } else { 2 } }
+    Write-Stop $_.Exception.Message
+}
+if ($Json) {
+    # In ASCII, which no code page changes.
+    -join (($Result | ConvertTo-Json -Depth 4 -Compress) -csplit '([^ -"$-~])' | ForEach-Object {
+            if ($_ -cmatch '^[^ -"$-~]$') { '\u{0:x4}' -f [int][char]$_ } else { $_ }
+        })
+}
+exit $Result.exit

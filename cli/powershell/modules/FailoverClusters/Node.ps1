@@ -1,0 +1,126 @@
+# Commands that would reach the real computer or its network. A function comes before the cmdlet of its name.
+
+function Invoke-Command {
+    # With -ComputerName the block runs here, as if on that node.
+    [CmdletBinding(DefaultParameterSetName = 'Here')]
+    param(
+        [Parameter(Position = 0, Mandatory, ParameterSetName = 'There')] [Alias('Cn')] [string[]] $ComputerName,
+        [Parameter(Position = 0, Mandatory, ParameterSetName = 'Here')] [Parameter(Position = 1, Mandatory, ParameterSetName = 'There')] [scriptblock] $ScriptBlock,
+        [Alias('Args')] [object[]] $ArgumentList = @(),
+        [Parameter(ValueFromPipeline, ParameterSetName = 'Here')] $InputObject,
+        [Parameter(ParameterSetName = 'Here')] [switch] $NoNewScope,
+        [Parameter(ParameterSetName = 'There')] $Credential,
+        [Parameter(ParameterSetName = 'There')] $Authentication,
+        [Parameter(ParameterSetName = 'There')] [switch] $HideComputerName
+    )
+    if ($PSCmdlet.ParameterSetName -eq 'Here') { return Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
+    $block = Get-RemoteBlock $ScriptBlock $PSCmdlet
+    $here = $Session::Node
+    foreach ($computer in $ComputerName) {
+        $node = $Machine::Answering($computer)
+        if (-not $node) {
+            $silence = [Management.Automation.Remoting.PSRemotingTransportException]::new("Connecting to remote server $computer failed.")
+            $PSCmdlet.WriteError([Management.Automation.ErrorRecord]::new($silence, 'PSSessionStateBroken', 'OpenError', $computer))
+            continue
+        }
+        # The rest of the caller's pipeline runs on the caller's node, so all is collected first.
+        $results = try { $Session::Node = $node; & $block @ArgumentList 2>&1 } finally { $Session::Node = $here }
+        foreach ($result in $results) {
+            if ($result -is [Management.Automation.ErrorRecord]) { $PSCmdlet.WriteError($result) } else { $PSCmdlet.WriteObject($result) }
+        }
+    }
+}
+
+function Get-RemoteBlock([scriptblock] $Block, $Caller) {
+    # As on another computer, it has of the caller's variables only those with $using:.
+    $scope = [psmoduleinfo]::new($true)
+    $scope.SessionState.PSVariable.Set('WhatIfPreference', $false)
+    $text = $Block.Ast.Extent.Text
+    $usings = @($Block.Ast.FindAll({ $args[0] -is [Management.Automation.Language.UsingExpressionAst] }, $true))
+    [array]::Reverse($usings)
+    foreach ($using in $usings) {
+        $name = [Management.Automation.Language.UsingExpressionAst]::ExtractUsingVariable($using).VariablePath.UserPath
+        $scope.SessionState.PSVariable.Set($name, $Caller.GetVariableValue($name))
+        $text = ([regex]'(?i)using:').Replace($text, '', 1, $using.Extent.StartOffset - $Block.Ast.Extent.StartOffset)
+    }
+    if (-not $usings) { $text = "$Block" } elseif ($Block.Ast.Parent) { $text = $text.Substring(1, $text.Length - 2) }
+    $scope.NewBoundScriptBlock([scriptblock]::Create($text))
+}
+
+function Start-Sleep {
+    # The clock of the cluster goes on by the whole time. The script waits a moment only.
+    [CmdletBinding()] param([Parameter(Position = 0)] [double] $Seconds, [Alias('ms')] [int] $Milliseconds, [timespan] $Duration = 0)
+    $time = $Seconds + $Milliseconds / 1000 + $Duration.TotalSeconds
+    [Threading.Thread]::Sleep([int][Math]::Min(20.0, $time * 1000))
+    $Session::Sleep($time)
+}
+
+function Get-Process {
+    [CmdletBinding()] param([Parameter(Position = 0)] [Alias('ProcessName')] [string[]] $Name = '*', [int[]] $Id)
+    # A script may look at itself.
+    if ("$Id" -eq $PID) { return Microsoft.PowerShell.Management\Get-Process -Id $PID }
+    foreach ($wanted in $(if ($Id) { $Id } else { $Name })) {
+        $found = $Machine::Processes() | Where-Object { if ($Id) { $_.Id -eq $wanted } else { $_.Name -like $wanted } }
+        if ($found) { $found }
+        elseif ($wanted -notmatch '[*?]') { Write-Error "Cannot find the process $wanted." -ErrorId "NoProcessFoundForGiven$($Id ? 'Id' : 'Name')" -Category ObjectNotFound }
+    }
+}
+
+function Stop-Process {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Id')]
+    param(
+        [Parameter(Position = 0, Mandatory, ParameterSetName = 'Id', ValueFromPipelineByPropertyName)] [int[]] $Id,
+        [Parameter(Mandatory, ParameterSetName = 'Name')] [string[]] $Name, [switch] $Force, [switch] $PassThru
+    )
+    process {
+        foreach ($process in Get-Process -Id $Id -Name $Name) {
+            if ($PSCmdlet.ShouldProcess($process.Name)) { $process.Kill(); if ($PassThru) { $process } }
+        }
+    }
+}
+
+function Restart-Computer {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $ComputerName = '.', [switch] $Force, [switch] $Wait, $For, $Timeout, $Delay, $Protocol, $Credential)
+    process { foreach ($computer in $ComputerName) { if ($PSCmdlet.ShouldProcess($computer)) { $Machine::Restart($computer, $Wait) } } }
+}
+
+function Stop-Computer {
+    # With -Force the node loses power. Start-ClusterNode switches it on again.
+    [CmdletBinding(SupportsShouldProcess)] param([Parameter(Position = 0)] [string[]] $ComputerName = '.', [switch] $Force, $Credential)
+    foreach ($computer in $ComputerName) { if ($PSCmdlet.ShouldProcess($computer)) { $Machine::Stop($computer, $Force) } }
+}
+
+function Test-Connection {
+    [CmdletBinding()] param([Parameter(Position = 0, Mandatory)] [Alias('TargetName')] [string[]] $ComputerName, [int] $Count, [switch] $Quiet)
+    foreach ($computer in $ComputerName) {
+        $answers = [bool] $Machine::Answering($computer)
+        if ($Quiet) { $answers }
+        elseif ($answers) { [pscustomobject]@{ Address = $computer; StatusCode = 0 } }
+        else { Write-Error "Testing connection to computer '$computer' failed." }
+    }
+}
+
+function Get-WindowsFeature {
+    [CmdletBinding()] param([Parameter(Position = 0)] [string[]] $Name = '*', $ComputerName)
+    foreach ($feature in 'Failover-Clustering', 'RSAT-Clustering-PowerShell') {
+        if ($Name | Where-Object { $feature -like $_ }) { [pscustomobject]@{ Name = $feature; Installed = $true; InstallState = 'Installed' } }
+    }
+}
+
+function whoami.exe {
+    if ($args -notcontains '/groups') { "$env:COMPUTERNAME\administrator" }
+    elseif ($Session::Is('not-elevated')) { 'Mandatory Label\Medium Mandatory Level  Label  S-1-16-8192' }
+    else { 'Mandatory Label\High Mandatory Level  Label  S-1-16-12288' }
+    $global:LASTEXITCODE = 0
+}
+
+function icacls.exe {
+    try { [Microsoft.FailoverClusters.PowerShell.Rights]::Icacls($args); $global:LASTEXITCODE = 0 }
+    catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 87 }
+}
+
+function wusa.exe {
+    # wusa.exe windows-kb5031989.msu, or wusa.exe /uninstall /kb:5031989. It asks for a restart, and does none.
+    $global:LASTEXITCODE = if ("$args" -match 'kb:?(\d+)') { $Machine::Update("KB$($Matches[1])", $args -notcontains '/uninstall'); 3010 } else { 87 }
+}

@@ -1,0 +1,107 @@
+//! How far a real cluster has come, by an export of it.
+
+use std::collections::BTreeSet;
+
+use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
+
+use super::Plan;
+use super::differences::{settings_of_both, tells};
+use super::step::holder_of;
+
+pub(crate) struct Difference {
+    pub(crate) setting: Setting,
+    pub(crate) expected: Value,
+    pub(crate) found: Value,
+}
+
+/// The number of steps that are done, or what differs from the nearest point of the plan.
+pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Difference>> {
+    let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
+        rehearsed.step.changes.iter().map(move |change| (done, &change.before))
+    });
+    // No export tells whether a service runs or a node was updated. The script reads that itself.
+    let planned: Vec<&Setting> = plan
+        .settings
+        .iter()
+        .filter(|setting| !matches!(setting, Setting::Service { .. } | Setting::Update(_)))
+        .collect();
+    let found: Vec<Value> = planned
+        .iter()
+        .map(|setting| match setting {
+            Setting::Property(_, property)
+                if !property.has_default()
+                    && !export.description().is_unknown(property.of, holder_of(setting).1, property.key) =>
+            {
+                export.read(setting)
+            }
+            Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
+            _ if export.knows(setting) => export.read(setting),
+            _ => Value::Unknown,
+        })
+        .collect();
+    let compared = points.chain([(plan.steps.len(), &plan.end)]).map(|(done, point)| {
+        let all = planned
+            .iter()
+            .zip(&found)
+            .filter(|(setting, _)| is_exported(export, setting))
+            .filter_map(|(setting, found)| difference(point, setting, found.clone()));
+        (done, point, all.collect::<Vec<_>>())
+    });
+    let (done, point, mut differences) =
+        compared.min_by_key(|(.., differences)| differences.len()).expect("a plan has an end");
+    differences.extend(drift(plan, point, export));
+    if differences.is_empty() { Ok(done) } else { Err(differences) }
+}
+
+/// An export has only the files that SSIS uses, so one that it lacks may be there all the same.
+fn is_exported(export: &LiveCluster, setting: &Setting) -> bool {
+    match setting {
+        Setting::Folder(..) => export.read(setting) != Value::None,
+        Setting::File(..) | Setting::Rights { .. } => tells(export, setting),
+        _ => true,
+    }
+}
+
+fn difference(point: &LiveCluster, setting: &Setting, found: Value) -> Option<Difference> {
+    let expected = point.read(setting);
+    (!expected.means(&found)).then(|| Difference { setting: setting.clone(), expected, found })
+}
+
+/// What else has changed since the rehearsal, as far as both estates tell.
+fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+    let planned: BTreeSet<String> = plan.settings.iter().map(Setting::identity).collect();
+    let touched: BTreeSet<String> = plan
+        .steps
+        .iter()
+        .flat_map(|one| &one.step.changes)
+        .filter_map(|change| change.role())
+        .map(str::to_lowercase)
+        .collect();
+    let counts = |setting: &Setting| {
+        let (kind, name) = holder_of(setting);
+        !planned.contains(&setting.identity())
+            && tells(point, setting)
+            && tells(export, setting)
+            && match setting {
+                Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
+                // What the plan adds has defaults of Windows, and roles move every day.
+                _ if [&plan.start, point, export]
+                    .iter()
+                    .any(|cluster| !cluster.description().has(kind, name)) =>
+                {
+                    false
+                }
+                Setting::Owner(role) => touched.contains(&role.to_lowercase()),
+                Setting::State(_) => point.resource(name).is_ok_and(|id| !point.estate().is_alternative(id)),
+                Setting::Service { .. }
+                | Setting::Folder(..)
+                | Setting::Other { kind: Kind::Estate, key: "share" | "directory", .. } => false,
+                _ => true,
+            }
+    };
+    settings_of_both(point, export)
+        .iter()
+        .filter(|setting| counts(setting))
+        .filter_map(|setting| difference(point, setting, export.read(setting)))
+        .collect()
+}

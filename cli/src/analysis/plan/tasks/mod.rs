@@ -1,0 +1,208 @@
+//! Differences become tasks. A task waits only for what must come first by its nature; `order` finds the rest by playing.
+
+mod cluster;
+mod machines;
+mod resources;
+
+use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
+use callboard_validator::words::names::folded;
+use callboard_validator::words::names::same_name;
+
+use super::differences::Differences;
+use super::step::{Tie, holder_of};
+
+pub(super) use machines::resources_of_service;
+
+/// What tasks bring about for the thing of some name. It is reached when all of them are done.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Milestone {
+    /// The new nodes have joined.
+    NodesAdded,
+    /// Nothing needs the nodes that leave.
+    NodesFree,
+    WitnessSet,
+    RoleCreated,
+    /// No more resources come to the role or leave it.
+    RoleRegrouped,
+    /// The role is on its last node.
+    RolePlaced,
+    RoleEmptied,
+    Created,
+    Stopped,
+    /// The resource has lost the dependencies that would take others along.
+    Detached,
+    /// The resource is in its last role.
+    Regrouped,
+    /// The resource may run on its old nodes and on its new ones.
+    OwnersWidened,
+    CheckpointRemoved,
+    Configured,
+    Started,
+    /// Nothing refers to a resource that goes.
+    Released,
+    Removed,
+    ServiceStopped,
+    ServiceConfigured,
+    FolderCreated,
+    FolderEmptied,
+    RegistryEdited,
+    /// One of several tasks that keep their sequence.
+    Turn,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Task {
+    pub(super) title: String,
+    pub(super) writes: Vec<(Setting, Value, Tie)>,
+    pub(super) gives: Vec<(Milestone, String)>,
+    pub(super) awaits: Vec<(Milestone, String)>,
+}
+
+impl Task {
+    fn new(title: String) -> Task {
+        Task { title, writes: Vec::new(), gives: Vec::new(), awaits: Vec::new() }
+    }
+
+    fn set(self, setting: Setting, to: Value) -> Task {
+        self.set_all(vec![(setting, to)], Tie::None)
+    }
+
+    fn set_all(mut self, writes: Vec<(Setting, Value)>, tie: Tie) -> Task {
+        self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, tie)));
+        self
+    }
+
+    fn gives(mut self, milestone: Milestone, name: &str) -> Task {
+        self.gives.push((milestone, folded(name)));
+        self
+    }
+
+    fn after(mut self, milestone: Milestone, name: &str) -> Task {
+        self.awaits.push((milestone, folded(name)));
+        self
+    }
+
+    fn gives_all(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.gives(milestone, name))
+    }
+
+    fn after_all(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.after(milestone, name))
+    }
+}
+
+/// In the order in which they are tried. What ends an outage comes first; the rest is as in Microsoft's procedure for SSIS:
+/// the resource, its checkpoint, folders and files, the registry.
+pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
+    let stopped = resources::to_stop(differences);
+    let mut tasks = [
+        resources::starts(differences, &stopped),
+        machines::service_starts(differences),
+        cluster::additions(differences),
+        resources::creations(differences),
+        cluster::settings(differences),
+        resources::settings(differences),
+        resources::checkpoints(differences, &stopped),
+        machines::contents(differences),
+        machines::services(differences),
+        machines::registries(differences),
+        resources::stops(differences, &stopped),
+        resources::regroupings(differences),
+        cluster::moves(differences),
+        resources::removals(differences),
+        cluster::removals(differences),
+    ]
+    .concat();
+    tasks.retain(|task| !task.writes.is_empty());
+// What is given up stays for as long as it can, and prolongs no outage.
+tasks.sort_by_key(|task| task.writes.last().is_some_and(|(setting, to, _)| differences.gives_up(setting, to)));
+    tasks
+}
+
+/// Node after node, those with the fewest resources first, so that most move once and to a node that is updated.
+pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
+    let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
+    let mut nodes = cluster.description().names(Kind::Node);
+    nodes.sort_by_key(|node| roles.clone().filter(|role| cluster.owner(&role.name) == Some(node)).map(|role| role.resources.len()).sum::<usize>());
+    let mut tasks = Vec::new();
+    for node in nodes {
+        let (state, was) = (Setting::Node(node.clone()), cluster.read(&Setting::Node(node.clone())));
+        if was == Value::DOWN {
+            continue;
+        }
+        tasks.push(Task::new(format!("Drain {node}")).set(state.clone(), Value::PAUSED));
+        tasks.push(
+            Task::new(format!("Update and restart {node}")).set(Setting::Update(node.clone()), Value::DONE),
+        );
+        tasks.push(Task::new(format!("Resume {node}")).set(state, was));
+    }
+    in_sequence(tasks)
+}
+
+fn in_sequence(tasks: Vec<Task>) -> Vec<Task> {
+    tasks
+        .into_iter()
+        .zip(1..)
+        .map(|(task, turn)| {
+            task.after(Milestone::Turn, &(turn - 1).to_string()).gives(Milestone::Turn, &turn.to_string())
+        })
+        .collect()
+}
+
+impl Differences<'_> {
+    /// What is wanted of one thing.
+    fn wanted_of(&self, kind: Kind, name: &str, fits: &dyn Fn(&Setting) -> bool) -> Vec<(Setting, Value)> {
+        let is_its = |setting| {
+            let (of, holder) = holder_of(setting);
+            of == kind && same_name(holder, name)
+        };
+        self.wanted.iter().filter(|(setting, _)| fits(setting) && is_its(setting)).cloned().collect()
+    }
+
+    /// What an undo would have to set again of a thing that goes, last first.
+    fn lost_with(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
+        let all = self.current.settings_of(kind, name).into_iter().rev();
+        all.filter(|setting| is_plain(setting) || matches!(setting, Setting::Owner(_)))
+            .map(|setting| (setting, Value::None))
+            .collect()
+    }
+
+fn gives_up(&self, setting: &Setting, to: &Value) -> bool {
+    match setting {
+        Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
+        Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) | Setting::File(..) | Setting::Folder(..) => *to == Value::None,
+        _ => false,
+    }
+}
+}
+
+/// A setting that is only stored.
+fn is_plain(setting: &Setting) -> bool {
+    matches!(
+        setting,
+        Setting::Property(..)
+            | Setting::PreferredOwners(_)
+            | Setting::PossibleOwners(_)
+            | Setting::Dependencies(_)
+    )
+}
+
+/// Settings of one thing as one task.
+fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
+    let label = |(setting, _): &(Setting, Value)| match setting {
+        Setting::Property(_, property) => property.name.to_owned(),
+        Setting::PreferredOwners(_) => "the preferred owners".to_owned(),
+        Setting::PossibleOwners(_) => "the possible owners".to_owned(),
+        _ => "the dependencies".to_owned(),
+    };
+    let name = if name.is_empty() { "the cluster" } else { name };
+    Task::new(match &writes[..] {
+        [one @ (Setting::Property(_, property), _)] if property.may_hold_password() => {
+            format!("Set {} of {name}", label(one))
+        }
+        [one] => format!("Set {} of {name} to {}", label(one), one.1),
+        [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
+        all => format!("Change {} settings of {name}", all.len()),
+    })
+    .set_all(writes, Tie::None)
+}

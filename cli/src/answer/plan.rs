@@ -1,0 +1,207 @@
+//! The answer of `plan`: may it be handed over, what does it interrupt, and is there a way back?
+
+use callboard_validator::change::{Kind, Setting};
+
+use super::unknown;
+use crate::analysis::plan::Plan;
+use crate::analysis::plan::step::{COMMAND_TIME, SERVICE_TIME, holder_of};
+use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
+use crate::output::plan::{PlanV1, StepV1};
+use crate::text::phrases::{agree, cut, duration, list, name};
+use crate::text::plural;
+
+/// More reasons or warnings than these are counted.
+const MOST_LINES: usize = 3;
+const MOST_STEPS: usize = 50;
+
+/// `next` is what to do with a plan whose gate is open.
+pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
+    let steps = plural(made.steps.len(), "step");
+    let mut answer = AnswerV1::new(match (made.gate.open, made.steps.len()) {
+        (false, _) => {
+            format!("Not ready: the gate is closed, for {}.", plural(made.gate.reasons().count(), "reason"))
+        }
+        (true, 0) => "Nothing to change: the cluster is as desired.".to_owned(),
+        (true, _) => format!("Ready: {steps}. {}. {}", cut(&made.title, 120), interruptions(plan, made)),
+    });
+    answer.sentences.extend(made.override_line());
+    answer.sentences.extend(first_of(made.gate.reasons().cloned().collect()));
+    if made.gate.open && !made.phases.is_empty() { answer.sentences.extend(made.other_orders.iter().take(1).cloned());
+    }
+    answer.sentences.extend(
+        numbers(made, |step| step.no_way_back.is_some())
+            .map(|steps| format!("There is no way back from {steps}.")),
+    );
+    answer.sentences.extend(
+        numbers(made, |step| {
+            plan.steps[step.id - 1]
+                .checks
+                .broken_promises
+                .iter()
+                .any(|promise| !made.gate.objections.concat().contains(promise))
+        })
+        .map(|steps| format!("After {steps} a promise is not kept for a while.")),
+    );
+    answer.sentences.extend(first_of(
+        made.warnings
+            .iter()
+            .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.line()))
+            .collect(),
+    ));
+    if !made.older_errors.is_empty() {
+        let codes: std::collections::BTreeSet<String> =
+            made.older_errors.iter().flat_map(|one| one.rule).map(str::to_owned).collect();
+        answer
+            .sentences
+            .push(format!("Older errors stay, and do not close the gate: {}.", list(codes, "and")));
+    }
+    if !made.gate.open {
+        let may_be_accepted = made.gate.unread.is_empty() && made.gate.obstacles.is_empty();
+        answer.to_do.push(format!(
+            "Correct the estates and plan again{}",
+            if may_be_accepted { ", or accept this: --override REASON" } else { "." }
+        ));
+    } else {
+        answer.to_do.extend((!made.steps.is_empty()).then(|| next.to_owned()));
+        answer.to_do.extend(first_of(made.not_included.clone()));
+    }
+    answer.table =
+        TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], made.steps.iter().map(row).collect(), MOST_STEPS);
+    answer.roles = roles(plan, made);
+    let lacks_facts = add_limits(&mut answer, plan);
+    let needs_person = !made.not_included.is_empty() || made.steps.iter().any(StepV1::needs_person);
+    answer.verdict = Some(match made.gate.open {
+        false if made.gate.unread.is_empty() => Verdict::No,
+        false => Verdict::Unknown,
+        true if lacks_facts => Verdict::Unknown,
+        true if needs_person || !made.gate.objections.is_empty() || !plan.gate.cautions.is_empty() => {
+            Verdict::YesIf
+        }
+        true => Verdict::Yes,
+    });
+    if made.gate.open && !made.steps.is_empty() {
+        answer.sentences.push(format!("Hash to approve: {}", made.hash));
+    }
+    let promises = if plan.gate.kept_promises > 0 {
+        format!(" {} kept.", plural(plan.gate.kept_promises, "promise"))
+    } else {
+        String::new()
+    };
+    answer.basis =
+        format!("Simulated: each step, its failures and its undo; your cluster was not touched.{promises}");
+    answer
+}
+
+fn first_of(mut lines: Vec<String>) -> Vec<String> {
+    if lines.len() > MOST_LINES {
+        let more = lines.split_off(MOST_LINES - 1).len();
+        lines.push(format!("... and {more} more (--show gate)."));
+    }
+    lines
+}
+
+fn numbers(made: &PlanV1, fits: impl Fn(&StepV1) -> bool) -> Option<String> {
+    let all: Vec<String> =
+        made.steps.iter().filter(|step| fits(step)).map(|step| step.id.to_string()).collect();
+    (!all.is_empty()).then(|| format!("{} {}", agree(all.len(), "step", "steps"), list(all, "and")))
+}
+
+fn interruptions(plan: &Plan, made: &PlanV1) -> String {
+    let shown: Vec<String> = made
+        .interruptions
+        .iter()
+        .take(MOST_LINES)
+        .map(|one| format!("{} is {}", name(&one.of), one.length()))
+        .collect();
+    match made.interruptions.len() - shown.len() {
+        _ if shown.is_empty() => "Nothing is interrupted.".to_owned(),
+        0 if plan.workloads.names().count() > shown.len() => {
+            format!("{}; all else stays online.", shown.join(", "))
+        }
+        0 => format!("{}.", shown.join(", ")),
+        more => format!("{}, and {more} more.", shown.join(", ")),
+    }
+}
+
+fn row(step: &StepV1) -> Vec<String> {
+    let interrupts = match &step.interrupts[..] {
+        [] => "-".to_owned(),
+        [_] => cut(&step.interruption, 40),
+        several => plural(several.len(), "resource"),
+    };
+    vec![format!("{} {}", step.id, cut(&step.title, 70)), step.who.to_owned(), interrupts, step.undo.clone()]
+}
+
+fn roles(plan: &Plan, made: &PlanV1) -> Vec<RoleV1> {
+    let mut roles: Vec<RoleV1> = Vec::new();
+    for one in &made.interruptions {
+        let Some(role) = [&plan.end, &plan.start]
+            .into_iter()
+            .map(|cluster| cluster.description().role_of(&one.of))
+            .find(|role| !role.is_empty())
+        else {
+            continue;
+        };
+        // The longest interruption comes first.
+        match roles.iter_mut().find(|known| known.role == role) {
+            Some(known) => known.resources.push(one.of.clone()),
+            None => roles.push(RoleV1 {
+                role: role.to_owned(),
+                resources: vec![one.of.clone()],
+                offline_ms: (!one.for_good).then_some(one.seconds * 1000),
+                needs_person: one.waits_for_person,
+                node: plan.end.owner(role).unwrap_or_default().to_owned(),
+            }),
+        }
+    }
+    roles
+}
+
+/// Tells whether something that is not known may decide.
+fn add_limits(answer: &mut AnswerV1, plan: &Plan) -> bool {
+    if plan.steps.is_empty() {
+        return false;
+    }
+    let (start, interrupted) = (&plan.start, plan.workloads.interruptions(&plan.start, &plan.end));
+    answer.assumed.push(format!(
+        "a command takes {}, and a service outside the cluster {} to start or stop",
+        duration(COMMAND_TIME),
+        duration(SERVICE_TIME)
+    ));
+    let untimed = interrupted.keys().filter(|one| {
+        plan.end.resource(one).is_ok_and(|id| plan.end.estate().resources[id].times_are_assumed)
+    });
+    answer.assumed.extend(untimed.map(|one| format!("how long {} takes to start and stop", name(one))));
+    answer.assumed.extend(
+        plan.settings
+            .iter()
+            .filter(|setting| match setting {
+                Setting::Property(of, property) => {
+                    start.description().has(property.of, of)
+                        && start.description().get(property.of, of)[property.key].is_null()
+                }
+                Setting::Folder(volume, _) | Setting::File(volume, _) => {
+                    !start.description().lists_files(volume)
+                }
+                _ => false,
+            })
+            .map(|setting| {
+                format!(
+                    "{setting} is {}; the script checks that before its first change",
+                    start.read(setting)
+                )
+            }),
+    );
+    answer.unknown.extend(plan.gate.open_promises.iter().map(|promise| format!("whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired estate")));
+    let changed = plan.steps.iter().flat_map(|one| &one.step.changes).filter_map(|change| change.role());
+    let roles: Vec<_> = changed
+        .chain(interrupted.keys().map(|one| start.description().role_of(one)))
+        .filter_map(|role| start.role(role).ok())
+        .collect();
+    let touches_votes = plan.settings.iter().any(|setting| {
+        matches!(setting, Setting::Node(_) | Setting::Witness | Setting::Property(..))
+            && holder_of(setting).0 < Kind::Role
+    });
+    unknown::add_of_change(answer, start.estate(), &roles, touches_votes)
+        || !plan.gate.open_promises.is_empty()
+}

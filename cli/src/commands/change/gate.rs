@@ -1,0 +1,47 @@
+//! `gate`.
+
+use std::path::PathBuf;
+
+use super::Stored;
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::io::Io;
+use crate::text::{printable, printable_lines};
+
+/// Tell a pipeline whether an approved plan may run
+///
+/// The exit code is 0 for go. Anything else is 2, with the reason on standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Args {
+    /// The file that `callboard plan` wrote
+    plan: PathBuf,
+    /// The hash that a person approved, as `plan` and its check list print it
+    #[arg(long, value_name = "HASH")]
+    approved: String,
+    /// A fresh export of the cluster. It may fit any point of the plan
+    #[arg(long, value_name = "EXPORT")]
+    current: PathBuf,
+}
+
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let stored = Stored::read(&args.plan, io)?;
+    // The right hash is not told: it has to come from the person who approves.
+    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.made.hash) {
+        true => stored.may_run(Some(&args.current), io)?.map_err(|refusal| refusal.message),
+        false => Err("The approved hash is not that of this plan. Ask a person to review it.".to_owned()),
+    };
+    match verdict {
+        Ok(done) => {
+            for line in
+                [format!("Go. {}", stored.progress(done))].into_iter().chain(stored.made.override_line())
+            {
+                writeln!(io.out, "{}", printable(&line))?;
+            }
+            Ok(Exit::Ok)
+        }
+        Err(why) => {
+            writeln!(io.err, "No go. {}", printable_lines(&why))?;
+            Ok(Exit::CouldNot)
+        }
+    }
+}

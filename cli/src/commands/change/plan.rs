@@ -1,0 +1,165 @@
+//! `plan`.
+
+use std::path::PathBuf;
+
+use callboard_validator::source::text::decode;
+use clap::ValueEnum;
+use jiff::Timestamp;
+
+use crate::analysis::plan::other_cluster;
+use crate::commands::described;
+use crate::commands::options::files::reserve;
+use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::disk::name_of;
+use crate::disk::write::{self, NewContent};
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::export::checklist::checklist;
+use crate::io::Io;
+use crate::output::answer::Answered;
+use crate::output::plan::PlanV1;
+use crate::output::plan::origin::{EstateV1, OriginV1};
+use crate::output::write_json;
+use crate::progress::Progress;
+use crate::text::phrases::argument;
+use crate::text::printable;
+use crate::{answer, inputs, render};
+
+/// Find and rehearse the steps from one estate to another
+///
+/// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for `apply` and
+/// `gate`. The exit code is 1 if the gate is closed.
+#[derive(Debug, clap::Args)]
+#[command(mut_arg("show", sections(render::plan::SECTIONS)))]
+#[command(after_help = "Examples:
+  callboard plan shipped:k2-before shipped:k2 -o plan.json
+  callboard plan shipped:k2d --change patch")]
+pub(crate) struct Args {
+    /// The cluster as it is: an estate, or its exports
+    current: PathBuf,
+    /// The cluster as it should be
+    #[arg(required_unless_present = "change", conflicts_with = "change")]
+    desired: Option<PathBuf>,
+    /// A change that two estates cannot describe
+    #[arg(long, value_enum)]
+    change: Option<NamedChange>,
+    /// With patch: the update that each node gets, such as KB5031989
+    #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = update)]
+    update: Option<String>,
+    /// With patch and no --update: a node is done if it was restarted after this time, such as 2026-03-14T20:00Z [default: the present]
+    #[arg(long, value_name = "TIME", conflicts_with_all = ["desired", "update"])]
+    since: Option<Timestamp>,
+    /// Open the gate although the rehearsal objects. The reason appears in every output
+    #[arg(long = "override", value_name = "REASON", value_parser = reason)]
+    overridden: Option<String>,
+    /// Output format [default: text; for -o NAME.json, the plan in the file and text on the screen]
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+    #[command(flatten)]
+    view: View,
+    #[arg(from_global)]
+    output: Option<PathBuf>,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum NamedChange {
+    /// Drain, update, restart and resume the nodes, one after the other
+    Patch,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Format {
+    Text,
+    Json,
+    Brief,
+    Checklist,
+}
+
+fn update(written: &str) -> Result<String, &'static str> {
+    written
+        .trim()
+        .trim_start_matches(['K', 'k', 'B', 'b'])
+        .trim()
+        .parse::<u32>()
+        .map(|number| format!("KB{number}"))
+        .map_err(|_| "name an update such as KB5031989")
+}
+
+fn reason(written: &str) -> Result<String, &'static str> {
+    if written.contains(char::is_alphanumeric) { Ok(written.trim().to_owned()) } else { Err("say why") }
+}
+
+impl Args {
+    /// The file that gets the plan while the answer goes to the screen.
+    pub(crate) fn plan_file(&self) -> Option<&PathBuf> {
+        self.output
+            .as_ref()
+            .filter(|path| self.format.is_none() && inputs::ends_with(&name_of(path), &["json"]))
+    }
+}
+
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    io.keep_input();
+    let file = args.plan_file().map(|path| reserve(path, io)).transpose()?;
+    if let Some(NewContent { path, replaces: Some(bytes), .. }) = &file
+        && !bytes.is_empty()
+        && !decode(bytes.clone()).is_ok_and(|old| old.text.contains("\"plan/1\""))
+    {
+        return Err(Error::Unwritable {
+            name: name_of(path),
+            why: "it is not a plan, and may be an export: name another file".to_owned(),
+        });
+    }
+    let current = described(&args.current, io)?;
+    let desired = args.desired.as_ref().map(|path| described(path, io)).transpose()?;
+    if let Some((one, other)) = desired.as_ref().and_then(|desired| other_cluster(&current, desired)) {
+        writeln!(
+            io.err,
+            "callboard: {}",
+            printable(&format!("the estates describe two clusters, {one} and {other}; a plan changes one"))
+        )?;
+        return Ok(Exit::Stale);
+    }
+    let origin = OriginV1 {
+        current: EstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
+        since: (desired.is_none() && args.update.is_none())
+            .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
+        desired: desired.map(|desired| EstateV1::of(&desired.reduced_for(&current))),
+        update: args.update.clone(),
+        overridden: args.overridden.clone(),
+    };
+    let progress = Progress::start("rehearsing", io);
+    let plan = origin.plan()?;
+    let made = PlanV1::of(&plan, origin);
+    drop(progress);
+    let next = match args.plan_file() {
+        Some(path) => format!(
+            "Write the script and the check list: callboard apply {} --backend script",
+            argument(&name_of(path))
+        ),
+        None => {
+            "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
+        }
+    };
+    let answer = answer::plan::of(&plan, &made, &next);
+    let show = |format, io: &mut Io<'_>| {
+        args.view.write(
+            format,
+            &answer,
+            || &made,
+            (render::plan::SECTIONS, &|name, out| render::plan::section(&made, &answer, name, out)),
+            io,
+        )
+    };
+    match args.format.unwrap_or(Format::Text) {
+        Format::Text => show(AnswerFormat::Text, io)?,
+        Format::Json => show(AnswerFormat::Json, io)?,
+        Format::Brief => show(AnswerFormat::Brief, io)?,
+        Format::Checklist => io.out.write_all(checklist(&made).as_bytes())?,
+    }
+    if let Some(mut file) = file {
+        write_json(&Answered { answer: Some(&answer), result: &made }, &mut file.bytes)?;
+        write::write(&[file])?;
+    }
+    Ok(if made.gate.open { Exit::Ok } else { Exit::Failed })
+}

@@ -1,0 +1,108 @@
+//! Starts the change script, and believes only the `apply/1` that it prints.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use crate::disk::name_of;
+use crate::error::Error;
+use crate::io::Io;
+use crate::output::apply::ApplyV1;
+use crate::output::plan::PlanV1;
+use crate::text::phrases::cut;
+use crate::text::printable;
+
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "With --backend powershell")]
+pub(super) struct Switches {
+    /// Show every change, and make none
+    #[arg(long)]
+    what_if: bool,
+    /// Do only the next step
+    #[arg(long)]
+    step: bool,
+    /// Go back
+    #[arg(long)]
+    undo: bool,
+    /// You have done the step that the script asked for and cannot check
+    #[arg(long)]
+    done: bool,
+    /// Do not ask first
+    #[arg(long, short)]
+    yes: bool,
+    /// The PowerShell to start
+    #[arg(long, value_name = "PROGRAM", default_value = "powershell.exe")]
+    powershell: PathBuf,
+}
+
+impl Switches {
+    pub(super) fn of_script(&self) -> impl Iterator<Item = &'static str> {
+        [(self.what_if, "-WhatIf"), (self.step, "-Step"), (self.undo, "-Undo"), (self.done, "-Done")]
+            .into_iter()
+            .filter(|(is_set, _)| *is_set)
+            .map(|(_, switch)| switch)
+    }
+}
+
+pub(super) fn run(
+    script: &Path,
+    plan: &PlanV1,
+    switches: &Switches,
+    io: &mut Io<'_>,
+) -> Result<ApplyV1, Error> {
+    if !switches.yes && !switches.what_if {
+        ask(plan, switches, io)?;
+    }
+    let output = Command::new(&switches.powershell)
+        .args(["-NoProfile", "-NonInteractive", "-File"])
+        .arg(std::path::absolute(script)?)
+        .arg("-Json")
+        .args(switches.of_script())
+        .stdin(Stdio::null())
+        .output()
+        .map_err(|why| Error::Refused {
+            why: format!(
+                "`{}` does not start ({why}); nothing was changed. Run `{}` on a node of the cluster",
+                name_of(&switches.powershell),
+                name_of(script)
+            ),
+        })?;
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let result = printed
+        .lines()
+        .rev()
+        .find_map(|line| serde_json::from_str::<ApplyV1>(line).ok())
+        .or_else(|| serde_json::from_str(&printed).ok());
+    Ok(result.filter(|result| result.schema == "apply/1" && result.plan == plan.hash).unwrap_or_else(|| {
+        let lines = [
+            format!(
+                "PowerShell ended ({}) without a result for this plan, so it is unknown what was changed.",
+                output.status
+            ),
+            "Run the same command with --what-if: it shows how far the plan has come.".to_owned(),
+            cut(String::from_utf8_lossy(&output.stderr).trim(), 1_000),
+        ];
+        let mut unknown = ApplyV1::untouched(plan, 0, 1, &lines);
+        unknown.changed = !switches.what_if;
+        unknown
+    }))
+}
+
+fn ask(plan: &PlanV1, switches: &Switches, io: &mut Io<'_>) -> Result<(), Error> {
+    let refused = |why: &str| Error::Refused { why: format!("nothing was changed: {why}") };
+    let person = io
+        .asked
+        .as_mut()
+        .ok_or_else(|| refused("nobody is here to agree; add --yes, or preview with --what-if"))?;
+    for line in [plan.title.clone()].into_iter().chain(plan.interruption_lines()).chain(plan.override_line())
+    {
+        writeln!(io.err, "{}", printable(&line))?;
+    }
+    write!(
+        io.err,
+        "{} on the real cluster? Type yes: ",
+        if switches.undo { "Undo this" } else { "Do this" }
+    )?;
+    let mut answer = String::new();
+    person.read_line(&mut answer)?;
+    if answer.trim().eq_ignore_ascii_case("yes") { Ok(()) } else { Err(refused("the answer was not yes")) }
+}

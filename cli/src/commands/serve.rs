@@ -1,0 +1,95 @@
+//! `serve`.
+
+use std::io::{BufRead, Read};
+use std::path::PathBuf;
+
+use callboard_validator::change::{ESTATE_FILE, LiveCluster};
+
+use super::{described, write_folder};
+use crate::disk::name_of;
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::io::Io;
+use crate::output::write_json_line;
+use crate::server::{Server, module};
+use crate::text::phrases::argument;
+use crate::text::printable;
+
+/// Far above any configuration file that a script writes.
+const LONGEST_REQUEST: u64 = 16 << 20;
+
+/// Be a simulated cluster for PowerShell scripts
+///
+/// The module FailoverClusters that `--module` writes starts this command by itself. They talk in lines of JSON on standard
+/// input and output; no port is opened.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example, in PowerShell 7 on Linux or macOS:
+  callboard serve --module modules
+  $env:CALLBOARD_CLUSTER = 'shipped:k2'; Import-Module ./modules/FailoverClusters
+  Move-ClusterGroup SQLG")]
+pub(crate) struct Args {
+    /// An estate, or the exports of a cluster (for the module: CALLBOARD_CLUSTER)
+    #[arg(required_unless_present = "module")]
+    estate: Option<PathBuf>,
+    /// Write the PowerShell modules into this folder, and end
+    #[arg(long, value_name = "FOLDER", conflicts_with = "estate")]
+    module: Option<PathBuf>,
+    /// Keep what happens in this file, so that other PowerShell processes see the same cluster (CALLBOARD_STATE)
+    #[arg(long, value_name = "FILE")]
+    state: Option<PathBuf>,
+    /// An estate whose further nodes and disks can be added (CALLBOARD_SPARE)
+    #[arg(long, value_name = "ESTATE")]
+    spare: Option<PathBuf>,
+    /// Write the cluster of --state as an estate into this folder, and end
+    #[arg(long, value_name = "FOLDER", requires = "state")]
+    export: Option<PathBuf>,
+}
+
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    if let Some(folder) = &args.module {
+        write_folder(folder, module::files(), module::replaces, io)?;
+        let path = argument(&name_of(&std::path::absolute(folder.join("FailoverClusters"))?));
+        writeln!(
+            io.out,
+            "Wrote the modules. In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module {}",
+            printable(&path)
+        )?;
+    }
+    let Some(estate) = &args.estate else { return Ok(Exit::Ok) };
+    let spare = args.spare.as_ref().map(|path| described(path, io)).transpose()?.unwrap_or_default();
+    if let Some(state) = args.state.as_ref().filter(|state| args.export.is_some() && !state.exists()) {
+        return Err(Error::Unreadable { name: name_of(state), why: "there is no such file".to_owned() });
+    }
+    let mut server = Server::new(LiveCluster::new(described(estate, io)?, spare)?, args.state.as_deref())?;
+    if let Some(folder) = &args.export {
+        write_folder(
+            folder,
+            server.cluster().snapshot().files().0.into_iter().collect(),
+            |_, _| Err("an export never replaces an estate: name an empty folder"),
+            io,
+        )?;
+        writeln!(io.out, "Wrote {}.", printable(&name_of(&folder.join(ESTATE_FILE))))?;
+        return Ok(Exit::Ok);
+    }
+    if io.asked.is_some() {
+        writeln!(
+            io.err,
+            "callboard: waiting for requests of the PowerShell module; `callboard serve --help` shows how to load it"
+        )?;
+    }
+    let mut input = std::io::stdin().lock();
+    loop {
+        let mut line = Vec::new();
+        match input.by_ref().take(LONGEST_REQUEST).read_until(b'\n', &mut line)? as u64 {
+            0 => return Ok(Exit::Ok),
+            LONGEST_REQUEST => {
+                return Err(Error::Refused {
+                    why: format!("a request is longer than {} MiB", LONGEST_REQUEST >> 20),
+                });
+            }
+            _ => {
+                write_json_line(&server.answer(&serde_json::from_slice(&line).unwrap_or_default())?, io.out)?
+            }
+        }
+    }
+}

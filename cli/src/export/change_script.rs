@@ -1,0 +1,150 @@
+//! `apply.ps1`, which is the runner with one plan in it, and the Ansible task that starts it.
+
+use crate::output::plan::{ChangeV1, FactV1, PlanV1, StepV1};
+use crate::text::powershell::{comment, literal};
+
+const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");
+const SETTINGS: &str = include_str!("../../powershell/apply/settings.ps1");
+const ANSIBLE: &str = include_str!("../../powershell/apply/ansible.yml");
+
+pub(crate) fn script(plan: &PlanV1) -> String {
+    let mut lines = header(plan);
+    for line in RUNNER.lines() {
+        match line {
+            "#PLAN#" => lines.extend(data(plan)),
+            "#SETTINGS#" => lines.push(SETTINGS.to_owned()),
+            _ => lines.push(line.to_owned()),
+        }
+    }
+    // Notepad of Windows Server 2016 needs these line ends.
+    lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
+}
+
+pub(crate) fn ansible(plan: &PlanV1) -> String {
+    let comments =
+        [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.override_line());
+    comments.map(|line| format!("# {}\n", comment(&line))).chain([ANSIBLE.to_owned()]).collect()
+}
+
+fn header(plan: &PlanV1) -> Vec<String> {
+    let mut lines = vec![
+        "<#".to_owned(),
+        ".SYNOPSIS".to_owned(),
+        comment(&plan.title),
+        String::new(),
+        ".DESCRIPTION".to_owned(),
+    ];
+    let mut section = |heading: &str, texts: Vec<String>| {
+        if !texts.is_empty() {
+            lines.push(heading.to_owned());
+        }
+        lines.extend(texts.iter().map(|text| format!("  {}", comment(text))));
+    };
+    section(
+        "OVERRIDE",
+        plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned()).collect(),
+    );
+    section("WHAT CHANGES", plan.steps.iter().map(|step| format!("{}. {}", step.id, step.title)).collect());
+    section("WHAT IS INTERRUPTED", plan.interruption_lines());
+    section(
+        "HOW TO RUN IT",
+        [
+            "On a node of the cluster, in Windows PowerShell, as administrator:",
+            r"  .\apply.ps1 -WhatIf    shows every change and makes none. Start with this.",
+            r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
+            r"  .\apply.ps1 -Undo      takes everything back, from any point.",
+            "If a step fails, the script stops and says where the cluster stands. Run it again to go on.",
+        ]
+        .map(str::to_owned)
+        .into(),
+    );
+    section(
+        "NO WAY BACK",
+        plan.steps
+            .iter()
+            .filter_map(|step| Some(format!("Step {}: {}.", step.id, step.no_way_back.as_ref()?)))
+            .collect(),
+    );
+    section("NOT INCLUDED", plan.not_included.clone());
+    section("WARNINGS", plan.warnings.iter().map(|warning| warning.line()).collect());
+    lines.extend(["#>", "", "#Requires -Version 4.0"].map(str::to_owned));
+    lines
+}
+
+fn data(plan: &PlanV1) -> Vec<String> {
+    let mut lines = vec!["$Plan = @{".to_owned()];
+    let texts = [
+        ("Id", &plan.hash),
+        ("Title", &plan.title),
+        ("Cluster", &plan.lineage.cluster),
+        ("ClusterId", &plan.lineage.id),
+        ("Now", &plan.now),
+    ];
+    lines.extend(
+        texts
+            .into_iter()
+            .chain(plan.gate.overridden.iter().map(|reason| ("Override", reason)))
+            .map(|(key, text)| format!("    {key:9} = {}", literal(text))),
+    );
+    lines.push(format!(
+        "    NotOn     = @({})",
+        plan.not_on.iter().map(|node| literal(node)).collect::<Vec<_>>().join(", ")
+    ));
+    for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)] {
+        lines.push(format!("    {key:9} = @("));
+        lines.extend(facts.iter().map(fact));
+        lines.push("    )".to_owned());
+    }
+    lines.push("}\n\n$Steps = @(".to_owned());
+    lines.extend(plan.steps.iter().flat_map(step));
+    lines.push(")".to_owned());
+    lines
+}
+
+fn fact(fact: &FactV1) -> String {
+    format!(
+        "        @{{ What = {}; Is = {}; Read = {{ {} }}{} }}",
+        literal(&fact.what),
+        literal(&fact.is),
+        fact.read,
+        if fact.only_at_start { "; OnlyAtStart = $true" } else { "" }
+    )
+}
+
+fn step(step: &StepV1) -> Vec<String> {
+    let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
+    let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
+    lines.extend(
+        texts
+            .into_iter()
+            .chain(step.no_way_back.as_deref().map(|why| ("NoWayBack", why)))
+            .map(|(key, text)| format!("        {key} = {}", literal(text))),
+    );
+    lines.push("        Changes = @(".to_owned());
+    lines.extend(step.changes.iter().map(change));
+    lines.push("        )\n    }".to_owned());
+    lines
+}
+
+fn change(change: &ChangeV1) -> String {
+    let values = [("From", &change.from), ("To", &change.to)]
+        .into_iter()
+        .filter_map(|(key, text)| Some(format!("{key} = {}", literal(text.as_ref()?))));
+    let mut lines = vec![format!("What = {}", literal(&change.what)), values.collect::<Vec<_>>().join("; ")];
+    let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
+    lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
+    let also: Vec<String> = change
+        .also
+        .iter()
+        .map(|one| {
+            format!(
+                "@{{ What = {}; From = {}; To = {} }}",
+                literal(&one.what),
+                literal(&one.from),
+                literal(&one.to)
+            )
+        })
+        .collect();
+    lines.extend((!also.is_empty()).then(|| format!("Also = {}", also.join(",\n                       "))));
+    format!("            @{{  {}\n            }}", lines.join("\n                "))
+}

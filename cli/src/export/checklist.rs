@@ -1,0 +1,155 @@
+//! `checklist.md`: the steps of a plan for people, each with its menu path and its command.
+
+use crate::output::plan::{ByHandV1, ChangeV1, PlanV1, StepV1};
+use crate::text::printable;
+
+/// The words of Microsoft's page for its steps. It describes Cluster Administrator; today's program is Failover Cluster Manager.
+const DOCUMENTED: [(&str, &str); 6] = [
+    (
+        "B1",
+        "in **Cluster Administrator**, **Groups**, the role, then **File**, **New**, **Resource**. In **New Resource** type the name, choose Generic Service as \
+**Service Type**, leave **Group** as it is, **Next**. Choose the **Possible Owners**. In **Dependencies** pick from **Available resources**, **Add**. \
+In **Generic Service Parameters** type the name of the service.",
+    ),
+    ("B9", "**Registry Replication**, **Add**, type the key as **Registry Key**, **OK**, **Finish**."),
+    ("C1", "copy MsDtsSrvr.ini.xml to the shared disk, and set its ServerName and StorePath."),
+    ("C2", "create the package folder on the shared disk, and grant List Folders and Write."),
+    ("C5", "set the registry value to the full path of the shared file."),
+    ("D1", "right-click the resource, **Bring Online**."),
+];
+
+/// Text that no viewer takes for a link, a tag or emphasis.
+fn plain(text: &str) -> String {
+    let (text, mut plain) = (printable(text), String::new());
+    for (at, character) in text.char_indices() {
+        let escapes_next = character == '\\' && !text[at + 1..].starts_with(char::is_alphanumeric);
+        if escapes_next || "`*_[]<#|&~".contains(character) {
+            plain.push('\\');
+        }
+        plain.push(character);
+    }
+    plain
+}
+
+fn bullets(mark: &str, texts: Vec<String>) -> String {
+    texts.into_iter().map(|text| format!("- {mark}{}", plain(&text))).collect::<Vec<_>>().join("\n")
+}
+
+pub(crate) fn checklist(plan: &PlanV1) -> String {
+    let cluster = if plan.lineage.cluster.is_empty() {
+        String::new()
+    } else {
+        format!("Cluster {}. ", plain(&plan.lineage.cluster))
+    };
+    let mut blocks = vec![format!("# {}", plain(&plan.title))];
+    let mut section = |heading: &str, body: String| {
+        if !body.is_empty() {
+            blocks.extend([format!("## {heading}"), body]);
+        }
+    };
+    if !plan.gate.open {
+        section(
+            "The gate is closed: do not make this change",
+            bullets("", plan.gate.reasons().cloned().collect()),
+        );
+        return blocks.join("\n\n") + "\n";
+    }
+    section(
+        "Approval",
+        format!(
+            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.",
+            plan.hash
+        ),
+    );
+    section(
+        "Override",
+        bullets("", plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned()).collect()),
+    );
+    section("What is interrupted, if the script does it", bullets("", plan.interruption_lines()));
+    section(
+        "Warnings",
+        bullets(
+            "",
+            plan.warnings
+                .iter()
+                .map(|one| one.line())
+                .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
+                .collect(),
+        ),
+    );
+    section(
+        "The order",
+        bullets(
+            "",
+            plan.phases
+                .iter()
+                .map(|phase| format!("{}: {}.", phase.name, phase.state))
+                .chain(plan.other_orders.iter().cloned())
+                .collect(),
+        ),
+    );
+    let place =
+        "You are logged on to a node, and Windows PowerShell (not PowerShell 7) runs as administrator."
+            .to_owned();
+    section(
+        "Before you start",
+        bullets(
+            "[ ] ",
+            [place]
+                .into_iter()
+                .chain(plan.needs.iter().map(|fact| format!("{} is {}.", fact.what, fact.is)))
+                .collect(),
+        ),
+    );
+    section("Steps", plan.steps.iter().flat_map(step).collect::<Vec<_>>().join("\n\n"));
+    section(
+        "Is it right?",
+        bullets("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
+    );
+    section("Not included", bullets("[ ] ", plan.not_included.clone()));
+    section("The way back", plan.steps.iter().rev().flat_map(undo).collect::<Vec<_>>().join("\n\n"));
+    blocks.join("\n\n") + "\n"
+}
+
+fn step(step: &StepV1) -> Vec<String> {
+    let mut blocks = vec![
+        format!("### {}. {}", step.id, plain(&step.title)),
+        bullets(
+            "[ ] ",
+            step.changes.iter().filter(|change| change.to.is_some()).map(ChangeV1::line).collect(),
+        ),
+    ];
+    let on_the_page = DOCUMENTED.iter().filter(|(number, _)| step.documented.contains(number));
+    blocks.extend(
+        on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
+    );
+    blocks.extend(by_hand(&step.changes.iter().flat_map(|change| &change.by_hand).collect::<Vec<_>>()));
+    let notes = [format!("Afterwards: {}", step.now), format!("Usual cause of a failure: {}", step.risk)];
+    blocks.push(bullets(
+        "",
+        notes
+            .into_iter()
+            .chain(step.failures.iter().cloned())
+            .chain(step.no_way_back.iter().map(|why| format!("There is no way back: {why}.")))
+            .collect(),
+    ));
+    blocks
+}
+
+fn undo(step: &StepV1) -> Vec<String> {
+    let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
+    [
+        vec![format!("### Undo step {}: {}", step.id, plain(&step.undo))],
+        by_hand(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
+    ]
+    .concat()
+}
+
+fn by_hand(ways: &[&ByHandV1]) -> Vec<String> {
+    let mut words: Vec<String> =
+        ways.iter().flat_map(|way| way.task.iter().chain(&way.menu)).map(|text| plain(text)).collect();
+    words.dedup();
+    let commands: Vec<&str> = ways.iter().filter_map(|way| way.command.as_deref()).collect();
+    words.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));
+    words
+}

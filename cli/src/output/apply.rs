@@ -1,0 +1,74 @@
+//! `apply/1`: what came of a run of the change script.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::plan::{LineageV1, PlanV1};
+
+/// What came of a run of the change script.
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ApplyV1 {
+    /// `apply/1`.
+    pub(crate) schema: String,
+    /// The hash of the plan.
+    pub(crate) plan: String,
+    lineage: LineageV1,
+    /// 0 done; 1 failed; 2 wrong place; 3 another cluster or a stale plan; 3010 a person's turn.
+    pub(crate) exit: u32,
+    pub(crate) message: String,
+    /// In a preview: whether it would change something.
+    pub(crate) changed: bool,
+    restart_required: bool,
+    /// Why somebody accepts the objections of the gate.
+    #[serde(rename = "override")]
+    overridden: Option<String>,
+    pub(crate) differences: Vec<DifferenceV1>,
+    pub(crate) steps: Vec<AppliedStepV1>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub(crate) struct DifferenceV1 {
+    pub(crate) setting: String,
+    pub(crate) expected: String,
+    pub(crate) found: String,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub(crate) struct AppliedStepV1 {
+    id: usize,
+    /// `done`, `already`, `undone`, `failed`, `waiting` or `not-reached`.
+    pub(crate) outcome: String,
+    before: Vec<String>,
+    pub(crate) after: Vec<String>,
+    seconds: u64,
+    predicted_seconds: u64,
+}
+
+impl ApplyV1 {
+    /// For a plan of which so many steps were done before, and none by this run.
+    pub(crate) fn untouched(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
+        ApplyV1 {
+            schema: "apply/1".to_owned(),
+            plan: plan.hash.clone(),
+            lineage: LineageV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },
+            exit,
+            message: lines.iter().cloned().chain(plan.override_line()).collect::<Vec<_>>().join("\n"),
+            changed: false,
+            restart_required: false,
+            overridden: plan.gate.overridden.clone(),
+            differences: Vec::new(),
+            steps: plan
+                .steps
+                .iter()
+                .map(|step| AppliedStepV1 {
+                    id: step.id,
+                    outcome: if step.id <= done { "already" } else { "not-reached" }.to_owned(),
+                    before: Vec::new(),
+                    after: Vec::new(),
+                    seconds: 0,
+                    predicted_seconds: step.seconds,
+                })
+                .collect(),
+        }
+    }
+}

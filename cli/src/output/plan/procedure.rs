@@ -1,0 +1,124 @@
+//! Where the steps of Microsoft's procedure for SSIS are in a plan. `docs/coverage.md` has their numbers.
+
+use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
+use callboard_validator::words::names::same_name;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::steps::StepV1;
+use crate::analysis::plan::Plan;
+use crate::analysis::plan::order::LostEdit;
+use crate::analysis::plan::step::Change;
+use crate::text::phrases::{agree, list};
+
+const PHASES: [(&str, &[&str]); 4] = [
+    ("Install Integration Services on each node", &["A1", "A2", "A3"]),
+    ("Configure the cluster resource", &["B1", "B2", "B3", "B4", "B5", "B6", "B7", "B8", "B9", "B10"]),
+    ("Configure the service and the package store", &["C1", "C2", "C3", "C4", "C5"]),
+    ("Bring the service online", &["D1"]),
+];
+
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct PhaseV1 {
+    pub(crate) name: &'static str,
+    documented: &'static [&'static str],
+    /// Its steps, `done before`, or `missing`.
+    pub(crate) state: String,
+}
+
+pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
+    cluster.resource(resource).is_ok_and(|id| cluster.estate().intended(id).is_some())
+}
+
+/// The resource that the plan makes of SSIS.
+pub(super) fn new_ssis(plan: &Plan) -> Option<&str> {
+    super::changes(plan).find_map(|change| match &change.setting {
+        Setting::Resource(name) if change.from == Value::None && is_ssis(&plan.end, name) => {
+            Some(name.as_str())
+        }
+        _ => None,
+    })
+}
+
+fn documented(change: &Change, ssis: &str) -> &'static [&'static str] {
+    let of_ssis =
+        |node, service| change.after.service(node, service).is_ok_and(|id| change.after.estate().is_ssis(id));
+    let in_its_role = || change.role() == Some(change.after.description().role_of(ssis));
+    match &change.setting {
+        _ if change.to == Value::None || change.to == Value::OFFLINE => &[],
+        Setting::StartType { node, service } if change.from == Value::None && of_ssis(node, service) => {
+            &["A3"]
+        }
+        Setting::Resource(name) if same_name(name, ssis) => &PHASES[1].1[..8],
+        Setting::Checkpoint { resource, .. } if same_name(resource, ssis) => &["B9", "B10"],
+        Setting::Folder(Volume::Disk(_), _) if in_its_role() => &["C2"],
+        Setting::File(Volume::Disk(_), _) if in_its_role() => &["C1", "C3", "C4"],
+        Setting::RegistryValue { key, name, .. }
+            if [key, name].iter().any(|text| text.to_lowercase().ends_with("serviceconfigfile")) =>
+        {
+            &["C5"]
+        }
+        Setting::State(name) if same_name(name, ssis) => &["D1"],
+        _ => &[],
+    }
+}
+
+/// Marks the steps, too.
+pub(super) fn phases(plan: &Plan, steps: &mut [StepV1]) -> Vec<PhaseV1> {
+    let Some(ssis) = new_ssis(plan) else { return Vec::new() };
+    for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
+        step.documented = rehearsed
+            .step
+            .changes
+            .iter()
+            .rev()
+            .map(|change| documented(change, ssis))
+            .find(|found| !found.is_empty())
+            .unwrap_or_default()
+            .to_vec();
+        step.phase = PHASES
+            .iter()
+            .find(|(_, all)| step.documented.iter().any(|one| all.contains(one)))
+            .map(|(name, _)| *name);
+    }
+    let (estate, world) = (plan.end.estate(), plan.end.simulation().world());
+    let holds = plan.end.resource(ssis).map_or([false; 4], |id| {
+        [
+            estate.resources[id].possible_owners.iter().all(|node| estate.service_of(id, node).is_some()),
+            true,
+            callboard_sim::ssis::effective(estate, world, id).is_some_and(|found| !found.is_wrong()),
+            world.serving(estate, id),
+        ]
+    });
+    PHASES
+        .into_iter()
+        .zip(holds)
+        .map(|((name, documented), holds)| {
+            let own: Vec<String> = steps
+                .iter()
+                .filter(|step| step.phase == Some(name))
+                .map(|step| step.id.to_string())
+                .collect();
+            let state = match (own.len(), holds) {
+                (0, true) => "done before".to_owned(),
+                (0, false) => "missing".to_owned(),
+                (count, _) => format!("{} {}", agree(count, "step", "steps"), list(own, "and")),
+            };
+            PhaseV1 { name, documented, state }
+        })
+        .collect()
+}
+
+pub(super) fn other_orders(
+    plan: &Plan,
+    LostEdit { resource, node, restored, lasts_when_online }: &LostEdit,
+) -> Vec<String> {
+    let whose = if new_ssis(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
+    let lost = format!(
+        "With the checkpoint before the registry edit{whose}, the edit is lost: when {resource} comes online, {node} has {restored} again."
+    );
+    let also_safe = format!(
+        "Also safe, with one more outage: edit the registry of {node} while {resource} is online, then restart it."
+    );
+    [lost].into_iter().chain(lasts_when_online.then_some(also_safe)).collect()
+}

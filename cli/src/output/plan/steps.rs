@@ -1,0 +1,320 @@
+//! The steps of `plan/1`.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::time::Millis;
+use callboard_validator::change::{Kind, Setting, Value};
+use callboard_validator::finding::Severity;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::call::Call;
+use super::commands::{self, Transition};
+use super::origin::OriginV1;
+use super::{by_hand, seconds};
+use crate::analysis::plan::failures::{Failure, Way};
+use crate::analysis::plan::step::{Change, Tie, holder_of, time_between};
+use crate::analysis::plan::{Plan, RehearsedStep};
+use crate::text::phrases::{agree, cut, duration, list};
+
+/// Changes between which the cluster should not be left.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct StepV1 {
+    pub(crate) id: usize,
+    pub(crate) title: String,
+    /// The task of Microsoft's procedure that it belongs to.
+    pub(crate) phase: Option<&'static str>,
+    /// The steps of that procedure that it carries out.
+    pub(crate) documented: Vec<&'static str>,
+    /// `script` or `person`.
+    pub(crate) who: &'static str,
+    /// Where it takes effect: `any-node`, `node:NAME` or `owner-of:ROLE`. The script gets there by PowerShell remoting.
+    pub(crate) run_on: String,
+    pub(crate) seconds: u64,
+    /// What is offline during the step, or after it.
+    pub(crate) interrupts: Vec<String>,
+    /// The same with the time of each.
+    pub(crate) interruption: String,
+    /// The way back, in short.
+    pub(crate) undo: String,
+    /// Why the undo does not lead back, if it doesn't.
+    pub(crate) no_way_back: Option<String>,
+    /// Where the cluster stands after it.
+    pub(crate) now: String,
+    /// The usual cause of its failure.
+    pub(crate) risk: &'static str,
+    /// What is worse after it than before the plan: errors, promises, client access.
+    pub(crate) checks: Vec<String>,
+    /// What came of each failure that was played, and of the undo.
+    pub(crate) failures: Vec<String>,
+    pub(crate) changes: Vec<ChangeV1>,
+}
+
+/// One setting, with the commands that read it, change it and change it back.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct ChangeV1 {
+    pub(crate) what: String,
+    /// Missing, with `undo`, where the step has just made the object.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) from: Option<String>,
+    /// Missing, with `do`, where the step removes the object.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) to: Option<String>,
+    pub(crate) read: Call,
+    #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
+    pub(crate) make: Option<Call>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) undo: Option<Call>,
+    /// Other settings of the plan that change with it.
+    pub(crate) also: Vec<SideEffectV1>,
+    /// The value may hold a password, and is kept from the screen.
+    pub(crate) sensitive: bool,
+    pub(crate) by_hand: Option<ByHandV1>,
+    pub(crate) undo_by_hand: Option<ByHandV1>,
+}
+
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct SideEffectV1 {
+    pub(crate) what: String,
+    pub(crate) from: String,
+    pub(crate) to: String,
+}
+
+/// A change without the script.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct ByHandV1 {
+    pub(crate) menu: Option<String>,
+    /// What only a person can do.
+    pub(crate) task: Option<String>,
+    /// Otherwise, for Windows PowerShell.
+    pub(crate) command: Option<String>,
+}
+
+impl StepV1 {
+    pub(crate) fn needs_person(&self) -> bool {
+        self.who == "person"
+    }
+}
+
+impl ChangeV1 {
+    pub(crate) fn line(&self) -> String {
+        match (&self.from, &self.to) {
+            _ if self.sensitive => format!("{}: not shown", self.what),
+            (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
+            (Some(from), None) => format!("{}: {from}, which the undo sets again", self.what),
+            (None, to) => format!("{}: {}", self.what, to.as_deref().unwrap_or_default()),
+        }
+    }
+}
+
+pub(super) fn of(plan: &Plan, origin: &OriginV1) -> Vec<StepV1> {
+    (1..).zip(&plan.steps).map(|(id, rehearsed)| step(id, rehearsed, plan, origin)).collect()
+}
+
+fn forward(change: &Change) -> Transition<'_> {
+    Transition {
+        setting: &change.setting,
+        from: &change.from,
+        to: &change.to,
+        then: &change.after,
+        is_undo: false,
+    }
+}
+
+fn step(
+    id: usize,
+    RehearsedStep { step, checks, failures }: &RehearsedStep,
+    plan: &Plan,
+    origin: &OriginV1,
+) -> StepV1 {
+    let changes: Vec<ChangeV1> = step.changes.iter().map(|one| change(one, plan, origin)).collect();
+    let by_person = |call: fn(&ChangeV1) -> &Option<Call>| {
+        changes.iter().flat_map(call).any(|call| call.task().is_some())
+    };
+    let main = step.changes.iter().rfind(|change| change.tie == Tie::None).unwrap_or(step.last());
+    let (interrupted, offline) =
+        (plan.workloads.interruptions(step.before(), step.after()), plan.workloads.offline(step.after()));
+    let no_way_back = match step.changes.iter().any(|change| is_unread(change, plan)) {
+        true => Some("the old value was not read".to_owned()),
+        false => failures.undo.as_ref().err().map(ToString::to_string),
+    };
+    let undone = failures
+        .undo
+        .iter()
+        .filter(|_| no_way_back.is_none())
+        .map(|interrupted| format!("The undo leads back, and interrupts {}.", with_times(interrupted)));
+    let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
+    let [held, votes, needed] = checks.votes;
+    StepV1 {
+        id,
+        title: step.title.clone(),
+        phase: None,
+        documented: Vec::new(),
+        who: if by_person(|change| &change.make) { "person" } else { "script" },
+        run_on: match (&main.setting, holder_of(&main.setting), main.role()) {
+            (Setting::Node(_) | Setting::Property(..), ..) => "any-node".to_owned(),
+            (_, (Kind::Node, node), _) => format!("node:{node}"),
+            (Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. }, _, Some(role)) => {
+                format!("owner-of:{role}")
+            }
+            _ => "any-node".to_owned(),
+        },
+        seconds: seconds(time_between(step.before(), step.after())),
+        interruption: with_times(&interrupted),
+        interrupts: interrupted.into_keys().collect(),
+        undo: if no_way_back.is_some() {
+            "no way back".to_owned()
+        } else {
+            format!(
+                "{}{}",
+                undo_in_short(main, step.changes.len()),
+                if by_person(|change| &change.undo) { ", by hand" } else { "" }
+            )
+        },
+        now: format!(
+            "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
+            if offline.is_empty() {
+                "Nothing is interrupted.".to_owned()
+            } else {
+                format!(
+                    "{} {} offline.",
+                    list(offline.iter().cloned(), "and"),
+                    agree(offline.len(), "is", "are")
+                )
+            },
+            step.after()
+                .description()
+                .names(Kind::Node)
+                .into_iter()
+                .filter(|node| step.after().read(&Setting::Node(node.clone())) == Value::PAUSED)
+                .flat_map(|node| [" ".to_owned(), node, " is paused.".to_owned()])
+                .collect::<String>()
+        ),
+        risk: by_hand::risk(&forward(
+            step.changes
+                .iter()
+                .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
+                .unwrap_or(main),
+        )),
+        checks: errors
+            .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
+            .chain(checks.broken_promises.iter().map(|promise| format!("A promise is not kept: {promise}.")))
+            .chain(checks.refusals.iter().map(|refusal| format!("{refusal}.")))
+            .collect(),
+        failures: failures.each.iter().map(failure).chain(undone).collect(),
+        no_way_back,
+        changes,
+    }
+}
+
+fn is_unread(change: &Change, plan: &Plan) -> bool {
+    plan.gate.unread.iter().any(|unread| unread.identity() == change.setting.identity())
+}
+
+fn with_times(interrupted: &BTreeMap<String, Millis>) -> String {
+    if interrupted.is_empty() {
+        return "nothing".to_owned();
+    }
+    list(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))), "and")
+}
+
+fn failure(failure: &Failure) -> String {
+    let mut results = Vec::new();
+    if !failure.interrupted.is_empty() {
+        results.push(format!("it interrupts {}", with_times(&failure.interrupted)));
+    }
+    if !failure.offline_anyway.is_empty() {
+        results.push(format!(
+            "it leaves {} offline, as it would today",
+            list(failure.offline_anyway.iter().cloned(), "and")
+        ));
+    }
+    if !failure.offline.is_empty() {
+        results.push(format!(
+            "it leaves {} offline{}",
+            list(failure.offline.iter().cloned(), "and"),
+            match failure.way {
+                Some(Way::Start) => " until you bring it online, if need be on another node",
+                Some(Way::On) => " until you do the remaining steps that can be done",
+                Some(Way::Back) => " until you undo the steps that can be undone, and bring it online",
+                None => ", and no way on or back helps",
+            }
+        ));
+    }
+    format!(
+        "If {}, {}.",
+        failure.mishap.text(),
+        if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
+    )
+}
+
+fn undo_in_short(change: &Change, count: usize) -> String {
+    match (&change.setting, &change.from, &change.to) {
+        (Setting::Property(..), ..) if count > 1 => "the old values",
+        (Setting::Property(_, property), ..) if property.may_hold_password() => "the old value",
+        (Setting::Node(_), Value::None, _) => "evict it",
+        (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
+        (_, Value::None, _) => "remove it",
+        (.., Value::None) => "add it again",
+        (Setting::State(_) | Setting::Service { .. }, _, to) => {
+            if [Value::ONLINE, Value::RUNNING].contains(to) {
+                "stop it"
+            } else {
+                "start it"
+            }
+        }
+        (Setting::Resource(_), ..) => "move it back",
+        (Setting::File(..), ..) => "the old content",
+        (Setting::RegistryValue { .. } | Setting::Other { .. }, ..) => "the old value",
+        (_, from, _) => return format!("back to {}", cut(&from.to_string(), 30)),
+    }
+    .to_owned()
+}
+
+fn change(change: &Change, plan: &Plan, origin: &OriginV1) -> ChangeV1 {
+    let setting = &change.setting;
+    let is_read = |setting: &Setting| !matches!(setting, Setting::Other { .. });
+    let (from, to) = match is_read(setting) {
+        true if is_unread(change, plan) => (&Value::Unknown, &change.to),
+        true => (&change.from, &change.to),
+        false => (&Value::None, &Value::DONE),
+    };
+    let commands = |transition: Transition<'_>| {
+        let call = commands::writing(&transition, origin);
+        let task = call.task().map(str::to_owned);
+        (
+            call,
+            ByHandV1 {
+                menu: by_hand::menu(&transition),
+                command: task.is_none().then(|| by_hand::writing(&transition)),
+                task,
+            },
+        )
+    };
+    let back =
+        Transition { setting, from: &change.to, to: &change.from, then: &change.before, is_undo: true };
+    let (make, by_hand) = (change.tie != Tie::Removal).then(|| commands(forward(change))).unzip();
+    let (undo, undo_by_hand) =
+        (change.tie != Tie::Creation && *from != Value::Unknown).then(|| commands(back)).unzip();
+    ChangeV1 {
+        what: setting.to_string(),
+        from: (change.tie != Tie::Creation).then(|| from.to_string()),
+        to: (change.tie != Tie::Removal).then(|| to.to_string()),
+        read: commands::reading(setting, plan, origin),
+        also: change
+            .side_effects
+            .iter()
+            .filter(|(other, ..)| is_read(other))
+            .map(|(other, from, to)| SideEffectV1 {
+                what: other.to_string(),
+                from: from.to_string(),
+                to: to.to_string(),
+            })
+            .collect(),
+        sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
+        make,
+        undo,
+        by_hand,
+        undo_by_hand,
+    }
+}

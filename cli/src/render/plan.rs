@@ -1,0 +1,70 @@
+//! The sections of `plan`.
+
+use std::io::{self, Write};
+
+use crate::output::answer::AnswerV1;
+use crate::output::plan::{ChangeV1, PlanV1, StepV1};
+use crate::text::printable;
+
+pub(crate) const SECTIONS: &[&str] = &["steps", "failures", "order", "gate", "limits"];
+
+pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    let by_step = |lines: fn(&StepV1) -> Vec<String>| -> Vec<String> {
+        plan.steps
+            .iter()
+            .flat_map(|step| {
+                [format!("{}. {} ({}, {} s)", step.id, step.title, step.who, step.seconds)]
+                    .into_iter()
+                    .chain(lines(step).into_iter().map(|line| format!("   {line}")))
+            })
+            .collect()
+    };
+    let lines = match name {
+        "steps" => by_step(changes),
+        "failures" => by_step(failures),
+        "order" => plan
+            .other_orders
+            .iter()
+            .cloned()
+            .chain(plan.phases.iter().map(|phase| format!("{}: {}.", phase.name, phase.state)))
+            .collect(),
+        "gate" => plan
+            .gate
+            .reasons()
+            .cloned()
+            .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.line())))
+            .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
+            .chain(plan.not_included.iter().map(|one| format!("Not included: {one}")))
+            .collect(),
+        _ => answer
+            .assumed
+            .iter()
+            .map(|one| format!("Assumed: {one}"))
+            .chain(answer.unknown.iter().map(|one| format!("Unknown: {one}")))
+            .collect(),
+    };
+    if !lines.is_empty() {
+        writeln!(out, "{name}")?;
+    }
+    lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
+}
+
+fn changes(step: &StepV1) -> Vec<String> {
+    let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
+    step.changes
+        .iter()
+        .map(ChangeV1::line)
+        .chain(tasks)
+        .chain([format!("Interrupts {}. Undo: {}.", step.interruption, step.undo)])
+        .collect()
+}
+
+fn failures(step: &StepV1) -> Vec<String> {
+    [format!("Usual cause of a failure: {}", step.risk)]
+        .into_iter()
+        .chain(step.failures.iter().cloned())
+        .chain(step.no_way_back.iter().map(|why| format!("There is no way back: {why}.")))
+        .chain([format!("If you stop here: {}", step.now)])
+        .chain(step.checks.iter().map(|check| format!("  {check}")))
+        .collect()
+}

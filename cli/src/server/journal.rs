@@ -1,0 +1,79 @@
+//! The state file: every request, one to a line. The simulation has no chance in it, so the same lines give the same cluster.
+//!
+//! A process appends its request, and first does all that stands before it. So several need no lock to agree on the order.
+
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::path::Path;
+
+use callboard_validator::change::LiveCluster;
+use serde_json::{Value as Json, json};
+
+use crate::disk::name_of;
+use crate::error::Error;
+use crate::text::sha256;
+
+pub(super) struct Journal {
+    file: File,
+    name: String,
+    read_to: u64,
+}
+
+impl Journal {
+    pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<Journal, Error> {
+        let estates: Vec<u8> = [cluster.description(), cluster.spare()]
+            .iter()
+            .flat_map(|estate| estate.files().0.into_values())
+            .flatten()
+            .collect();
+        let heading = format!("{}\n", json!({ "schema": "serve-state/1", "estate": sha256(&estates) }));
+        let open = || {
+            let mut file = File::options().read(true).append(true).create(true).open(path)?;
+            if !file.metadata()?.is_file() {
+                return Err(io::Error::other("it is not a regular file"));
+            }
+            let mut found = Vec::new();
+            if (&file).take(heading.len() as u64).read_to_end(&mut found)? == 0 {
+                file.write_all(heading.as_bytes())?;
+            } else if found != heading.as_bytes() {
+                return Err(io::Error::other(
+                    "it is not the state of this estate with this --spare; name a new file",
+                ));
+            }
+            Ok(file)
+        };
+        let file = open().map_err(|why| Error::Unreadable { name: name_of(path), why: why.to_string() })?;
+        Ok(Journal { file, name: name_of(path), read_to: heading.len() as u64 })
+    }
+
+    /// Appends a request, and gives those of others that stand before it; without one, all new ones.
+    pub(super) fn until(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
+        // The first line break ends what a killed process may have left.
+        let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();
+        let earlier = self
+            .append(&line)
+            .map_err(|why| Error::Unwritable { name: self.name.clone(), why: why.to_string() })?;
+        Ok(earlier
+            .split(|byte| *byte == b'\n')
+            .filter_map(|line| serde_json::from_slice(line).ok())
+            .collect())
+    }
+
+    fn append(&mut self, line: &str) -> io::Result<Vec<u8>> {
+        self.file.seek(SeekFrom::End(0))?;
+        self.file.write_all(line.as_bytes())?;
+        let length = self
+            .file
+            .stream_position()?
+            .checked_sub(self.read_to + line.len() as u64)
+            .ok_or_else(|| io::Error::other("somebody has emptied it"))?;
+        let mut earlier = Vec::new();
+        self.file.seek(SeekFrom::Start(self.read_to))?;
+        (&self.file).take(length).read_to_end(&mut earlier)?;
+        if line.is_empty() {
+            earlier.truncate(earlier.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1));
+        }
+        self.read_to += (earlier.len() + line.len()) as u64;
+        Ok(earlier)
+    }
+}

@@ -1,0 +1,151 @@
+//! The rest of a node: services, processes, the registry, files, updates, restarts and the event log.
+
+use callboard_sim::live::LoggedEvent;
+use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::model::service::CLUSTER_SERVICE;
+use callboard_sim::world::{ClusterService, ResourceState};
+use callboard_validator::change::{
+    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
+};
+use callboard_validator::words::names::same_name;
+use serde_json::{Value as Json, json};
+
+use super::requests::Request;
+
+pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
+    let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
+    let name = &estate.cluster.nodes[id].name;
+    let (registry, notes) = (described.registry(name), described.get(Kind::Node, name));
+    let running = || {
+        world.resources_on(estate, id).into_iter().filter(|one| {
+            world.resources[*one].state == ResourceState::Online && !world.resources[*one].broken
+        })
+    };
+    let disks = running().map(|one| &estate.resources[one]).filter(|one| one.is_disk());
+    let contents = disks
+        .map(|disk| Volume::Disk(disk.name.clone()))
+        .chain([Volume::Local(name.clone())])
+        .flat_map(|volume| described.contents(&volume));
+    let drives = ('C'..='Z').filter(|letter| {
+        cluster
+            .volume_of(name, &format!("{letter}:"))
+            .is_ok_and(|volume| *letter == 'C' || volume.kind() == Kind::Resource)
+    });
+    let processes = running().filter(|one| estate.resources[*one].type_name == "Generic Application");
+    json!({
+        "Name": name,
+        "IsOn": cluster.reach(name).is_ok(),
+        "Restarted": notes["Restarted"],
+        "Updates": notes["Updates"],
+        "Services": services(cluster, id),
+        "Processes": processes.map(|one| json!({ "Resource": estate.resources[one].name, "Since": world.resources[one].since.0 })).collect::<Json>(),
+        "Keys": registry.into_iter().flat_map(|all| all.keys()).collect::<Json>(),
+        "Entries": registry.into_iter().flat_map(|all| all.values()).map(|(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text })).collect::<Json>(),
+        "Drives": drives.collect::<String>(),
+        "Contents": contents.flat_map(|setting| content(cluster, &setting)).collect::<Json>(),
+    })
+}
+
+fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
+    match (setting, cluster.read(setting)) {
+        (Setting::File(_, path), Value::File(file)) => vec![json!({ "Path": path, "Text": file.text })],
+        (Setting::Rights { path, account, .. }, letters) => {
+            vec![json!({ "Path": path, "Account": account, "Rights": letters.to_string() })]
+        }
+        (Setting::Folder(volume, path), _) => cluster
+            .description()
+            .packages(volume, path)
+            .iter()
+            .map(|package| json!({ "Path": format!("{path}\\{package}.dtsx"), "Text": "" }))
+            .chain([json!({ "Path": path })])
+            .collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    let host = &estate.cluster.nodes[node].name;
+    let mut all = vec![
+        json!({ "Name": CLUSTER_SERVICE, "Runs": world.nodes[node].cluster != ClusterService::Stopped, "StartType": "Automatic", "Account": "LocalSystem" }),
+    ];
+    for (id, resource) in estate.resources.pairs().filter(|(_, one)| one.possible_owners.contains(node)) {
+        if let ResourceKind::SqlServer { instance_name, .. } = &resource.kind {
+            let name = if same_name(instance_name, "MSSQLSERVER") {
+                instance_name.clone()
+            } else {
+                format!("MSSQL${instance_name}")
+            };
+            all.push(json!({ "Name": name, "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node, "StartType": "Manual", "Resource": resource.name }));
+        }
+    }
+    for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
+        let at = all
+            .iter()
+            .position(|known| known["Name"].as_str().is_some_and(|name| same_name(name, &service.name)))
+            .unwrap_or(all.len());
+        if at == all.len() {
+            all.push(json!({ "Name": service.name, "Runs": world.services[id].is_some() }));
+        }
+        all[at]["StartType"] = json!(
+            cluster
+                .read(&Setting::StartType { node: host.clone(), service: service.name.clone() })
+                .to_string()
+        );
+        all[at]["Account"] = json!(service.account);
+    }
+    all
+}
+
+/// The newest first.
+pub(super) fn events(all: &[LoggedEvent], node: &str) -> Json {
+    all.iter().rev().filter(|event| same_name(&event.node, node)).map(|event| json!({ "At": event.at.0, "Source": event.source, "Id": event.id, "Message": event.text })).collect()
+}
+
+pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+    let [node, name, key, path, text] =
+        ["on", "name", "key", "path", "text"].map(|field| request.owned(field));
+    let volume = cluster.volume_of(&node, &path);
+    let (setting, to) = match request.text("do") {
+        "start-service" => (Setting::Service { node, service: name }, Value::RUNNING),
+        "stop-service" => (Setting::Service { node, service: name }, Value::STOPPED),
+        "start-type" => (Setting::StartType { node, service: name }, Value::Text(text)),
+        "remove-service" => (Setting::StartType { node, service: name }, Value::None),
+        "service-account" => (Setting::ServiceAccount { node, service: name }, Value::Text(text)),
+        "create-key" => return cluster.create_key(&node, &key),
+        "delete-key" => return cluster.delete_key(&node, &key),
+        "set-value" => {
+            let kind = request.0["type"]
+                .as_u64()
+                .and_then(|kind| kind.try_into().ok())
+                .unwrap_or(RegistryData::STRING);
+            (Setting::RegistryValue { node, key, name }, Value::Data(RegistryData { kind, text }))
+        }
+        "delete-value" => (Setting::RegistryValue { node, key, name }, Value::None),
+        "create-folder" => (Setting::Folder(volume?, path), Value::PRESENT),
+        "delete-folder" => (Setting::Folder(volume?, path), Value::None),
+        "write-file" => (
+            Setting::File(volume?, path),
+            Value::File(TextFile { text, is_utf16: request.0["utf16"] == true }),
+        ),
+        "delete-file" => (Setting::File(volume?, path), Value::None),
+        "rights" => (
+            Setting::Rights { volume: volume?, path, account: name },
+            Value::Text(rights_in_letters(&request.texts("rights"))),
+        ),
+        "updates" => {
+            cluster.reach(&node)?;
+            cluster.note(Kind::Node, &node, "Updates", json!(request.texts("updates")));
+            return Ok(());
+        }
+        "restart" => {
+            cluster.order(&Action::NodeReboot(cluster.reach(&name)?))?;
+            cluster.note(Kind::Node, &name, "Restarted", json!(text));
+            return Ok(());
+        }
+        other => return Err(Refusal(format!("there is no request `{other}`"))),
+    };
+    cluster.write(&setting, &to)
+}

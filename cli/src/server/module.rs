@@ -1,0 +1,28 @@
+//! The PowerShell modules, which ship inside the program.
+
+use include_dir::{Dir, include_dir};
+
+static MODULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/powershell/modules");
+
+/// By their paths, with one that tells the module where this program is.
+pub(crate) fn files() -> Vec<(String, Vec<u8>)> {
+    let program = std::env::current_exe().ok().map(|path| {
+        ("FailoverClusters/callboard.path".to_owned(), path.into_os_string().into_encoded_bytes())
+    });
+    MODULES
+        .dirs()
+        .flat_map(Dir::files)
+        .map(|file| (file.path().to_string_lossy().into_owned(), file.contents().to_vec()))
+        .chain(program)
+        .collect()
+}
+
+/// An older version of ours is replaced. Microsoft's modules have the same names.
+pub(crate) fn replaces(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+    let is_ours = |manifest: &[u8]| String::from_utf8_lossy(manifest).contains("callboard");
+    if new.starts_with(b"@{") && !is_ours(old) {
+        Err("it belongs to another module: name an empty folder")
+    } else {
+        Ok(true)
+    }
+}

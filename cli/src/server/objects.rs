@@ -1,0 +1,237 @@
+//! The cluster as the objects of the cmdlets. Other objects are referred to by name, and states are words.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::resource::{MaintenanceMode, ResourceKind};
+use callboard_sim::model::states::NodeStatus;
+use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
+use callboard_validator::words::resource_types::ResourceType;
+use serde_json::{Map, Value as Json, json};
+
+use super::{machines, properties};
+use crate::text::sha256;
+
+/// Each release with its version, its build and its functional level.
+const BUILDS: [(&str, [u32; 4]); 8] = [
+    ("2008", [6, 0, 6002, 5]),
+    ("2008 R2", [6, 1, 7601, 6]),
+    ("2012", [6, 2, 9200, 7]),
+    ("2012 R2", [6, 3, 9600, 8]),
+    ("2016", [10, 0, 14393, 9]),
+    ("2019", [10, 0, 17763, 10]),
+    ("2022", [10, 0, 20348, 11]),
+    ("2025", [10, 0, 26100, 12]),
+];
+
+/// The GroupType that a wizard gives the role of such a resource.
+const ROLE_TYPES: [(&str, &str); 6] = [
+    ("SQL Server", "Unknown"),
+    ("Virtual Machine", "VirtualMachine"),
+    ("File Server", "FileServer"),
+    ("Distributed Transaction Coordinator", "Dtc"),
+    ("Generic Service", "GenericService"),
+    ("Generic Application", "GenericApplication"),
+];
+
+pub(super) fn guid(text: &str) -> String {
+    let digits = sha256(text.as_bytes());
+    [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &digits[part]).join("-")
+}
+
+/// An estate has no ids but that of the cluster, so they are made from the first name of each thing.
+pub(super) fn id(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
+    let thing = cluster.description().get(kind, name);
+    thing["Id"]
+        .as_str()
+        .or(thing["id"].as_str())
+        .map_or_else(|| guid(&format!("{} {name}", kind.word())), str::to_owned)
+}
+
+fn build(cluster: &LiveCluster) -> [u32; 4] {
+    BUILDS
+        .iter()
+        .find(|(release, _)| *release == cluster.estate().cluster.windows.name())
+        .map_or([0; 4], |(_, build)| *build)
+}
+
+/// By type and id.
+pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
+    let (estate, world, mut all) = (cluster.estate(), cluster.simulation().world(), Map::new());
+    let mut add = |of_type: &str, mut object: Json| {
+        if object["Id"].is_null() {
+            object["Id"] = object["Name"].clone();
+        }
+        all.insert(format!("{of_type}/{}", object["Id"].as_str().unwrap_or_default()), object);
+    };
+    let named = |kind, name: &str, mut object: Json| {
+        if object["Name"].is_null() {
+            object["Name"] = json!(name);
+        }
+        if object["Id"].is_null() {
+            object["Id"] = json!(id(cluster, kind, name));
+        }
+        properties::add_to(&mut object, cluster, kind, name, false);
+        object
+    };
+    add("Cluster", named(Kind::Cluster, "", whole(cluster)));
+    add(
+        "ClusterQuorumSettings",
+        json!({ "QuorumResource": estate.cluster.witness.map(|witness| &estate.resources[witness.resource].name), "QuorumType": if estate.cluster.disk_only { "DiskOnly" } else { "Majority" } }),
+    );
+    for (id, one) in estate.cluster.nodes.pairs() {
+        add("ClusterNode", named(Kind::Node, &one.name, node(cluster, id)));
+        add("Machine", machines::machine(cluster, id));
+    }
+    for (id, network) in estate.cluster.networks.pairs() {
+        let stated = cluster.description().get(Kind::Network, &network.name);
+        add(
+            "ClusterNetwork",
+            named(
+                Kind::Network,
+                &network.name,
+                json!({ "State": world.networks[id].state.name(), "Address": stated["address"], "AddressMask": stated["address-mask"], "Ipv4Addresses": stated["address"].as_str().as_slice(), "AutoMetric": stated["Common.Metric"].is_null() }),
+            ),
+        );
+        for (node, name) in network.nodes.iter().map(|node| (node, &estate.cluster.nodes[node].name)) {
+            add(
+                "ClusterNetworkInterface",
+                json!({ "Name": format!("{name} - {}", network.name), "Node": name, "Network": network.name, "State": if world.view.contains(node) { "Up" } else { "Unavailable" } }),
+            );
+        }
+    }
+    for (id, one) in estate.groups.pairs() {
+        add("ClusterGroup", named(Kind::Role, &one.name, role(cluster, id)));
+    }
+    for (id, one) in estate.resources.pairs() {
+        add("ClusterResource", named(Kind::Resource, &one.name, resource(cluster, id)));
+    }
+    let types: BTreeSet<&str> = ResourceType::NAMED
+        .iter()
+        .map(|(_, name)| *name)
+        .chain(["Generic Script", "Virtual Machine"])
+        .chain(estate.resources.iter().map(|one| one.type_name.as_str()))
+        .collect();
+    for name in types {
+        add(
+            "ClusterResourceType",
+            json!({ "Name": name, "DisplayName": name.replace("Share Witness", "Share Quorum Witness") }),
+        );
+    }
+    let spare = cluster.spare();
+    for (number, disk) in
+        (1..).zip(spare.names(Kind::Resource).iter().filter(|name| spare.type_of(name) == "Physical Disk"))
+    {
+        if cluster.resource(disk).is_err() {
+            add("ClusterDiskInfo", json!({ "Name": disk, "Number": number }));
+        }
+    }
+    all
+}
+
+fn whole(cluster: &LiveCluster) -> Json {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    json!({
+        "Name": if estate.cluster.name.is_empty() { &estate.name } else { &estate.cluster.name },
+        "Domain": cluster.description().get(Kind::Estate, "")["directory"]["domain"],
+        "ClusterFunctionalLevel": build(cluster)[3],
+        "WitnessDynamicWeight": u8::from(world.votes.witness),
+        "Runs": !world.working_members().is_empty(),
+    })
+}
+
+fn node(cluster: &LiveCluster, id: NodeId) -> Json {
+    let (node, world, [major, minor, build, _]) =
+        (&cluster.estate().cluster.nodes[id], cluster.simulation().world(), build(cluster));
+    let drain = match world.nodes[id].status {
+        NodeStatus::DrainInProgress => "InProgress",
+        NodeStatus::DrainCompleted => "Completed",
+        NodeStatus::DrainFailed => "Failed",
+        _ => "NotInitiated",
+    };
+    json!({
+        "Id": node.number.to_string(), "NodeName": node.name,
+        "State": world.node_state(id).name(), "StatusInformation": world.nodes[id].status.name(), "DrainStatus": drain,
+        "DynamicWeight": u8::from(world.votes.nodes.contains(id)),
+        "MajorVersion": major, "MinorVersion": minor, "BuildNumber": build,
+    })
+}
+
+fn role(cluster: &LiveCluster, id: GroupId) -> Json {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    let (role, state) = (&estate.groups[id], &world.groups[id]);
+    let of_type = match ROLE_TYPES
+        .iter()
+        .find(|(kind, _)| role.resources.iter().any(|one| estate.resources[*one].type_name == *kind))
+    {
+        _ if role.core => "Cluster",
+        _ if role.name == AVAILABLE_STORAGE => "AvailableStorage",
+        found => found.map_or("Unknown", |(_, of_type)| of_type),
+    };
+    json!({
+        "OwnerNode": estate.cluster.nodes[state.owner].name,
+        "State": world.group_state(estate, id).name(),
+        "GroupType": of_type,
+        "IsCoreGroup": role.core || role.name == AVAILABLE_STORAGE,
+        "PersistentState": u8::from(state.persistent),
+        "DefaultOwner": state.default_owner.map_or(u32::MAX, |node| estate.cluster.nodes[node].number.into()),
+        "Owners": cluster.read(&Setting::PreferredOwners(role.name.clone())).names(),
+    })
+}
+
+fn resource(cluster: &LiveCluster, id: ResourceId) -> Json {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    let resource = &estate.resources[id];
+    let is_witness = estate.cluster.witness.is_some_and(|witness| witness.resource == id);
+    json!({
+        "OwnerGroup": estate.groups[resource.group].name,
+        "OwnerNode": estate.cluster.nodes[world.owner_of(estate, id)].name,
+        "ResourceType": resource.type_name,
+        "State": world.resources[id].state.name(),
+        "PersistentState": u8::from(world.resources[id].wanted),
+        "MaintenanceMode": resource.maintenance_mode != MaintenanceMode::Off,
+        "IsCoreResource": is_witness || estate.groups[resource.group].core && matches!(resource.kind, ResourceKind::NetworkName { .. }),
+        "IsStorageClassResource": resource.is_disk(),
+        "IsNetworkClassResource": matches!(resource.kind, ResourceKind::IpAddress { .. }),
+        "Owners": cluster.read(&Setting::PossibleOwners(resource.name.clone())).names(),
+        "Dependencies": cluster.description().dependencies(&resource.name),
+        "Checkpoints": resource.checkpoints.iter().map(|one| &estate.checkpoints[*one].key).collect::<Vec<_>>(),
+        "Parameters": parameters(cluster, id),
+    })
+}
+
+fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
+    let (estate, described) = (cluster.estate(), cluster.description());
+    let resource = &estate.resources[id];
+    let stated = described.get(Kind::Resource, &resource.name);
+    let mut all = match (&resource.kind, resource.type_name.as_str()) {
+        (ResourceKind::IpAddress { network }, _) => {
+            let network = network
+                .map(|network| &estate.cluster.networks[network].name)
+                .filter(|_| !stated["address"].is_null());
+            let mask = network.map(|name| &described.get(Kind::Network, name)["address-mask"]);
+            json!({ "Network": network, "SubnetMask": mask, "EnableDhcp": 0, "EnableNetBIOS": 0, "OverrideAddressMatch": 0 })
+        }
+        (ResourceKind::NetworkName { dns_name }, _) => {
+            json!({ "Name": dns_name.to_uppercase(), "PublishPTRRecords": 0, "StatusDNS": 0, "StatusKerberos": 0, "StatusNetBIOS": 0 })
+        }
+        (ResourceKind::SqlServer { virtual_server_name, instance_name, .. }, _) => {
+            json!({ "VirtualServerName": virtual_server_name, "InstanceName": instance_name })
+        }
+        (ResourceKind::SqlServerAgent, _) => {
+            json!({ "VirtualServerName": stated["virtual-server-name"], "InstanceName": stated["instance-name"] })
+        }
+        (ResourceKind::PhysicalDisk, _) => {
+            json!({ "DiskIdGuid": format!("{{{}}}", self::id(cluster, Kind::Resource, &resource.name)) })
+        }
+        (_, "File Share Witness") => {
+            json!({ "SharePath": stated["share-path"], "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000) })
+        }
+        (_, "Cloud Witness") => json!({ "AccountName": "", "EndpointInfo": "" }),
+        (_, "Generic Application") => json!({ "CurrentDirectory": "" }),
+        (_, "Generic Script") => json!({ "ScriptFilepath": "" }),
+        _ => json!({}),
+    };
+    properties::add_to(&mut all, cluster, Kind::Resource, &resource.name, true);
+    all
+}

@@ -1,0 +1,176 @@
+//! What the cmdlets ask of the cluster.
+
+use callboard_sim::live::PATIENCE;
+use callboard_sim::model::scenario::{Action, ResumeFailback, ServiceTarget, StartKind, StopKind};
+use callboard_sim::model::time::Millis;
+use callboard_validator::change::{
+    Kind, LiveCluster, Refusal, Setting, Value, Witness, dependencies_of_expression,
+};
+use serde_json::{Value as Json, json};
+
+use super::{machines, objects, properties};
+
+#[derive(Clone, Copy)]
+pub(super) struct Request<'a>(pub(super) &'a Json);
+
+impl<'a> Request<'a> {
+    pub(super) fn text(self, key: &str) -> &'a str {
+        self.0[key].as_str().unwrap_or_default()
+    }
+
+    pub(super) fn owned(self, key: &str) -> String {
+        self.text(key).to_owned()
+    }
+
+    pub(super) fn texts(self, key: &str) -> Vec<String> {
+        let items = self.0[key].as_array().map_or(std::slice::from_ref(&self.0[key]), Vec::as_slice);
+        items.iter().filter_map(Json::as_str).filter(|text| !text.is_empty()).map(str::to_owned).collect()
+    }
+
+    pub(super) fn time(self, key: &str) -> Option<Millis> {
+        self.0[key].as_u64().map(Millis)
+    }
+}
+
+pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+    let name = request.text("name");
+    if let Some(action) = order(cluster, request)? {
+        cluster.order(&action)?;
+    } else if let Some((setting, to)) = change(cluster, request)? {
+        cluster.write(&setting, &to)?;
+    } else {
+        match request.text("do") {
+            "set" => properties::set(cluster, request)?,
+            "add-role" | "add-resource" => add(cluster, request, name)?,
+            _ => machines::carry_out(cluster, request)?,
+        }
+    }
+    // Without `wait` the answer comes at once; a cmdlet that waits for the end says -1.
+    if !request.0["wait"].is_null() {
+        cluster.simulate(|simulation| simulation.settle(request.time("wait").unwrap_or(PATIENCE)));
+    }
+    Ok(())
+}
+
+fn order(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<Action>, Refusal> {
+    let (name, how) = (request.text("name"), request.text("how"));
+    let to = || request.0["to"].as_str().map(|node| cluster.node(node)).transpose();
+    Ok(Some(match request.text("do") {
+        "move" => Action::Move { group: cluster.role(name)?, to: to()? },
+        "start-role" => Action::OnlineGroup(cluster.role(name)?),
+        "stop-role" => Action::OfflineGroup(cluster.role(name)?),
+        "start-resource" => Action::OnlineResource(cluster.resource(name)?),
+        "stop-resource" => Action::OfflineResource(cluster.resource(name)?),
+        "fail" => Action::Fail(cluster.resource(name)?),
+        "kill" => Action::ServiceKill(ServiceTarget::Resource(cluster.resource(name)?)),
+        "pause" => Action::Pause(cluster.node(name)?),
+        "drain" => Action::Drain { node: cluster.node(name)?, to: to()?, force: how == "force" },
+        "resume" => Action::Resume {
+            node: cluster.node(name)?,
+            failback: Some(match how {
+                "Immediate" => ResumeFailback::Immediate,
+                "Policy" => ResumeFailback::Policy,
+                _ => ResumeFailback::No,
+            }),
+        },
+        "start-node" => Action::NodeStart {
+            node: cluster.node(name)?,
+            how: match how {
+                "force-quorum" => StartKind::ForceQuorum,
+                "prevent-quorum" => StartKind::PreventQuorum,
+                "clear-quarantine" => StartKind::ClearQuarantine,
+                _ => StartKind::Normal,
+            },
+        },
+        "stop-node" => Action::NodeStop { node: cluster.node(name)?, how: StopKind::ClusterService },
+        "shut-down" => Action::NodeStop { node: cluster.reach(name)?, how: StopKind::Shutdown },
+        "power-off" => Action::NodePowerOff(cluster.reach(name)?),
+        _ => return Ok(None),
+    }))
+}
+
+fn change(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<(Setting, Value)>, Refusal> {
+    let name = request.owned("name");
+    Ok(Some(match request.text("do") {
+        "add-node" if cluster.node(&name).is_ok() => {
+            return Err(Refusal(format!("the computer {name} is already a node of the cluster")));
+        }
+        "add-node" => (Setting::Node(name), Value::UP),
+        "remove-node" => (Setting::Node(name), Value::None),
+        "remove-role" => (Setting::Role(name), Value::None),
+        "remove-resource" => (Setting::Resource(name), Value::None),
+        "move-resource" => {
+            let kind = cluster.estate().resources[cluster.resource(&name)?].type_name.clone();
+            (Setting::Resource(name), Value::Resource { kind, role: request.owned("role") })
+        }
+        "preferred-owners" => (Setting::PreferredOwners(name), Value::Sequence(request.texts("nodes"))),
+        "possible-owners" if request.texts("nodes").is_empty() => {
+            return Err(Refusal("a resource needs at least one possible owner".to_owned()));
+        }
+        "possible-owners" => (Setting::PossibleOwners(name), Value::Set(request.texts("nodes"))),
+        "dependencies" => (Setting::Dependencies(name), dependencies(cluster, request.text("expression"))?),
+        "add-checkpoint" => {
+            (Setting::Checkpoint { resource: name, key: request.owned("key") }, Value::PRESENT)
+        }
+        "remove-checkpoint" => {
+            (Setting::Checkpoint { resource: name, key: request.owned("key") }, Value::None)
+        }
+        "witness" => (
+            Setting::Witness,
+            match (request.text("how"), cluster.read(&Setting::Witness)) {
+                ("disk", _) => Value::Witness(Witness::Disk, name),
+                ("disk-only", _) => Value::Witness(Witness::DiskOnly, name),
+                ("share", Value::Witness(Witness::Share(_), resource)) => {
+                    Value::Witness(Witness::Share(Some(name)), resource)
+                }
+                ("share", _) => Value::Witness(Witness::Share(Some(name)), "File Share Witness".to_owned()),
+                ("cloud", _) => Value::Witness(Witness::Cloud, "Cloud Witness".to_owned()),
+                _ => Value::None,
+            },
+        ),
+        _ => return Ok(None),
+    }))
+}
+
+/// An expression has names or ids.
+fn dependencies(cluster: &LiveCluster, expression: &str) -> Result<Value, Refusal> {
+    let mut parts = dependencies_of_expression(expression)
+        .map_err(|why| format!("the dependency expression is not valid: {why}"))?;
+    let resources = &cluster.estate().resources;
+    for provider in parts.iter_mut().flatten() {
+        let by_id = |why| {
+            resources
+                .find(|one| objects::id(cluster, Kind::Resource, &one.name).eq_ignore_ascii_case(provider))
+                .ok_or(why)
+        };
+        *provider = resources[cluster.resource(provider).or_else(by_id)?].name.clone();
+    }
+    Ok(Value::Dependencies(parts))
+}
+
+fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<(), Refusal> {
+    let kind = if request.text("do") == "add-role" { Kind::Role } else { Kind::Resource };
+    if cluster.description().has(kind, name) {
+        return Err(Refusal(format!("the {} {name} already exists", kind.word())));
+    }
+    if kind == Kind::Role {
+        cluster.write(&Setting::Role(name.to_owned()), &Value::PRESENT)?;
+        cluster.note(kind, name, "Common.GroupType", request.0["type"].clone());
+        // It begins on the node that asks, if that may have it.
+        let _ = cluster.write(&Setting::Owner(name.to_owned()), &Value::Text(request.owned("on")));
+        cluster.simulate(|simulation| simulation.wait(Millis::ZERO));
+    } else {
+        cluster.write(
+            &Setting::Resource(name.to_owned()),
+            &Value::Resource { kind: request.owned("type"), role: request.owned("role") },
+        )?;
+    }
+    // Something of this name may have been there before, or be there under another.
+    cluster.note(
+        kind,
+        name,
+        "Id",
+        json!(objects::guid(&format!("{name} {}", cluster.simulation().transitions()))),
+    );
+    Ok(())
+}
