@@ -117,3 +117,14 @@ fn a_witness_whose_failure_stopped_the_cluster_starts_when_it_forms_again() {
     let result: serde_json::Value = serde_json::from_str(&said.out).expect("it is JSON");
     assert_eq!(result["run"]["final"]["resources"]["Witness"]["state"], "Online");
 }
+
+#[test]
+fn static_votes_that_had_to_wait_for_a_node_are_counted() {
+    let steps = [
+        "network-cut between=N1,N2 at=0s",
+        "offline Witness at=25s",
+        "node-hang N3 lasts=3s at=25s",
+        "set cluster property=dynamic-quorum value=0 at=25s",
+    ];
+    hold("m3w", &steps.map(str::to_owned), 0);
+}

@@ -26,7 +26,8 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
     });
     answer.sentences.extend(made.override_line());
     answer.sentences.extend(first_of(made.gate.reasons().cloned().collect()));
-    if made.gate.open && !made.phases.is_empty() { answer.sentences.extend(made.other_orders.iter().take(1).cloned());
+    if made.gate.open && !made.phases.is_empty() {
+        answer.sentences.extend(made.other_orders.iter().take(1).cloned());
     }
     answer.sentences.extend(
         numbers(made, |step| step.no_way_back.is_some())

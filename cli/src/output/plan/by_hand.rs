@@ -231,7 +231,10 @@ fn expression(to: &Value) -> String {
 fn registry(key: &str, name: &str, from: &Value, to: &Value) -> String {
     let (path, shown) = (registry_path(key), literal(if name.is_empty() { "(default)" } else { name }));
     let Value::Data(data) = to else {
-        return format!("(Get-Item -LiteralPath {path}).OpenSubKey('', $true).DeleteValue({})", literal(name));
+        return format!(
+            "(Get-Item -LiteralPath {path}).OpenSubKey('', $true).DeleteValue({})",
+            literal(name)
+        );
     };
     let bytes = || format!("[byte[]]({} -split '(..)' -ne '' -replace '^', '0x')", literal(&data.text));
     let value = match data.kind {

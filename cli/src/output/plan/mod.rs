@@ -246,12 +246,20 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
             plan.end.description().role_of(ssis)
         );
     }
-    let mut roles: std::collections::BTreeSet<String> = changes(plan).filter_map(Change::role).map(|role| format!("the role {role}")).collect();
-roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| match holder_of(&change.setting) { (Kind::Node, node) => format!("the node {node}"), (Kind::Quorum, _) => "the witness".to_owned(), _ => "the cluster".to_owned() }));
-match &plan.steps[..] {
+    let mut roles: std::collections::BTreeSet<String> =
+        changes(plan).filter_map(Change::role).map(|role| format!("the role {role}")).collect();
+    roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| {
+        match holder_of(&change.setting) {
+            (Kind::Node, node) => format!("the node {node}"),
+            (Kind::Quorum, _) => "the witness".to_owned(),
+            _ => "the cluster".to_owned(),
+        }
+    }));
+    match &plan.steps[..] {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
-        _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")), _ => format!("Change {}", list(roles, "and")),
+        _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")),
+        _ => format!("Change {}", list(roles, "and")),
     }
 }
 

@@ -257,11 +257,7 @@ fn undo_in_short(change: &Change, count: usize) -> String {
         (_, Value::None, _) => "remove it",
         (.., Value::None) => "add it again",
         (Setting::State(_) | Setting::Service { .. }, _, to) => {
-            if [Value::ONLINE, Value::RUNNING].contains(to) {
-                "stop it"
-            } else {
-                "start it"
-            }
+            if [Value::ONLINE, Value::RUNNING].contains(to) { "stop it" } else { "start it" }
         }
         (Setting::Resource(_), ..) => "move it back",
         (Setting::File(..), ..) => "the old content",

@@ -34,7 +34,9 @@ pub(crate) fn weigh(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) 
     if votes != cx.world.votes || reason == Reason::InitialVotes {
         cx.world.votes = votes;
         // A setting that had to wait may give lost nodes their votes back.
-        if !cx.estate.cluster.dynamic_quorum && reason == Reason::MembershipChanged {
+        if !cx.estate.cluster.dynamic_quorum
+            && !matches!(reason, Reason::InitialVotes | Reason::SettingChanged)
+        {
             cx.report(News::WitnessChanged);
         }
         let what = RecordKind::VotesCounted { votes, held: held(cx, votes, members) };

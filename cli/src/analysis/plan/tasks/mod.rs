@@ -114,8 +114,10 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
     ]
     .concat();
     tasks.retain(|task| !task.writes.is_empty());
-// What is given up stays for as long as it can, and prolongs no outage.
-tasks.sort_by_key(|task| task.writes.last().is_some_and(|(setting, to, _)| differences.gives_up(setting, to)));
+    // What is given up stays for as long as it can, and prolongs no outage.
+    tasks.sort_by_key(|task| {
+        task.writes.last().is_some_and(|(setting, to, _)| differences.gives_up(setting, to))
+    });
     tasks
 }
 
@@ -123,7 +125,13 @@ tasks.sort_by_key(|task| task.writes.last().is_some_and(|(setting, to, _)| diffe
 pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
     let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
     let mut nodes = cluster.description().names(Kind::Node);
-    nodes.sort_by_key(|node| roles.clone().filter(|role| cluster.owner(&role.name) == Some(node)).map(|role| role.resources.len()).sum::<usize>());
+    nodes.sort_by_key(|node| {
+        roles
+            .clone()
+            .filter(|role| cluster.owner(&role.name) == Some(node))
+            .map(|role| role.resources.len())
+            .sum::<usize>()
+    });
     let mut tasks = Vec::new();
     for node in nodes {
         let (state, was) = (Setting::Node(node.clone()), cluster.read(&Setting::Node(node.clone())));
@@ -167,13 +175,17 @@ impl Differences<'_> {
             .collect()
     }
 
-fn gives_up(&self, setting: &Setting, to: &Value) -> bool {
-    match setting {
-        Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
-        Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) | Setting::File(..) | Setting::Folder(..) => *to == Value::None,
-        _ => false,
+    fn gives_up(&self, setting: &Setting, to: &Value) -> bool {
+        match setting {
+            Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
+            Setting::Node(_)
+            | Setting::Role(_)
+            | Setting::Resource(_)
+            | Setting::File(..)
+            | Setting::Folder(..) => *to == Value::None,
+            _ => false,
+        }
     }
-}
 }
 
 /// A setting that is only stored.
