@@ -62,7 +62,7 @@ const PROPERTIES: [(&str, &[&str]); 4] = [
 
 /// Each command, with the formats that it has. Words in capitals are drawn.
 #[rustfmt::skip]
-const COMMANDS: [(&str, &[&str]); 23] = [
+const COMMANDS: [(&str, &[&str]); 26] = [
     ("validate e.toml s.toml -v", &["text", "brief", "json", "sarif", "junit", "github", "csv"]),
     ("validate e.toml", &[]),
     ("validate e.toml --suggest", &[]),
@@ -86,6 +86,9 @@ const COMMANDS: [(&str, &[&str]); 23] = [
     ("explain state e.toml RESOURCE --then VERB --at TIME -v", &["text", "brief", "json"]),
     ("explain RESOURCE", &["text", "json"]),
     ("rules --format RESOURCE", &[]),
+    ("plan e.toml --change patch --update KB1 --override TITLE -v", &["text", "brief", "checklist", "json"]),
+    ("apply last --current e.toml", &["text", "json"]),
+    ("gate last --approved TITLE --current e.toml", &[]),
 ];
 
 /// Runs the commands that the bytes choose, and gives what they printed.

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::coverage::{Evidence, EvidenceIndex, StatementKind, advice, awaited, statements, tensions};
+use callboard::coverage::{EvidenceIndex, StatementKind, advice, statements, tensions};
 use callboard_tests::callboard;
 use callboard_tests::fresh::{assert_fresh, read};
 
@@ -18,19 +18,6 @@ fn every_statement_is_carried_for_everything_it_asks_for() {
         bare.extend(statement.kinds.iter().filter(of_kind).map(|kind| (statement.id, kind.name())));
     }
     assert!(bare.is_empty(), "nothing carries these: {bare:?}");
-}
-
-#[test]
-fn only_plans_and_lessons_are_waited_for_and_nothing_that_is_there_already() {
-    let index = EvidenceIndex::new();
-    for (id, kind, command) in awaited() {
-        let statement = statements().iter().find(|statement| statement.id == *id).unwrap();
-        assert!(statement.kinds.contains(kind), "{id} does not ask for {}", kind.name());
-        let may_wait = matches!(kind, StatementKind::Plan | StatementKind::Demo);
-        assert!(may_wait, "{id} ({}) need not wait for {command}", kind.name());
-        let by = index.of_kind(statement, *kind);
-        assert!(matches!(by[..], [Evidence::Awaited(_)]), "{id} is carried: take it off the list");
-    }
 }
 
 #[test]

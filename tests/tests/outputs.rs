@@ -14,7 +14,11 @@ fn schema(name: &str) -> Value {
 /// `UPDATE=1 cargo test` writes them.
 #[test]
 fn committed_schemas_are_fresh() {
-    for name in callboard::commands::schema::SCHEMAS.map(|(name, _)| name).into_iter().chain(["redact"]) {
+    for name in callboard::commands::schema::SCHEMAS
+        .map(|(name, _)| name)
+        .into_iter()
+        .chain(["redact", "plan", "apply"])
+    {
         let said = callboard(&["schema", name]);
         let path = workspace().join(format!("docs/schemas/{name}.schema.json"));
         if std::env::var_os("UPDATE").is_some() {

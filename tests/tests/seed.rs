@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::callboard;
+use callboard_tests::changes::{self, Change, clustering_ssis};
 
 fn said(arguments: &[&str]) -> String {
     let said = callboard(arguments);
@@ -116,4 +117,57 @@ fn seed_023_in_different_groups_packages_go_over_the_wire_until_one_node_has_bot
     assert!(different.contains("5 MB in 0.052 s between SSIS on N2 and msdb on N1"), "{different}");
     assert!(different.contains("changes after the loss of N1"), "{different}");
     assert!(different.contains("(assumed)"), "{different}");
+}
+
+/// The steps of the documented procedure that a plan carries out, in its order, and the state of each of the four tasks.
+fn documented(change: &Change) -> (String, Vec<String>) {
+    let (_, plan) = change.plan("");
+    let each = |list: &str, key: &str| {
+        plan[list].as_array().unwrap().iter().map(|one| one[key].clone()).collect::<Vec<_>>()
+    };
+    let steps: Vec<Vec<String>> = serde_json::from_value(each("steps", "documented").into()).unwrap();
+    (steps.concat().join(" "), serde_json::from_value(each("phases", "state").into()).unwrap())
+}
+
+#[test]
+fn seed_007_045_046_049_067_068_the_plan_has_four_tasks_and_each_documented_step_once() {
+    let (steps, phases) = documented(&clustering_ssis());
+    assert_eq!(steps, "B1 B2 B3 B4 B5 B6 B7 B8 C2 C1 C3 C4 C5 C5 B9 B10 D1", "C5 is done on each node");
+    assert_eq!(phases, ["done before", "steps 1 and 8", "steps 2, 3, 5 and 7", "step 9"]);
+}
+
+#[test]
+fn seed_008_010_047_the_plan_installs_ssis_on_each_node_first() {
+    let bare = "node = [{ name = 'N1', service = false, registry = false, file = false }, { name = 'N2', service = false, registry = false, file = false }]";
+    let change = Change::between(&changes::estate("k2-before", &[bare]), &changes::estate("k2", &[]));
+    assert!(documented(&change).0.starts_with("A3 A3 B1"), "{:?}", documented(&change));
+    assert_eq!(change.plan("").0.code, 0, "{}", change.plan("").0.out);
+}
+
+#[test]
+fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ssis_online() {
+    for (flaw, code, last_task) in [
+        ("ssis.placement = 'different-group'", "SSIS003", "step 9"),
+        ("resource = [{ name = 'SSIS', state = 'Offline' }]", "SSIS019", "missing"),
+    ] {
+        let change = Change::between(&changes::estate("k2-before", &[]), &changes::estate("k2", &[flaw]));
+        assert!(change.plan("").1["gate"]["objections"].to_string().contains(code));
+        assert_eq!(documented(&change).1[3], last_task);
+    }
+}
+
+#[test]
+fn seed_048_050_053_073_086_the_plan_has_the_words_of_the_page_and_todays_commands() {
+    let list = clustering_ssis().run("plan @current.toml @desired.toml --format checklist").out;
+    let bold: Vec<&str> = list.split("**").skip(1).step_by(2).collect();
+    let words = "Cluster Administrator, Groups, File, New, Resource, New Resource, Service Type, Group, Next, Possible Owners, Dependencies, Available resources, Add, \
+    Generic Service Parameters, Registry Replication, Registry Key, OK, Finish, Bring Online";
+    assert_eq!(words.split(", ").find(|word| !bold.contains(word)), None);
+    for today in [
+        "Failover Cluster Manager: Roles, SQLG, Add Resource",
+        "Add-ClusterResource -Name 'SSIS' -Group 'SQLG'",
+        "Start-ClusterResource",
+    ] {
+        assert!(list.contains(today), "{today}");
+    }
 }

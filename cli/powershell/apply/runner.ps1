@@ -16,7 +16,7 @@ function Text([string]$Escaped) {
 }
 
 #==============================================================================
-# THE PLAN. Only this part and the header differ from script to script.
+# THE PLAN. The rest of this file is the same for every plan, less unused functions.
 # Each change has a command that reads the setting, one that makes the change,
 # and one that takes it back. Without From, the step has just made the object.
 # Without To, the step removes it. Also: what else changes with it.
@@ -24,7 +24,7 @@ function Text([string]$Escaped) {
 #PLAN#
 
 #==============================================================================
-# THE RUNNER (version 1). It is the same in every script, and tested once.
+# THE RUNNER (version 1). It knows nothing of any plan.
 # It reads a setting, changes it, and reads it again. It keeps no log: each time
 # it starts, it asks the cluster how far the plan has come.
 #==============================================================================

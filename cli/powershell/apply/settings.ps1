@@ -3,9 +3,13 @@
 # A reader that finds nothing answers nothing, which counts as "none".
 
 filter Select-Name([string]$Name) { if ([string]::Equals($_.Name, $Name, 'OrdinalIgnoreCase')) { $_ } }
+
 function Find-Resource([string]$Name) { Get-ClusterResource | Select-Name $Name }
+
 function Find-Node([string]$Name) { Get-ClusterNode | Select-Name $Name }
+
 function Find-Network([string]$Name) { Get-ClusterNetwork | Select-Name $Name }
+
 function Find-Role([string]$Name) { Get-ClusterGroup | Where-Object { Test-Same (Get-RoleName $_) $Name } }
 
 function Get-RoleName($Role) {
@@ -52,8 +56,11 @@ function Read-Owner([string]$Name) {
 }
 
 function Read-Role([string]$Name) { if (Find-Role $Name) { 'present' } }
+
 function Read-Resource([string]$Name) { Find-Resource $Name | ForEach-Object { "$($_.ResourceType.Name) in $(Get-RoleName $_.OwnerGroup)" } }
+
 function Read-PreferredOwner([string]$Name) { (Find-Role $Name | Get-ClusterOwnerNode).OwnerNodes.Name -join ', ' }
+
 function Read-PossibleOwner([string]$Name) { Join-Sorted (Find-Resource $Name | Get-ClusterOwnerNode).OwnerNodes.Name }
 
 function Move-Resource([string]$Name, [string]$Role) {
@@ -67,6 +74,7 @@ function Move-Resource([string]$Name, [string]$Role) {
 }
 
 filter Read-Property([string]$Name) { if ($_.$Name -is [ValueType]) { [long]$_.$Name } else { Join-Sorted @($_.$Name) } }
+
 filter Read-Parameter([string]$Name) { ($_ | Get-ClusterParameter | Select-Name $Name).Value }
 
 filter Set-Property([string]$Name, $Value) {
@@ -153,6 +161,7 @@ function Find-Service([string]$Node, [string]$Service) {
 }
 
 function Read-StartType([string]$Node, [string]$Service) { (Find-Service $Node $Service).StartMode -replace '^Auto$', 'Automatic' }
+
 function Read-Account([string]$Node, [string]$Service) { (Find-Service $Node $Service).StartName }
 
 function Set-StartType([string]$Node, [string]$Service, [string]$To) {
@@ -215,7 +224,9 @@ function Read-Restart([string]$Node, [string]$Since) {
 # ---- Files and folders -------------------------------------------------------
 
 function Read-Folder([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) if (Test-Path -LiteralPath $Path) { 'present' } } $Path }
+
 function New-Folder([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) New-Item -ItemType Directory -Path $Path } $Path }
+
 function Remove-TextFile([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) Remove-Item -LiteralPath $Path } $Path }
 
 function Remove-EmptyFolder([string]$Node, [string]$Path) {

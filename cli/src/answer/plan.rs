@@ -21,6 +21,9 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
         (false, _) => {
             format!("Not ready: the gate is closed, for {}.", plural(made.gate.reasons().count(), "reason"))
         }
+        (true, 0) if !made.not_included.is_empty() => {
+            "Nothing to change by script; the rest is for a person.".to_owned()
+        }
         (true, 0) => "Nothing to change: the cluster is as desired.".to_owned(),
         (true, _) => format!("Ready: {steps}. {}. {}", cut(&made.title, 120), interruptions(plan, made)),
     });

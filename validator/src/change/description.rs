@@ -419,3 +419,42 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::change::PROPERTIES;
+    use crate::survey::unknown::Table;
+
+    #[test]
+    fn no_key_of_an_estate_is_passed_over() {
+        // They have a variant of `Setting`, name the thing, or follow from what is done to it.
+        let handled = [
+            (Kind::Estate, Table::Top, "cluster quorum node network group resource checkpoint"),
+            (Kind::Cluster, Table::Cluster, "id"),
+            (Kind::Quorum, Table::Quorum, "quorum-type quorum-resource"),
+            (Kind::Network, Table::Network(0), ""),
+            (Kind::Node, Table::Node(0), "node-id state registry service file folder"),
+            (
+                Kind::Role,
+                Table::Group(0),
+                "owner-node preferred-owners persistent-state default-owner real-name",
+            ),
+            (
+                Kind::Resource,
+                Table::Resource(0),
+                "type group possible-owners depends-on state persistent-state share-path file folder",
+            ),
+        ];
+        for (kind, table, own) in handled {
+            let mut known = [kind.annotations(), kind.other_keys(), &["name", "unknown"]].concat();
+            known.extend(
+                own.split(' ').chain(PROPERTIES.iter().filter(|one| one.of == kind).map(|one| one.key)),
+            );
+            assert_eq!(
+                table.keys().iter().find(|key| !known.contains(&key.trim_end_matches("-in-seconds"))),
+                None
+            );
+        }
+    }
+}

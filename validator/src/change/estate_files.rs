@@ -26,7 +26,7 @@ struct Writer {
 }
 
 impl Description {
-    /// The estate and its artefacts. A promise, a client or the like is left out while it names something that is not there.
+    /// The estate and its artifacts. A promise, a client or the like is left out while it names something that is not there.
     pub fn files(&self) -> MemoryFiles {
         self.checked(check::model).0
     }

@@ -4,13 +4,17 @@ use callboard_sim::model::ids::{CheckpointId, NodeId};
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::SimTime;
+use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_sim::world::Machine;
 use callboard_sim::world::reason::Reason;
+use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{Checkpoint, Description, Kind, entry, items_mut, text};
+use super::description::{Checkpoint, Description, Kind, entry, items, items_mut, text};
+use super::registry::RegistryData;
 use super::setting::Value;
 use super::write::json_of;
+use crate::survey::paths::canonical;
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
@@ -39,7 +43,39 @@ impl LiveCluster {
         if key == "start-type" && *to == Value::None {
             items_mut(services).retain(|one| !same_name(text(&one["name"]), service));
         }
+        match (key, self.service(node, service), to) {
+            ("start-type", Ok(_), Value::None) => self.run_setup(&mut next, node, service, false),
+            ("start-type", Err(_), _) => self.run_setup(&mut next, node, service, true),
+            _ => {}
+        }
         self.commit(next)
+    }
+
+    /// With SSIS come its configuration file and the registry entry that names it (`ssis.md` section 3), and they go with it.
+    fn run_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
+        let Some(release) = ssis_versions_of_service(service).last() else { return };
+        let (key, path) = (release.literals().configuration_key, release.default_configuration_file());
+        let is_its = |file: &Json| canonical(text(&file["path"])) == canonical(&path);
+        if installs && next.registry_mut(node).get(key, "").is_none() {
+            next.registry_mut(node).set(
+                key,
+                "",
+                Some(RegistryData { kind: RegistryData::STRING, text: path.clone() }),
+            );
+            let files = items_mut(&mut next.edit(Kind::Node, node)["file"]);
+            if !files.iter().any(is_its) {
+                files.extend(
+                    items(&self.spare.get(Kind::Node, node)["file"])
+                        .iter()
+                        .find(|file| is_its(file))
+                        .cloned(),
+                );
+            }
+            next.put(Kind::Node, node, "SetUp", true.into());
+        } else if !installs && next.get(Kind::Node, node)["SetUp"] == true {
+            next.registry_mut(node).set(key, "", None);
+            items_mut(&mut next.edit(Kind::Node, node)["file"]).retain(|file| !is_its(file));
+        }
     }
 
     pub(super) fn run_service(&mut self, node: &str, service: &str, runs: bool) -> Result<(), Refusal> {

@@ -10,6 +10,7 @@ use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind, items, text, texts}
 use super::properties::{Fallback, PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
 use crate::settings::meaning::stored_number;
+use crate::survey::keys;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
 
@@ -231,7 +232,9 @@ impl LiveCluster {
             Setting::State(name) => has(Kind::Resource, name, "state"),
             Setting::Property(name, property) => {
                 has(property.of, name, property.key)
-                    && (property.has_default() || exists() || !described.has(property.of, name))
+                    && (property.has_default()
+                        || exists()
+                        || !self.properties_of(property.of, name).any(|own| own.key == property.key))
             }
             Setting::PreferredOwners(role) => has(Kind::Role, role, "preferred-owners"),
             Setting::PossibleOwners(name) => has(Kind::Resource, name, "possible-owners"),
@@ -249,7 +252,14 @@ impl LiveCluster {
                 !self.stated_service(node, service).is_null() || was_read(Kind::Node, node, "service")
             }
             Setting::ServiceAccount { node, service } => exists() || self.service(node, service).is_err(),
-            Setting::RegistryValue { node, .. } => described.registry(node).is_some(),
+            Setting::RegistryValue { node, key, .. } => {
+                described.registry(node).is_some()
+                    || keys::is_attempt(key)
+                        && was_read(Kind::Node, node, "service")
+                        && self.node(node).is_ok_and(|node| {
+                            !self.estate().services_on(node).any(|service| self.estate().is_ssis(service))
+                        })
+            }
             Setting::Folder(volume, _) | Setting::File(volume, _) => {
                 exists()
                     || was_read(volume.kind(), volume.name(), "file")

@@ -45,7 +45,8 @@ public class DriveProvider : NodeProvider, IContentCmdletProvider
     internal static bool Exists(string path) => All.Any(known => Paths.IsAtOrBelow(known, Paths.Plain(path)));
     private static string TextOf(string path) => At(path).FirstOrDefault()?.Text("Text");
     private static void Ask(string verb, string path, string text = null, bool utf16 = false) => Session.Ask(verb, new { path = Paths.Plain(path), text, utf16 });
-    private static void Write(string path, string text, bool utf16 = false) => Ask("write-file", Exists(Paths.Parent(path)) ? path : throw NotFound(Paths.Parent(path)), text, utf16);
+    private static void Write(string path, string text, bool utf16 = false) => Ask("write-file", InFolder(path), text, utf16);
+    private static string InFolder(string path) => Exists(Paths.Parent(path)) ? path : throw NotFound(Paths.Parent(path));
 
     protected override bool ItemExists(string path) => Exists(path);
     protected override bool IsItemContainer(string path) => Exists(path) && TextOf(path) == null;
@@ -81,7 +82,7 @@ public class DriveProvider : NodeProvider, IContentCmdletProvider
 
     private ContentParameters Options => DynamicParameters as ContentParameters ?? new();
     public IContentReader GetContentReader(string path) => new Reader(TextOf(path) ?? throw NotFound(path), Options);
-    public IContentWriter GetContentWriter(string path) => new Writer(path, Options);
+    public IContentWriter GetContentWriter(string path) => new Writer(InFolder(path), Options);
     public object GetContentReaderDynamicParameters(string path) => new ContentParameters();
     public object GetContentWriterDynamicParameters(string path) => new ContentParameters();
     public object ClearContentDynamicParameters(string path) => null;

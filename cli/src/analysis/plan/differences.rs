@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
+    AVAILABLE_STORAGE, Description, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
 };
 use callboard_validator::words::names::same_name;
 
@@ -73,7 +73,42 @@ impl<'a> Differences<'a> {
             }
             all.note_what_is_left(&setting);
         }
+        all.note_untracked_keys();
         Ok(all)
+    }
+
+    /// Keys that follow from what is done to a cluster, and that an estate may state otherwise.
+    fn note_untracked_keys(&mut self) {
+        let (old, new) = (self.current.description(), self.desired.description());
+        for (kind, key) in [
+            (Kind::Node, "node-id"),
+            (Kind::Role, "default-owner"),
+            (Kind::Role, "persistent-state"),
+            (Kind::Resource, "persistent-state"),
+        ] {
+            for name in new.names(kind) {
+                let (from, to) = (&old.get(kind, &name)[key], &new.get(kind, &name)[key]);
+                let is_default = from.is_null()
+                    && (key == "node-id" || key == "persistent-state" && (*to == 1 || *to == true));
+                if self.stays(kind, &name) && !to.is_null() && from != to && !is_default {
+                    self.not_included
+                        .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}."));
+                }
+            }
+        }
+        for name in new.names(Kind::Node) {
+            let recovery = |estate: &Description| -> Vec<String> {
+                estate.get(Kind::Node, &name)["service"]
+                    .as_array()
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|one| Some(format!("{} {}", one["name"], one.get("restart-service-after")?)))
+                    .collect()
+            };
+            if self.stays(Kind::Node, &name) && recovery(old) != recovery(new) {
+                self.not_included.push(format!("Set the recovery of the services on {name} yourself: no step changes `restart-service-after`."));
+            }
+        }
     }
 
     /// Whether a thing is in both estates. A resource of another type is another resource.
@@ -122,7 +157,8 @@ impl<'a> Differences<'a> {
                 // These come with the thing.
                 Setting::Other { .. } if !stays => false,
                 Setting::Property(_, property) if !stays => {
-                    !desired.description().get(kind, name)[property.key].is_null() || !property.has_default()
+                    !desired.description().get(kind, name)[property.key].is_null()
+                        || !property.has_default() && to != Value::None
                 }
                 _ if !stays => kind != Kind::Node && !to.means(&Value::None),
                 // Which address of a name is online follows from where its role is.

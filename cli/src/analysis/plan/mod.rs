@@ -1,7 +1,7 @@
 //! From two estates to a rehearsed change.
 //!
-//! `differences` finds what differs, `tasks` makes work of it with what must come first, `order` finds the order by playing,
-//! `failures` plays what can go wrong in each step, `checks` looks at the cluster after it, and `gate` decides. `position`
+//! `differences` finds what differs, `tasks` makes work of it with what must come first, `order` finds the order by simulating,
+//! `failures` simulates what can go wrong in each step, `checks` looks at the cluster after it, and `gate` decides. `position`
 //! tells how far a real cluster has come.
 
 pub(crate) mod checks;
@@ -36,7 +36,7 @@ pub(crate) enum Goal {
     Patch { can_be_removed: bool },
 }
 
-/// A step with all that was played of it.
+/// A step with all that was simulated of it.
 pub(crate) struct RehearsedStep {
     pub(crate) step: Step,
     pub(crate) checks: Checks,

@@ -1,8 +1,8 @@
-//! The order of the tasks, found by playing them.
+//! The order of the tasks, found by simulating them.
 //!
 //! Of the tasks that may come next, the first is taken that the cluster accepts and that interrupts nothing. If there is none,
 //! the one after which the fewest roles are interrupted. So all preparation precedes an outage, and one outage ends before the
-//! next begins. An order that loses an edit is played again with the two tasks that conflict the other way round.
+//! next begins. An order that loses an edit is simulated again with the two tasks that conflict the other way round.
 
 use std::collections::BTreeSet;
 
@@ -152,6 +152,9 @@ fn next(
 
 /// The changes of a task that change something.
 fn play(start: &LiveCluster, cluster: &LiveCluster, task: &Task) -> Result<Vec<Change>, Refusal> {
+    if task.unless.as_ref().is_some_and(|(setting, value)| cluster.read(setting).means(value)) {
+        return Ok(Vec::new());
+    }
     // Nobody knows which node Windows gives a new role, or what holds where nothing was read.
     let is_certain = |setting: &Setting, tie| {
         if tie == Tie::None { start.knows(setting) } else { !matches!(setting, Setting::Owner(_)) }

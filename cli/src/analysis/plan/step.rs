@@ -1,4 +1,4 @@
-//! A step as it was played: its changes, each with the cluster before and after it.
+//! A step as it was simulated: its changes, each with the cluster before and after it.
 
 use std::collections::BTreeMap;
 

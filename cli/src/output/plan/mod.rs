@@ -38,7 +38,7 @@ pub(crate) struct PlanV1 {
     pub(crate) warnings: Vec<WarningV1>,
     /// Errors of the current estate that stay.
     pub(crate) older_errors: Vec<WarningV1>,
-    /// Other orders that were played, and what came of them.
+    /// Other orders that were simulated, and what came of them.
     pub(crate) other_orders: Vec<String>,
     /// Work that no step does.
     pub(crate) not_included: Vec<String>,

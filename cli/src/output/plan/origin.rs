@@ -25,7 +25,7 @@ pub(crate) struct OriginV1 {
     pub(crate) overridden: Option<String>,
 }
 
-/// `estate.toml` and its artefacts, by name. The text of a file in UTF-16 begins with U+FEFF.
+/// `estate.toml` and its artifacts, by name. The text of a file in UTF-16 begins with U+FEFF.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct EstateV1(BTreeMap<String, String>);
 

@@ -45,7 +45,7 @@ pub(crate) struct StepV1 {
     pub(crate) risk: &'static str,
     /// What is worse after it than before the plan: errors, promises, client access.
     pub(crate) checks: Vec<String>,
-    /// What came of each failure that was played, and of the undo.
+    /// What came of each failure that was simulated, and of the undo.
     pub(crate) failures: Vec<String>,
     pub(crate) changes: Vec<ChangeV1>,
 }

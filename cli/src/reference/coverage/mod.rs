@@ -1,7 +1,7 @@
 //! What covers each statement of the source page: a rule, a scenario or a test that can fail.
 
 mod advice;
-mod awaited;
+
 mod page;
 mod statements;
 mod tensions;
@@ -109,7 +109,7 @@ impl Evidence {
             Evidence::Rule(_) => kind == StatementKind::Rule,
             Evidence::Scenario(_) => kind == StatementKind::Sim,
             Evidence::Lesson(_) => kind == StatementKind::Demo,
-            Evidence::Test(_) => kind != StatementKind::Plan,
+            Evidence::Test(name) => (kind == StatementKind::Plan) == name.contains("_the_plan_"),
             Evidence::Message(_) | Evidence::Awaited(_) => false,
         }
     }
@@ -130,9 +130,9 @@ pub fn advice() -> &'static [Advice] {
     advice::ADVICE
 }
 
-/// Statements that wait for a command, with what they ask for and the command.
+/// Statements that wait for a command: none.
 pub fn awaited() -> &'static [(&'static str, StatementKind, &'static str)] {
-    awaited::AWAITED
+    &[]
 }
 
 /// Tests of `tests/tests/seed.rs`, a name a line.
@@ -217,23 +217,23 @@ impl EvidenceIndex {
         let rules =
             RULES.iter().filter(|rule| rule.sources.contains(&id)).map(|rule| Evidence::Rule(rule.code));
         let scenarios = self.scenarios.get(id).into_iter().flatten().cloned().map(of_file);
-        let number = id.strip_prefix("seed:").map(|number| format!("seed_{number}_"));
-        let is_named = |test: &&str| number.as_ref().is_some_and(|number| test.starts_with(number));
+        let is_named = |test: &&str| {
+            id.strip_prefix("seed:").is_some_and(|number| {
+                test.split('_')
+                    .skip(1)
+                    .take_while(|word| word.parse::<u16>().is_ok())
+                    .any(|word| word == number)
+            })
+        };
         let tests = TESTS.lines().filter(is_named).map(Evidence::Test);
         let messages =
             messages::entries().filter(|entry| entry.id == id).map(|entry| Evidence::Message(entry.id));
         rules.chain(scenarios).chain(tests).chain(messages).collect()
     }
 
-    /// What covers one thing that a statement asks for; what it waits for when nothing does.
+    /// What covers one thing that a statement asks for.
     pub fn of_kind(&self, statement: &Statement, kind: StatementKind) -> Vec<Evidence> {
-        let covering: Vec<Evidence> =
-            self.of(statement.id).into_iter().filter(|evidence| evidence.covers(kind)).collect();
-        if !covering.is_empty() {
-            return covering;
-        }
-        let waits = awaited().iter().filter(|(id, of, _)| *id == statement.id && *of == kind);
-        waits.map(|(_, _, command)| Evidence::Awaited(command)).collect()
+        self.of(statement.id).into_iter().filter(|evidence| evidence.covers(kind)).collect()
     }
 }
 

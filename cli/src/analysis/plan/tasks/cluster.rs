@@ -3,7 +3,8 @@
 use callboard_validator::change::{Kind, Setting, Value, Witness};
 
 use super::Milestone::*;
-use super::{Task, is_plain, resources, setting_task};
+use super::regrouping::visits;
+use super::{Task, is_plain, setting_task};
 use crate::analysis::plan::differences::Differences;
 use crate::analysis::plan::step::Tie;
 
@@ -21,8 +22,7 @@ pub(super) fn additions(all: &Differences<'_>) -> Vec<Task> {
             }
             Setting::Role(role) if is_new => {
                 // Windows chooses the first owner, so the plan sets it at once.
-                let node =
-                    resources::first_node_of(all, role).or(all.desired.owner(role)).unwrap_or_default();
+                let node = visits(all, role).first().copied().or(all.desired.owner(role)).unwrap_or_default();
                 Task::new(format!("Create the role {role} on {node}"))
                     .set(setting.clone(), to.clone())
                     .set_all(
@@ -90,9 +90,7 @@ pub(super) fn moves(all: &Differences<'_>) -> Vec<Task> {
     for role in all.desired.description().names(Kind::Role) {
         let owner = Setting::Owner(role.clone());
         let back = || {
-            resources::first_node_of(all, &role)
-                .and(all.current.owner(&role))
-                .map(|node| Value::Text(node.to_owned()))
+            visits(all, &role).first().and(all.current.owner(&role)).map(|node| Value::Text(node.to_owned()))
         };
         if let Some(node) = all.target(&owner).cloned().or_else(back) {
             tasks.push(

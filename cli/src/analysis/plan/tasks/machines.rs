@@ -96,7 +96,7 @@ fn between_stop_and_start(mut task: Task, all: &Differences<'_>, setting: &Setti
             .gives(ServiceConfigured, &one.name())
             .gives_all(Configured, &resources_of_service(&all.desired, one.service));
     }
-    task
+    task.after(ServicesInstalled, "")
 }
 
 /// The services that have work, those on the owner of their resource last: it should not depend on another node to end the outage.
@@ -143,7 +143,7 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
                     .after_all(Stopped, &resources_of_service(all.current, one.service)),
             ),
             Some(to) if all.current.read(&start_type) == Value::None => {
-                tasks.push(task(format!("Install {name}")).set(start_type, to).gives(ServiceStopped, &name))
+                tasks.push(task(format!("Install {name}")).set(start_type, to).gives(ServicesInstalled, ""))
             }
             Some(to) if stops => {
                 stop = task(format!("Stop {name}, with the start type {to}")).set(start_type, to)

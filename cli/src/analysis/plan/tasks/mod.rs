@@ -1,7 +1,8 @@
-//! Differences become tasks. A task waits only for what must come first by its nature; `order` finds the rest by playing.
+//! Differences become tasks. A task waits only for what must come first by its nature; `order` finds the rest by simulating.
 
 mod cluster;
 mod machines;
+mod regrouping;
 mod resources;
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
@@ -31,9 +32,11 @@ pub(super) enum Milestone {
     Stopped,
     /// The resource has lost the dependencies that would take others along.
     Detached,
+    /// The resource no longer depends on what it is not to depend on.
+    LetGo,
     /// The resource is in its last role.
     Regrouped,
-    /// The resource may run on its old nodes and on its new ones.
+    /// Each resource may run on every node that its role passes.
     OwnersWidened,
     CheckpointRemoved,
     Configured,
@@ -41,6 +44,7 @@ pub(super) enum Milestone {
     /// Nothing refers to a resource that goes.
     Released,
     Removed,
+    ServicesInstalled,
     ServiceStopped,
     ServiceConfigured,
     FolderCreated,
@@ -56,11 +60,13 @@ pub(super) struct Task {
     pub(super) writes: Vec<(Setting, Value, Tie)>,
     pub(super) gives: Vec<(Milestone, String)>,
     pub(super) awaits: Vec<(Milestone, String)>,
+    /// What makes it needless.
+    pub(super) unless: Option<(Setting, Value)>,
 }
 
 impl Task {
     fn new(title: String) -> Task {
-        Task { title, writes: Vec::new(), gives: Vec::new(), awaits: Vec::new() }
+        Task { title, writes: Vec::new(), gives: Vec::new(), awaits: Vec::new(), unless: None }
     }
 
     fn set(self, setting: Setting, to: Value) -> Task {
@@ -107,16 +113,16 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
         machines::services(differences),
         machines::registries(differences),
         resources::stops(differences, &stopped),
-        resources::regroupings(differences),
+        regrouping::tasks(differences),
         cluster::moves(differences),
         resources::removals(differences),
         cluster::removals(differences),
     ]
     .concat();
     tasks.retain(|task| !task.writes.is_empty());
-    // What is given up stays for as long as it can, and prolongs no outage.
+
     tasks.sort_by_key(|task| {
-        task.writes.last().is_some_and(|(setting, to, _)| differences.gives_up(setting, to))
+        task.writes.last().is_some_and(|(setting, to, _)| differences.is_better_late(setting, to))
     });
     tasks
 }
@@ -175,8 +181,14 @@ impl Differences<'_> {
             .collect()
     }
 
-    fn gives_up(&self, setting: &Setting, to: &Value) -> bool {
+    /// What is given up stays for as long as it can, and prolongs no outage. A new alternative starts after its dependent names it,
+    /// because the undo can take it out again only while it is offline.
+    fn is_better_late(&self, setting: &Setting, to: &Value) -> bool {
         match setting {
+            Setting::State(name) if *to == Value::ONLINE => {
+                self.target(setting).is_some()
+                    && self.desired.resource(name).is_ok_and(|id| self.desired.estate().is_alternative(id))
+            }
             Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
             Setting::Node(_)
             | Setting::Role(_)

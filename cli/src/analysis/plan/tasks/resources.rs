@@ -1,13 +1,12 @@
 //! Tasks for resources.
 
-use std::collections::BTreeMap;
-
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting, Value, Witness};
-use callboard_validator::words::names::{folded, same_name};
+use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
-use super::{Task, in_sequence, is_plain, machines, setting_task};
+use super::regrouping::nodes_on_the_way;
+use super::{Task, is_plain, machines, setting_task};
 use crate::analysis::plan::differences::Differences;
 use crate::analysis::plan::step::Tie;
 
@@ -33,7 +32,7 @@ fn dependents(cluster: &LiveCluster, resource: &str) -> Vec<String> {
         .collect()
 }
 
-fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witness> {
+pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witness> {
     match cluster.read(&Setting::Witness) {
         Value::Witness(kind, name) if same_name(&name, resource) => Some(kind),
         _ => None,
@@ -62,13 +61,28 @@ fn needs_restart(setting: &Setting) -> bool {
 
 /// Whether a resource loses a dependency on an alternative that is online, which it can't while it runs (`wsfc:W-DEP-10`).
 fn loses_alternative(all: &Differences<'_>, name: &str, to: &Value) -> bool {
-    all.current
-        .description()
-        .dependencies(name)
-        .iter()
-        .filter(|any| any.len() > 1)
-        .flatten()
-        .any(|one| is_online(all.current, one) && !has(&to.names(), one))
+    all.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(|one| {
+        is_online(all.current, one)
+            && !(has(&to.names(), one) && all.stays(Kind::Resource, one))
+            && !may_stop_first(all, name, one)
+    })
+}
+
+/// Whether a provider goes offline for good, and another alternative carries its dependent meanwhile.
+fn may_stop_first(all: &Differences<'_>, dependent: &str, provider: &str) -> bool {
+    let carries = |other: &String| {
+        all.stays(Kind::Resource, other)
+            && is_online(all.current, other)
+            && is_online(&all.desired, other)
+            && has(&providers(&all.desired, dependent), other)
+    };
+    !is_online(&all.desired, provider)
+        && all
+            .current
+            .description()
+            .dependencies(dependent)
+            .iter()
+            .all(|any| !has(any, provider) || any.iter().any(carries))
 }
 
 /// What is online and has to stop, for good or for a while, with all that can't run without it.
@@ -93,7 +107,7 @@ pub(super) fn to_stop(all: &Differences<'_>) -> Vec<String> {
             has(any, &name) && any.iter().all(|one| has(&stopped, one) || !is_online(all.current, one))
         };
         open.extend(dependents(all.current, &name).into_iter().filter(|one| {
-            has(&providers(&all.desired, one), &name)
+            (has(&providers(&all.desired, one), &name) || may_stop_first(all, one, &name))
                 && all.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
@@ -106,12 +120,14 @@ pub(super) fn stops(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
         .map(|name| {
             let (stopping, running): (Vec<_>, Vec<_>) =
                 dependents(all.current, name).into_iter().partition(|one| has(stopped, one));
-            let letting_go: Vec<_> =
-                running.into_iter().filter(|one| !has(&providers(&all.desired, one), name)).collect();
+            let letting_go: Vec<_> = running
+                .into_iter()
+                .filter(|one| !has(&providers(&all.desired, one), name) && !may_stop_first(all, one, name))
+                .collect();
             let task = Task::new(format!("Take {name} offline"))
                 .set(Setting::State(name.clone()), Value::OFFLINE)
                 .after_all(Stopped, &stopping)
-                .after_all(Configured, &letting_go)
+                .after_all(LetGo, &letting_go)
                 .gives(Stopped, name);
             if witness_kind(all.current, name).is_some() { task.after(WitnessSet, "") } else { task }
         })
@@ -162,11 +178,16 @@ pub(super) fn creations(all: &Differences<'_>) -> Vec<Task> {
                 role: role.to_owned(),
             };
             let providers = providers(&all.desired, name);
+            let limited_later = !possible_owners(all, name).is_empty();
+            let is_set_at_once = |setting: &Setting| {
+                is_plain(setting) && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
+            };
             Task::new(format!("Create the resource {name} in the role {role}, offline"))
                 .set(Setting::Resource(name.clone()), resource)
-                .set_all(all.wanted_of(Kind::Resource, name, &is_plain), Tie::Creation)
+                .set_all(all.wanted_of(Kind::Resource, name, &is_set_at_once), Tie::Creation)
                 .after(RoleCreated, role)
                 .after(Removed, name)
+                .after(ServicesInstalled, "")
                 .after(NodesAdded, "")
                 .after_all(Created, &providers)
                 .after_all(Regrouped, &providers)
@@ -179,21 +200,29 @@ pub(super) fn removals(all: &Differences<'_>) -> Vec<Task> {
     only_in(all, all.current)
         .iter()
         .map(|name| {
-            Task::new(format!("Remove the resource {name}"))
+            let (old, providers) = (all.current.description(), providers(all.current, name));
+            let is_in_the_way = providers.iter().any(|one| {
+                all.stays(Kind::Resource, one)
+                    && !same_name(old.role_of(one), all.desired.description().role_of(one))
+            });
+            let task = Task::new(format!("Remove the resource {name}"))
                 .set_all(all.lost_with(Kind::Resource, name), Tie::Removal)
                 .set(Setting::Resource(name.clone()), Value::None)
                 .after(Stopped, name)
                 .after(Released, name)
                 .after(CheckpointRemoved, name)
                 .gives(Removed, name)
-                .gives_all(Released, &providers(all.current, name))
-                .gives(RoleEmptied, all.current.description().role_of(name))
+                .gives_all(Released, &providers)
+                .gives(RoleEmptied, old.role_of(name))
+                .gives(NodesFree, "");
+            if is_in_the_way { task.gives(Detached, old.role_of(name)) } else { task }
         })
         .collect()
 }
 
 pub(super) fn settings(all: &Differences<'_>) -> Vec<Task> {
-    let mut tasks = Vec::new();
+    let mut tasks: Vec<Task> =
+        only_in(all, &all.desired).iter().flat_map(|name| possible_owners(all, name)).collect();
     for name in
         all.desired.description().names(Kind::Resource).iter().filter(|name| all.stays(Kind::Resource, name))
     {
@@ -207,19 +236,38 @@ pub(super) fn settings(all: &Differences<'_>) -> Vec<Task> {
     tasks
 }
 
+/// A resource has to be allowed on each node that its role passes, so its list may first grow and shrink at the end.
 fn possible_owners(all: &Differences<'_>, name: &str) -> Vec<Task> {
-    let setting = Setting::PossibleOwners(name.to_owned());
-    let Some(new) = all.target(&setting).map(Value::names) else { return Vec::new() };
-    let task = |nodes| setting_task(name, vec![(setting.clone(), Value::Set(nodes))]).after(NodesAdded, "");
-    let last = task(new.clone()).after(OwnersWidened, name).gives(NodesFree, "");
-    let (mut both, role) = (all.current.read(&setting).names(), all.current.description().role_of(name));
-    if all.current.owner(role).is_some_and(|owner| has(&new, owner)) {
-        return vec![last];
+    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), nodes_on_the_way(all, name));
+    let (mut wide, wanted) = (all.current.read(&setting).names(), all.target(&setting).map(Value::names));
+    let task = |nodes| {
+        setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
+            .after(NodesAdded, "")
+            .gives(NodesFree, "")
+    };
+    if let Some(wanted) = wanted.clone().filter(|wanted| visited.iter().all(|node| has(wanted, node))) {
+        return all
+            .stays(Kind::Resource, name)
+            .then(|| task(wanted).gives(OwnersWidened, ""))
+            .into_iter()
+            .collect();
     }
-    // The role has to get from a node of the old list to one of the new.
-    let added: Vec<String> = new.into_iter().filter(|node| !has(&both, node)).collect();
-    both.extend(added);
-    vec![task(both).gives(OwnersWidened, name), last.after(RolePlaced, role)]
+    let is_limited = all.stays(Kind::Resource, name)
+        && !all.current.description().get(Kind::Resource, name)["possible-owners"].is_null();
+    let lacking: Vec<String> = visited.into_iter().filter(|node| is_limited && !has(&wide, node)).collect();
+    let last = wanted.or((!lacking.is_empty()).then(|| wide.clone()));
+    let last = last.map(|nodes| {
+        task(nodes)
+            .after(Created, name)
+            .after(OwnersWidened, "")
+            .after(Regrouped, name)
+            .after(RolePlaced, all.desired.description().role_of(name))
+    });
+    let first = (!lacking.is_empty()).then(|| {
+        wide.extend(lacking);
+        task(wide).gives(OwnersWidened, "")
+    });
+    first.into_iter().chain(last).collect()
 }
 
 fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
@@ -230,29 +278,29 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
             .after(Stopped, name)
             .gives(Configured, name)
     };
-    // A provider that ends in another role would be taken along, and one that is made anew can't stay in the expression.
-    let must_part = |provider: &String| match all.stays(Kind::Resource, provider) {
-        true => !same_name(new.role_of(provider), new.role_of(name)),
-        false => new.has(Kind::Resource, provider) || !same_name(old.role_of(name), new.role_of(name)),
-    };
+    // One command from the old expression to the new is best. But a resource that changes its role would take old providers
+    // along, and one that is made anew can't stay in the expression.
+    let is_rearranged = all.wanted.iter().any(|(one, _)| matches!(one, Setting::Resource(name) if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)));
+    let wanted = providers(&all.desired, name);
+    let must_part =
+        |provider: &String| is_rearranged && !(all.stays(Kind::Resource, provider) && has(&wanted, provider));
     let (parting, staying): (Vec<_>, Vec<_>) = providers(all.current, name).into_iter().partition(must_part);
     let mut tasks = Vec::new();
     if !parting.is_empty() {
         let mut kept = old.dependencies(name);
         kept.iter_mut().for_each(|any| any.retain(|provider| !has(&parting, provider)));
         kept.retain(|any| !any.is_empty());
-        tasks.push(task(kept).gives(Detached, old.role_of(name)).gives_all(Released, &parting));
+        tasks.push(
+            task(kept).gives(LetGo, name).gives(Detached, old.role_of(name)).gives_all(Released, &parting),
+        );
     }
     if !parting.is_empty() || all.target(&setting).is_some() {
-        let wanted = providers(&all.desired, name);
-        tasks.push(
-            task(new.dependencies(name))
-                .after(Detached, old.role_of(name))
-                .after(Regrouped, name)
-                .after_all(Created, &wanted)
-                .after_all(Regrouped, &wanted)
-                .gives_all(Released, &staying),
-        );
+        let last = task(new.dependencies(name))
+            .after(Detached, old.role_of(name))
+            .after(Regrouped, name)
+            .after_all(Created, &wanted)
+            .after_all(Regrouped, &wanted);
+        tasks.push(if is_rearranged { last } else { last.gives(LetGo, name).gives_all(Released, &staying) });
     }
     tasks
 }
@@ -289,86 +337,4 @@ pub(super) fn checkpoints(all: &Differences<'_>, stopped: &[String]) -> Vec<Task
         }
     }
     tasks
-}
-
-/// A resource that changes its role.
-struct Regrouping<'a> {
-    resource: &'a str,
-    from: &'a str,
-    to: &'a str,
-}
-
-impl<'a> Regrouping<'a> {
-    fn all(all: &'a Differences<'_>) -> impl Iterator<Item = Regrouping<'a>> {
-        all.wanted.iter().filter_map(|one| match one {
-            (Setting::Resource(resource), Value::Resource { role, .. })
-                if all.stays(Kind::Resource, resource) =>
-            {
-                // Set-ClusterQuorum takes its disk from Available Storage, and puts it back there.
-                let from = witness_kind(all.current, resource)
-                    .map_or(all.current.description().role_of(resource), |_| AVAILABLE_STORAGE);
-                witness_kind(&all.desired, resource).is_none().then_some(Regrouping {
-                    resource,
-                    from,
-                    to: role,
-                })
-            }
-            _ => None,
-        })
-    }
-
-    /// Both roles must be on one node (`wsfc:W-GRP-06`): the role that is easier to move, and the one that it goes to.
-    fn meeting(&self, all: &Differences<'_>) -> Option<(&'a str, &'a str)> {
-        let estate = all.current.estate();
-        let weight = |role: &str| {
-            all.current
-                .role(role)
-                .ok()
-                .map(|id| &estate.groups[id].resources)
-                .map(|own| (own.iter().any(|one| estate.resources[*one].is_database()), own.len()))
-        };
-        let pair =
-            if weight(self.from) < weight(self.to) { (self.from, self.to) } else { (self.to, self.from) };
-        (!same_name(self.from, AVAILABLE_STORAGE) && !same_name(self.to, AVAILABLE_STORAGE)).then_some(pair)
-    }
-}
-
-/// Where a role first has to meet another.
-pub(super) fn first_node_of<'a>(all: &'a Differences<'_>, role: &str) -> Option<&'a str> {
-    let (_, host) =
-        Regrouping::all(all).filter_map(|one| one.meeting(all)).find(|(guest, _)| same_name(guest, role))?;
-    all.current.owner(host)
-}
-
-pub(super) fn regroupings(all: &Differences<'_>) -> Vec<Task> {
-    let (mut tasks, mut moved) = (Vec::new(), BTreeMap::new());
-    for one @ Regrouping { resource, from, to } in Regrouping::all(all) {
-        let ready = |title| {
-            Task::new(title)
-                .after(RoleCreated, to)
-                .after(Stopped, resource)
-                .after(Detached, from)
-                .after(WitnessSet, "")
-        };
-        if let Some((guest, host)) = one.meeting(all)
-            && let Some(node) = moved.get(&folded(host)).copied().or(all.current.owner(host))
-        {
-            moved.insert(folded(guest), node);
-            tasks.push(
-                ready(format!("Move the role {guest} to {node}, where {host} is"))
-                    .set(Setting::Owner(guest.to_owned()), Value::Text(node.to_owned())),
-            );
-        }
-        let setting = Setting::Resource(resource.to_owned());
-        tasks.push(
-            ready(format!("Move {resource} into the role {to}"))
-                .set(setting.clone(), all.desired.read(&setting))
-                .gives(Regrouped, resource)
-                .gives(Configured, resource)
-                .gives(RoleEmptied, from)
-                .gives(RoleRegrouped, from)
-                .gives(RoleRegrouped, to),
-        );
-    }
-    in_sequence(tasks)
 }

@@ -1,0 +1,164 @@
+//! Two estates in a folder of their own, and the everyday changes between such.
+
+use std::fs;
+
+use serde_json::Value as Json;
+use tempfile::TempDir;
+use toml::{Table, Value};
+
+use crate::{Said, callboard, fresh};
+
+/// `current.toml` and `desired.toml`.
+pub struct Change(pub TempDir);
+
+/// A shipped estate with some things changed, by their names. `remove = true` takes one out, and `false` a key.
+pub fn estate(shipped: &str, patches: &[&str]) -> String {
+    let text =
+        fresh::read(&format!("scenarios/estates/{shipped}.toml")).replace("= \"k2", "= \"shipped:estates/k2");
+    let mut estate: Table = text.parse().expect("an estate is TOML");
+    for patch in patches {
+        lay_over(&mut estate, patch.parse().expect("a patch is TOML"));
+    }
+    estate.to_string()
+}
+
+fn lay_over(base: &mut Table, patch: Table) {
+    for (key, value) in patch {
+        match (base.get_mut(&key), value) {
+            (_, Value::Boolean(false)) => drop(base.remove(&key)),
+            (Some(Value::Table(old)), Value::Table(new)) => lay_over(old, new),
+            (Some(Value::Array(old)), Value::Array(new))
+                if new.first().is_some_and(|first| first.get("name").is_some()) =>
+            {
+                for thing in new {
+                    match (old.iter_mut().find(|one| one["name"] == thing["name"]), thing) {
+                        (Some(Value::Table(known)), Value::Table(thing)) => lay_over(known, thing),
+                        (_, thing) => old.push(thing),
+                    }
+                }
+                old.retain(|thing| thing.get("remove").is_none());
+            }
+            (_, value) => drop(base.insert(key, value)),
+        }
+    }
+}
+
+impl Change {
+    /// Of two texts.
+    pub fn between(current: &str, desired: &str) -> Change {
+        let change = Change(TempDir::new().expect("there is room for a folder"));
+        change.write("current.toml", current);
+        change.write("desired.toml", desired);
+        change
+    }
+
+    /// Of a shipped estate, with a patch for both and one for the desired.
+    pub fn of(shipped: &str, both: &str, desired: &str) -> Change {
+        Change::between(&estate(shipped, &[both]), &estate(shipped, &[both, desired]))
+    }
+
+    /// A file of its folder.
+    pub fn path(&self, name: &str) -> String {
+        self.0.path().join(name).display().to_string()
+    }
+
+    /// Writes one.
+    pub fn write(&self, name: &str, text: &str) {
+        fs::write(self.path(name), text).expect("the folder is ours");
+    }
+
+    /// Reads one.
+    pub fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).expect("it was written")
+    }
+
+    /// Runs a command line, in which `@NAME` is a file of its folder.
+    pub fn run(&self, line: &str) -> Said {
+        let words: Vec<String> = line
+            .split_whitespace()
+            .map(|word| word.strip_prefix('@').map_or_else(|| word.to_owned(), |name| self.path(name)))
+            .collect();
+        callboard(&words.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
+    /// Makes `plan.json`.
+    pub fn plan(&self, options: &str) -> (Said, Json) {
+        let desired = if options.contains("--change") { "" } else { "@desired.toml" };
+        let said = self.run(&format!("plan @current.toml {desired} -o @plan.json {options}"));
+        assert!(said.code < 2, "{}", said.err);
+        (said, serde_json::from_str(&self.read("plan.json")).expect("a plan is JSON"))
+    }
+
+    /// Makes the script and the check list too.
+    pub fn handed_over(self, options: &str) -> Change {
+        let (said, _) = self.plan(options);
+        assert_eq!((said.code, self.run("apply @plan.json --backend script").code), (0, 0), "{}", said.out);
+        self
+    }
+}
+
+/// Microsoft's procedure.
+pub fn clustering_ssis() -> Change {
+    Change::between(&estate("k2-before", &[]), &estate("k2", &[]))
+}
+
+/// A file share in the place of K2's witness disk.
+pub const SHARE_FOR_DISK: &str = r#"
+quorum = { quorum-type = "NodeAndFileShareMajority", quorum-resource = "Share" }
+group = [{ name = "Available Storage" }]
+resource = [{ name = "Witness", group = "Available Storage" }, { name = "Share", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\clu1' }]"#;
+
+const SPARE_DISK: &str = r#"
+group = [{ name = "Available Storage", owner-node = "N2" }]
+resource = [{ name = "Disk P", type = "Physical Disk", group = "Available Storage", volumes = ["P:"], file = [] }]"#;
+
+const OWNERS: &str = r#"
+group = [{ name = "SQLG", owner-node = "N2", preferred-owners = ["N2", "N1"], auto-failback-type = "Allow", failback-window-start = 22, failback-window-end = 2, anti-affinity-class-names = ["SQL"] }]
+resource = [{ name = "SQL Server", restart-period = "20min" }]
+cluster = { same-subnet-threshold = 10, cross-subnet-threshold = 20 }"#;
+
+const ONE_ADDRESS: &str = r#"resource = [{ name = "Orders IP West", remove = true }, { name = "ORDLSN", depends-on = ["Orders IP East"] }]"#;
+const WEST: &str =
+    r#"resource = [{ name = "Orders IP West", address = "198.51.100.40", subnet-mask = "255.255.255.0" }]"#;
+const ON_N4: &str = r#"group = [{ name = "G", owner-node = "N4", preferred-owners = ["N4", "N1"] }]"#;
+const WITHOUT_N4: &str = r#"
+node = [{ name = "N4", remove = true }]
+group = [{ name = "G", preferred-owners = ["N1"] }]"#;
+
+/// Changes that the script makes and takes back without a person, by name.
+pub fn everyday() -> Vec<(&'static str, Change)> {
+    let stand_alone = estate("k2-before", &[r#"resource = [{ name = "Disk S", file = false }]"#])
+        .replace("shipped-default.ini", "relative-store.ini");
+    vec![
+        ("cluster SSIS", clustering_ssis()),
+        ("take SSIS out of the cluster", Change::between(&estate("k2", &[]), &stand_alone)),
+        (
+            "move SSIS to a role of its own",
+            Change::between(&estate("k2", &[SPARE_DISK]), &estate("k2d", &[])),
+        ),
+        ("owners and failback", Change::of("k2", "", OWNERS)),
+        ("a share for the witness disk", Change::of("k2", "", SHARE_FOR_DISK)),
+        (
+            "another share",
+            Change::of(
+                "two-subnets",
+                "",
+                r#"resource = [{ name = "File Share Witness", share-path = '\\WIT2\dbclu' }]"#,
+            ),
+        ),
+        (
+            "add an address",
+            Change::between(&estate("two-subnets", &[ONE_ADDRESS]), &estate("two-subnets", &[WEST])),
+        ),
+        (
+            "change an address",
+            Change::of(
+                "k2",
+                "",
+                r#"resource = [{ name = "SQL IP", address = "192.0.2.11" }, { name = "SQLV1", host-record-ttl = 300 }]"#,
+            ),
+        ),
+        ("add a node", Change::between(&estate("m4w", &[WITHOUT_N4]), &estate("m4w", &[ON_N4]))),
+        ("evict a node", Change::between(&estate("m4w", &[ON_N4]), &estate("m4w", &[WITHOUT_N4]))),
+    ]
+}

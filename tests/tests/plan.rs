@@ -1,0 +1,294 @@
+//! `plan`, `apply` and `gate`, as far as they need no PowerShell.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::callboard;
+use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
+use callboard_tests::fresh::assert_golden;
+use serde_json::{Value, json};
+
+const NO_WITNESS: &str = "quorum = false\nresource = [{ name = 'Witness', remove = true }]";
+const ONLY_N1: &str = "resource = [{ name = 'App', possible-owners = ['N1'] }]";
+const PROMISE: &str = "promise = [{ group = 'G', is = 'Online', after = 'any-one-loss' }]";
+
+#[track_caller]
+fn assert_says(change: &Change, line: &str, code: u8, words: &str) {
+    let said = change.run(line);
+    assert!(
+        said.code == code && (said.out.contains(words) || said.err.contains(words)),
+        "{line}: {}\n{}{}",
+        said.code,
+        said.out,
+        said.err
+    );
+}
+
+#[track_caller]
+fn assert_plan(change: &Change, code: u8, words: &str) {
+    assert_says(change, "plan @current.toml @desired.toml -o @plan.json -v", code, words);
+}
+
+#[test]
+fn everyday_changes_are_ready_and_have_a_way_back() {
+    let schema =
+        jsonschema::validator_for(&serde_json::from_str(&callboard(&["schema", "plan"]).out).unwrap())
+            .unwrap();
+    let mut text = String::new();
+    for (name, change) in everyday() {
+        let (said, plan) = change.plan("");
+        assert!(
+            said.code == 0 && said.out.lines().count() <= 25 && !said.out.contains("no way back"),
+            "{name}: {}",
+            said.out
+        );
+        schema.validate(&plan).unwrap();
+        text += &format!("{name}: {}\n", said.out.lines().next().unwrap());
+        for step in plan["steps"].as_array().unwrap() {
+            text += &format!("  {}\n", step["title"].as_str().unwrap());
+        }
+    }
+    assert_golden("everyday-plans", &text);
+}
+
+#[test]
+fn the_check_list_of_the_documented_procedure() {
+    assert_golden("checklist", &clustering_ssis().handed_over("").read("checklist.md"));
+}
+
+#[test]
+fn every_shipped_estate_is_as_it_should_be() {
+    for file in std::fs::read_dir(callboard_tests::workspace().join("scenarios/estates"))
+        .unwrap()
+        .map(|entry| entry.unwrap().path().display().to_string())
+    {
+        if file.ends_with(".toml")
+            && callboard_validator::check::estate(&callboard::files(), &file).estate.is_some()
+        {
+            assert!(callboard(&["plan", &file, &file]).out.starts_with("Nothing to change"), "{file}");
+        }
+    }
+}
+
+#[test]
+fn another_spelling_or_a_default_is_no_change() {
+    let respelled = "resource = [{ name = 'SSIS', restart-action = 'RestartNoNotify', restart-period = '15min', possible-owners = 'n2, N1', depends-on = '[disk s] and [SQL Server]' }]";
+    assert_plan(&Change::of("k2", "", respelled), 0, "Nothing to change");
+}
+
+#[test]
+fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
+    let flaw = "resource = [{ name = 'SSIS', depends-on = ['SQL Server'] }]\ncheckpoint = false";
+    let change = Change::of("k2", "", flaw);
+    assert_plan(&change, 1, "brings the error SSIS010");
+    assert_says(&change, "apply @plan.json --backend script", 1, "SSIS010");
+    assert!(!change.0.path().join("apply.ps1").exists());
+    assert_plan(&Change::of("k2", flaw, SHARE_FOR_DISK), 0, "Older error SSIS010");
+}
+
+#[test]
+fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
+    for (current, desired) in [(PROMISE, PROMISE), (PROMISE, ""), ("", PROMISE)] {
+        assert_plan(
+            &Change::between(&estate("m2w", &[current]), &estate("m2w", &[desired, ONLY_N1])),
+            1,
+            "A promise that holds today is broken",
+        );
+    }
+    assert_plan(
+        &Change::of("m2w", &format!("{PROMISE}\n{ONLY_N1}"), "group = [{ name = 'G', priority = 3000 }]"),
+        0,
+        "not kept, before or after",
+    );
+    assert_says(
+        &Change::of("m2w", PROMISE, ""),
+        "plan @current.toml --change patch",
+        0,
+        "not kept for a while",
+    );
+}
+
+#[test]
+fn a_failure_needs_a_way_on_or_back() {
+    assert_plan(&Change::of("k2", "", NO_WITNESS), 1, "is lost in step 1, no way on or back");
+    assert_plan(&Change::of("m2w", "", ONLY_N1), 0, "If N1 is lost, it leaves App offline until you undo");
+    assert_says(
+        &Change::of("m2", "cluster.dynamic-quorum = 0", ""),
+        "plan @current.toml --change patch",
+        1,
+        "loses quorum",
+    );
+    assert_says(
+        &Change::of("m2w", ONLY_N1, ""),
+        "plan @current.toml --change patch --override yes",
+        1,
+        "\"Drain N1\" cannot be done",
+    );
+}
+
+#[test]
+fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
+    let accepted =
+        "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
+    assert_plan(
+        &Change::of("k2", "", accepted),
+        1,
+        "When the role SQLG is on N2, SSIS is Online with a wrong configuration",
+    );
+}
+
+#[test]
+fn an_override_is_in_every_output() {
+    let change = Change::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    let (_, plan) = change.plan("--override CHG4711");
+    for file in ["plan.json", "apply.ps1", "checklist.md", "ansible.yml"] {
+        assert!(change.read(file).contains("CHG4711"), "{file}");
+    }
+    let gate =
+        format!("gate @plan.json --current @current.toml --approved {}", plan["hash"].as_str().unwrap());
+    for line in [
+        "plan @current.toml @desired.toml --override CHG4711 --format brief",
+        "apply @plan.json",
+        "apply @plan.json --backend script --format json",
+        &gate,
+    ] {
+        assert_says(&change, line, 0, "CHG4711");
+    }
+    assert_says(&change, "plan @current.toml @desired.toml --override=", 2, "say why");
+}
+
+#[test]
+fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
+    for (unread, desired, command) in [
+        (
+            "group = [{ name = 'SQLG', unknown = ['preferred-owners'] }]",
+            "group = [{ name = 'SQLG', preferred-owners = ['N1'] }]",
+            "Get-ClusterGroup -Name 'SQLG' | Get-ClusterOwnerNode",
+        ),
+        (
+            "resource = [{ name = 'SQLV1', unknown = ['restart-action'] }]",
+            "resource = [{ name = 'SQLV1', restart-action = 2 }]",
+            "Get-ClusterResource -Name 'SQLV1'",
+        ),
+        (
+            "node = [{ name = 'N2', registry = false }]",
+            "node = [{ name = 'N2', registry = 'shipped:estates/k2/n2.reg' }]",
+            "Get-ItemProperty",
+        ),
+        (
+            "resource = [{ name = 'SQL IP', address = false }]",
+            "resource = [{ name = 'SQL IP', address = '192.0.2.9' }]",
+            "Get-ClusterParameter -Name Address",
+        ),
+        (
+            "resource = [{ name = 'SQL Server Agent', unknown = ['possible-owners'] }]",
+            "resource = [{ name = 'SQL Server Agent', remove = true }]",
+            "Get-ClusterOwnerNode",
+        ),
+    ] {
+        let (said, plan) = Change::of("k2", unread, desired).plan("--override hurry");
+        assert!(
+            said.code == 1 && said.out.contains(command) && plan["answer"]["verdict"] == "unknown",
+            "{unread}: {}",
+            said.out
+        );
+    }
+}
+
+#[test]
+fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
+    let (first, second) =
+        ("cluster.cross-subnet-threshold = 20", "group = [{ name = 'SQLG', priority = 3000 }]");
+    let change = Change::of("k2", "", &format!("{first}\n{second}"));
+    let hash = change.plan("").1["hash"].as_str().unwrap().to_uppercase();
+    for (export, code, words) in [
+        (&[][..], 0, "Next is step 1"),
+        (&[first], 0, "Next is step 2"),
+        (&[first, second], 0, "nothing is left"),
+        (&["group = [{ name = 'Cluster Group', owner-node = 'N1' }]"], 0, "Next is step 1"),
+        (&[second], 2, "Priority of SQLG: should be 2000, is 3000"),
+        (&["node = [{ name = 'N2', state = 'Paused' }]"], 2, "Node N2: should be Up, is Paused"),
+        (&["resource = [{ name = 'SSIS', possible-owners = ['N1'] }]"], 2, "Possible owners of SSIS"),
+        (&["group = [{ name = 'SQLG', unknown = ['priority'] }]"], 2, "does not show"),
+        (&["cluster.name = 'CLU2'"], 2, "of the cluster CLU2"),
+    ] {
+        change.write("export.toml", &estate("k2", export));
+        assert_says(
+            &change,
+            &format!("gate @plan.json --approved {hash} --current @export.toml"),
+            code,
+            words,
+        );
+        assert_says(&change, "apply @plan.json --current @export.toml", if code == 0 { 0 } else { 3 }, words);
+    }
+    let said = change.run(&format!("gate @plan.json --approved {} --current @current.toml", &hash[..63]));
+    assert!(said.code == 2 && said.out.is_empty() && !said.err.to_uppercase().contains(&hash));
+}
+
+#[test]
+fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
+    let change = clustering_ssis();
+    let (_, plan) = change.plan("");
+    for (field, value) in [
+        ("/steps/0/changes/0/do/command", json!("Get-Date")),
+        ("/origin/override", json!("trust me")),
+        ("/steps", json!([])),
+        ("/hash", Value::Null),
+    ] {
+        let mut edited = plan.clone();
+        *edited.pointer_mut(field).unwrap() = value;
+        change.write("edited.json", &edited.to_string());
+        assert_says(&change, "apply @edited.json --backend script", 2, "it was edited");
+    }
+    let redirected = format!("\u{feff}{}", change.read("plan.json").replace('\n', "\r\n"));
+    std::fs::write(
+        change.path("plan.json"),
+        redirected.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),
+    )
+    .unwrap();
+    assert_says(&change, "apply @plan.json", 0, "Rehearsed again");
+}
+
+#[test]
+fn neither_an_export_nor_the_script_of_another_plan_is_replaced() {
+    let change = clustering_ssis().handed_over("");
+    let signed = change.read("apply.ps1") + "\r\n# SIG # Begin signature block\r\n";
+    change.write("apply.ps1", &signed);
+    assert_says(&change, "apply @plan.json --backend script", 0, "apply.ps1");
+    change.plan("--change patch");
+    assert_says(&change, "apply @plan.json --backend script", 2, "another plan");
+    assert_eq!(change.read("apply.ps1"), signed);
+    change.write("cluster.json", "{}");
+    assert_says(&change, "plan @current.toml @desired.toml -o @cluster.json", 2, "not a plan");
+}
+
+#[test]
+fn a_plan_carries_no_secret_that_it_does_not_need() {
+    let secrets = "resource = [{ name = 'App', startup-parameters = '-p hunter2' }]\nnode = [{ name = 'N1', registry = 'n1.reg' }]";
+    let change = Change::of("m2w", secrets, ONLY_N1);
+    change.write("n1.reg", "Windows Registry Editor Version 5.00\n\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\App]\n\"Password\"=\"hunter2\"\n");
+    assert!(!change.plan("").1.to_string().contains("hunter2"));
+    assert!(
+        !Change::of(
+            "k2",
+            "resource = [{ name = 'SSIS', startup-parameters = '-p hunter1' }]",
+            "resource = [{ name = 'SSIS', startup-parameters = '-p hunter2' }]"
+        )
+        .plan("-v")
+        .0
+        .out
+        .contains("hunter")
+    );
+}
+
+#[test]
+fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
+    let second = "resource = [{ name = 'IP 2', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }, { name = 'SQLV1', depends-on = '[SQL IP] or [IP 2]' }]";
+    let (one, two) = (estate("k2", &[]), estate("k2", &[second]));
+    for change in [Change::between(&one, &two), Change::between(&two, &one)] {
+        let (said, plan) = change.plan("");
+        assert!(
+            said.code == 0 && plan["interruptions"] == json!([]) && !said.out.contains("no way back"),
+            "{}",
+            said.out
+        );
+    }
+}

@@ -1,0 +1,56 @@
+# What the tests of the change script and of the simulated cluster share.
+$ErrorActionPreference = 'Stop'
+
+function Open-Cluster([string] $State) {
+    $env:CALLBOARD_STATE = $State
+    Import-Module FailoverClusters -Force -Global
+}
+
+function Assert-Same($Found, [string] $Expected) {
+    if ("$Found" -cne $Expected) { throw "line $($MyInvocation.ScriptLineNumber): expected '$Expected', found '$Found'" }
+}
+
+function Assert-Refused([scriptblock] $Command, [string] $Because) {
+    $why = try { $null = & $Command; 'nothing' } catch { "$_" }
+    if ($why -notmatch $Because) { throw "$Command`: expected a refusal with '$Because', found $why" }
+}
+
+# Runs the script, which must end so. Gives its apply/1.
+function Invoke-Apply([int] $Exit, [string] $Says, [switch] $Undo, [switch] $Step, [switch] $WhatIf, [switch] $Done) {
+    $result = ./apply.ps1 -Json -Undo:$Undo -Step:$Step -WhatIf:$WhatIf -Done:$Done | ConvertFrom-Json
+    if ($result.exit -ne $Exit -or $LASTEXITCODE -ne $Exit -or $result.message -notmatch $Says) {
+        throw "line $($MyInvocation.ScriptLineNumber), $env:CALLBOARD_STATE`: expected $Exit and '$Says', found $($result.exit): $($result.message)"
+    }
+    $result
+}
+
+# The positions of the requests in a state file that change something.
+function Find-Command([string] $State) {
+    $lines = Get-Content $State
+    0..($lines.Count - 1) | Where-Object { $lines[$_] -match '"do":"(?!sync|sleep|events)' }
+}
+
+# The script keeps nothing, so all that a kill leaves is the cluster after some command: a beginning of its state file.
+# Leaves on-*.state, which should be the desired estate, and back-*.state, which should be the current one.
+function Test-EveryKill {
+    Open-Cluster 'back-whole.state'
+    $null = Invoke-Apply 0 '^DONE'
+    $null = Invoke-Apply 0 '^UNDONE' -Undo
+    $lines = Get-Content 'back-whole.state'
+    foreach ($kill in Find-Command 'back-whole.state') {
+        foreach ($way in 'on', 'back') {
+            Set-Content "$way-$kill.state" $lines[0..$kill]
+            Open-Cluster "$way-$kill.state"
+            $null = Invoke-Apply 0 'DONE' -Undo:($way -eq 'back')
+        }
+    }
+}
+
+# Runs the commands of the check list, forwards and back.
+function Test-Checklist {
+    $forwards, $back = (Get-Content -Raw checklist.md) -split '(?m)^## The way back'
+    foreach ($way in @{ State = 'on-by-hand.state'; Text = $forwards }, @{ State = 'back-by-hand.state'; Text = $forwards + $back }) {
+        Open-Cluster $way.State
+        foreach ($block in [regex]::Matches($way.Text, '(?sm)^```powershell\n(.*?)^```')) { $null = Invoke-Expression $block.Groups[1].Value }
+    }
+}
