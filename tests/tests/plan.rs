@@ -292,3 +292,33 @@ fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
         );
     }
 }
+
+#[test]
+fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
+    assert_plan(
+        &Change::of("m2w", ONLY_N1, "group = [{ name = 'G', owner-node = 'N2' }]"),
+        1,
+        "on N2, where App cannot be online",
+    );
+    assert_plan(
+        &Change::of("k2d", "", "resource = [{ name = 'Disk S', state = 'Offline' }]"),
+        1,
+        "leaves SQL Server offline",
+    );
+    assert_plan(
+        &Change::of("m2w", "", "resource = [{ name = 'App', state = 'Offline' }]"),
+        0,
+        "is offline from step 1 on",
+    );
+}
+
+#[test]
+fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
+    let finds = |keys: &str| {
+        Change::of("k2-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
+            .run("validate @current.toml")
+            .out
+            .contains("SSIS002")
+    };
+    assert!(finds("") && !finds(", unknown = ['service']"));
+}

@@ -78,7 +78,11 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
         false if made.gate.unread.is_empty() => Verdict::No,
         false => Verdict::Unknown,
         true if lacks_facts => Verdict::Unknown,
-        true if needs_person || !made.gate.objections.is_empty() || !plan.gate.cautions.is_empty() => {
+        true if needs_person
+            || made.interruptions.iter().any(|one| one.for_good)
+            || !made.gate.objections.is_empty()
+            || !plan.gate.cautions.is_empty() =>
+        {
             Verdict::YesIf
         }
         true => Verdict::Yes,

@@ -74,6 +74,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
                 .iter()
                 .map(|one| one.line())
                 .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
+                .map(|line| line.replace('`', "\""))
                 .collect(),
         ),
     );

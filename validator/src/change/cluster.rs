@@ -59,8 +59,17 @@ fn lower(description: &Description) -> Result<Estate, Refusal> {
     let mut errors: Vec<_> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));
-    let why = errors.first().map_or("the cluster would be invalid", |finding| &finding.message);
-    report.estate.map(|estate| *estate).ok_or_else(|| Refusal(why.to_owned()))
+    let why = errors.first().map(|finding| {
+        [Some(finding.message.as_str()), finding.help.as_deref()]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join("; ")
+    });
+    report
+        .estate
+        .map(|estate| *estate)
+        .ok_or_else(|| Refusal(why.unwrap_or_else(|| "the cluster would be invalid".to_owned())))
 }
 
 fn index_of(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {

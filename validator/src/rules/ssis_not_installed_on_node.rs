@@ -5,6 +5,7 @@ use callboard_sim::model::version::ssis_versions_of_service;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Located;
+use crate::survey::unknown::Table;
 use crate::survey::{Survey, same_name};
 use crate::syntax::nearest::nearest;
 
@@ -71,6 +72,10 @@ fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let name = &facts.name;
+        if survey.is_unknown(Table::Node(node), "service") {
+            findings.not_checked(&name.value, SkipReason::Unknown, "`service` was not read");
+            continue;
+        }
         let message = match with.contains(&node) {
             true => format!("`{}` has the SSIS service of another release, not `{expected}`", name.value),
             false => format!("SSIS is installed on other nodes, but not on `{}`", name.value),

@@ -9,18 +9,21 @@ use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
-use callboard_sim::model::promise::Condition;
+use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
-use callboard_sim::sweep::{Settings, explore, vocabulary};
-use callboard_validator::change::LiveCluster;
+use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
+use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::words::names::same_name;
+
+use super::step::Step;
 
 /// How far promises are tried.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Depth {
-    /// Between steps: each single fault.
-    Single,
-    /// Before and after the plan: up to two faults, if a promise covers them.
+#[derive(Clone, Copy)]
+pub(super) enum Depth<'a> {
+    /// Each single fault, with typical times. With a role, only the promises about it, and of all faults of resources only those that concern them.
+    Single(Option<&'a str>),
+    /// Up to two faults, if a promise covers them.
     Full,
 }
 
@@ -39,7 +42,7 @@ pub(crate) struct Checks {
 }
 
 impl Checks {
-    pub(super) fn of(cluster: &LiveCluster, depth: Depth) -> Checks {
+    pub(super) fn of(cluster: &LiveCluster, depth: Depth<'_>) -> Checks {
         let (estate, world) = (cluster.estate(), cluster.simulation().world());
         let report = cluster.snapshot().report();
         let members = world.working_members();
@@ -71,42 +74,54 @@ impl Checks {
                 }
             }
         }
-        if let Some(estate) = report.estate.filter(|estate| !estate.promises.is_empty()) {
-            checks.try_promises(&estate, depth);
+        if let Some(estate) = report.estate {
+            checks.try_promises(*estate, depth);
         }
         checks
     }
 
-    fn try_promises(&mut self, estate: &Estate, depth: Depth) {
-        let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
-            &[FaultClass::Nodes]
-        } else {
-            &FaultClass::ALL
-        };
-        let faults =
-            if depth == Depth::Full && estate.promises.iter().any(|promise| promise.after.most != Some(1)) {
-                2
-            } else {
-                1
+    fn try_promises(&mut self, mut estate: Estate, depth: Depth<'_>) {
+        if let Depth::Single(Some(role)) = depth {
+            let is_about = |promise: &&Promise| {
+                promised_roles(&estate, promise).iter().any(|id| same_name(&estate.groups[*id].name, role))
             };
-        let found = vocabulary::with_interruptions(estate, classes).ok().map(|mut scenario| {
-            let roles = promised_roles(estate);
-            scenario.script.retain(|line| !matches!(line.action.target().0, Object::Resource(one) if depth == Depth::Single && !roles.contains(&estate.resources[one].group)));
-            let settings = Settings { faults, most_states: MOST_STATES, ..Settings::default() };
-            explore(&scenario, &settings, &AtomicBool::new(false))
-        });
+            estate.promises = estate.promises.iter().filter(is_about).cloned().collect();
+        }
+        if estate.promises.is_empty() {
+            return;
+        }
+        let sweeps = sweeps(&estate, depth);
+        let tried = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
-            if found.as_ref().is_some_and(|found| found.breach_of(at).is_some()) {
+            if sweeps.iter().any(|found| found.breach_of(at).is_some()) {
                 self.broken_promises.insert(promise.text.clone());
                 continue;
             }
             self.kept_promises.insert(promise.text.clone());
-            if !found.as_ref().is_some_and(|found| found.is_complete())
-                || promise.after.most.is_none_or(|most| most > faults)
-            {
+            if promise.after.most.is_none_or(|most| most > tried) {
                 self.open_promises.insert(promise.text.clone());
             }
         }
+    }
+
+    /// After each step, what is worse than before the first.
+    pub(super) fn of_each(steps: &[Step]) -> Vec<Checks> {
+        let Some(first) = steps.first() else { return Vec::new() };
+        let before = Checks::of(first.before(), Depth::Single(None));
+        let mut broken = BTreeSet::new();
+        steps
+            .iter()
+            .map(|step| {
+                let changes_role = matches!(step.last().setting, Setting::Resource(_));
+                let mut checks =
+                    Checks::of(step.after(), Depth::Single(step.last().role().filter(|_| !changes_role)))
+                        .since(&before);
+                // What was not tried again is as it was.
+                broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
+                checks.broken_promises.clone_from(&broken);
+                checks
+            })
+            .collect()
     }
 
     /// Only what is worse than before.
@@ -128,13 +143,38 @@ impl Checks {
     }
 }
 
-/// Keeps a plan within seconds. `sweep` goes further.
-const MOST_STATES: usize = 5_000;
+/// The states after one fault, times the faults and the resources, in which a second fault is tried. It keeps a plan within
+/// seconds; `sweep` goes further.
+const MOST_WORK: usize = 10_000_000;
 
-/// The roles whose own faults are tried between steps.
-fn promised_roles(estate: &Estate) -> BTreeSet<GroupId> {
+/// With one fault, and perhaps with two.
+fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {
+    let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
+        &[FaultClass::Nodes]
+    } else {
+        &FaultClass::ALL
+    };
+    let Ok(mut scenario) = vocabulary::with_interruptions(estate, classes) else { return Vec::new() };
+    let mut settings = vec![Settings::default()];
+    if let Depth::Single(_) = depth {
+        let roles: BTreeSet<GroupId> =
+            estate.promises.iter().flat_map(|promise| promised_roles(estate, promise)).collect();
+        scenario.script.retain(|line| !matches!(line.action.target().0, Object::Resource(one) if !roles.contains(&estate.resources[one].group)));
+        settings[0].textbook = true;
+    } else if estate.promises.iter().any(|promise| promise.after.most != Some(1)) {
+        settings.push(Settings {
+            faults: 2,
+            most_states: 1 + MOST_WORK / (1 + scenario.script.len() * estate.resources.len()),
+            ..Settings::default()
+        });
+    }
+    settings.iter().map(|settings| explore(&scenario, settings, &AtomicBool::new(false))).collect()
+}
+
+/// The roles that a promise depends on.
+fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
-    for condition in estate.promises.iter().flat_map(|promise| &promise.conditions) {
+    for condition in &promise.conditions {
         match condition {
             Condition::Is(expected) => match expected.subject {
                 Subject::Group(role) => roles.extend([role]),

@@ -57,6 +57,7 @@ impl Gate {
     ) -> Result<Gate, Refusal> {
         let mut gate = Gate::default();
         gate.check_values(all, &order.steps);
+        gate.check_desired(all);
         if let Some((title, why)) = &order.stuck {
             gate.obstacles.push(format!("The step \"{title}\" cannot be done: {why}."));
             return Ok(gate);
@@ -126,13 +127,44 @@ impl Gate {
         self.unread = unread.into_iter().filter(|setting| seen.insert(setting.identity())).collect();
     }
 
+    /// The steps lead to the desired estate as it would run, which is not what its author wants if it can't run as written.
+    fn check_desired(&mut self, all: &Differences<'_>) {
+        let stalled = |cluster: &LiveCluster| -> BTreeSet<String> {
+            let (estate, world) = (cluster.estate(), cluster.simulation().world());
+            let stalled = estate.resources.pairs().filter(|(id, one)| {
+                one.starts_online && !estate.is_alternative(*id) && !world.serving(estate, *id)
+            });
+            // Only the cause, not all that depends on it.
+            stalled
+                .filter(|(_, one)| {
+                    one.depends_on.satisfied(|provider| {
+                        world.serving(estate, provider) || estate.is_alternative(provider)
+                    })
+                })
+                .map(|(_, one)| one.name.clone())
+                .collect()
+        };
+        for name in stalled(&all.desired).difference(&stalled(all.current)) {
+            let role = all.desired.description().role_of(name);
+            self.objections.push(format!("The desired estate has the role {role} on {}, where {name} cannot be online. Look at `owner-node`, possible owners, networks and services.", all.desired.owner(role).unwrap_or_default()));
+        }
+    }
+
     fn check_arrival(&mut self, all: &Differences<'_>, end: &LiveCluster, workloads: &Workloads) {
         for (setting, to) in all.wanted.iter().filter(|(setting, to)| !stated(end, setting).means(to)) {
             self.obstacles.push(format!("{setting} ends as {}, not as {to}.", stated(end, setting)));
         }
         let left = &workloads.offline(end) - &workloads.offline(&all.desired);
+        let unasked = |name: &String| {
+            all.desired.resource(name).is_ok_and(|id| all.desired.estate().resources[id].starts_online)
+        };
+        let left: BTreeSet<String> =
+            left.into_iter().chain(workloads.offline(end).into_iter().filter(unasked)).collect();
         if !left.is_empty() {
-            self.objections.push(format!("The plan leaves {} offline.", list(left, "and")));
+            self.objections.push(format!(
+                "The plan leaves {} offline, which the desired estate does not ask for.",
+                list(left, "and")
+            ));
         }
     }
 

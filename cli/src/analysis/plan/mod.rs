@@ -17,7 +17,7 @@ pub(crate) mod workloads;
 use callboard_validator::change::{Description, Kind, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
-use self::checks::{Checks, Depth};
+use self::checks::Checks;
 use self::differences::Differences;
 use self::failures::Failures;
 use self::gate::Gate;
@@ -79,24 +79,33 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     let mut end = order.steps.last().map_or(&start, Step::after).clone();
     end.annotate_like(differences.desired.description())?;
 
-    let mut failures = failures::of_each(&order.steps, &settings, &workloads);
-    if matches!(goal, Goal::Patch { can_be_removed: false }) {
-        failures::mark_restarts(&order.steps, &mut failures);
-    }
-    let gate = Gate::of(&differences, &order, &failures, &end, &workloads)?;
-    let before = Checks::of(&start, Depth::Single);
+    let (checks, failures, gate) = std::thread::scope(|scope| {
+        let checks = scope.spawn(|| Checks::of_each(&order.steps));
+        let mut failures = failures::of_each(&order.steps, &settings, &workloads);
+        if matches!(goal, Goal::Patch { can_be_removed: false }) {
+            failures::mark_restarts(&order.steps, &mut failures);
+        }
+        let gate = Gate::of(&differences, &order, &failures, &end, &workloads);
+        (checks.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), failures, gate)
+    });
     let steps = order
         .steps
         .into_iter()
+        .zip(checks)
         .zip(failures)
-        .map(|(step, failures)| RehearsedStep {
-            checks: Checks::of(step.after(), Depth::Single).since(&before),
-            step,
-            failures,
-        })
+        .map(|((step, checks), failures)| RehearsedStep { step, checks, failures })
         .collect();
     let not_included = differences.not_included;
-    Ok(Plan { start, end, steps, settings, workloads, lost_edits: order.lost_edits, not_included, gate })
+    Ok(Plan {
+        start,
+        end,
+        steps,
+        settings,
+        workloads,
+        lost_edits: order.lost_edits,
+        not_included,
+        gate: gate?,
+    })
 }
 
 /// The names or ids of two clusters, if the estates say that they are not the same.

@@ -282,7 +282,9 @@ pub(super) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>)
                 "Physical Disk" => format!(
                     "Failover Cluster Manager: Storage, Disks, Add Disk. It appears in {AVAILABLE_STORAGE}."
                 ),
-                _ => format!("Failover Cluster Manager: Roles, {role}, Add Resource, {kind}."),
+                _ => format!(
+                    "Failover Cluster Manager: Roles, {role}, Add Resource, {kind}. In its Properties, name it {name}."
+                ),
             });
         }
         (Setting::Resource(_), _) => "More Actions, Assign to Another Role",
