@@ -316,9 +316,20 @@ fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
 fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
     let finds = |keys: &str| {
         Change::of("k2-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
-            .run("validate @current.toml")
+            .run("validate @current.toml -v")
             .out
-            .contains("SSIS002")
+            .contains("installed on other nodes")
     };
     assert!(finds("") && !finds(", unknown = ['service']"));
+}
+
+#[test]
+fn a_role_without_a_stated_owner_moves_only_if_it_must() {
+    let (unstated, only_n2) = ("group = [{ name = 'G', owner-node = false }]", ONLY_N1.replace("N1", "N2"));
+    assert_plan(
+        &Change::of("m2w", &format!("{only_n2}\ngroup = [{{ name = 'G', owner-node = 'N2' }}]"), unstated),
+        0,
+        "Nothing to change",
+    );
+    assert_plan(&Change::of("m2w", ONLY_N1, &format!("{only_n2}\n{unstated}")), 0, "Move the role G to N2");
 }

@@ -88,7 +88,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 });
             }
             _ => {
-                write_json_line(&server.answer(&serde_json::from_slice(&line).unwrap_or_default())?, io.out)?
+                write_json_line(&server.answer(&serde_json::from_slice(&line).unwrap_or_default())?, io.out)?;
             }
         }
     }

@@ -94,7 +94,7 @@ impl Availability {
             match (std::mem::replace(worked, provider.works(estate, world)), *worked) {
                 (true, false) => self.outages.entry(workload.clone()).or_default().since = Some(world.now),
                 (false, true) => {
-                    self.outages.get_mut(workload).into_iter().for_each(|outages| outages.end(world.now))
+                    self.outages.get_mut(workload).into_iter().for_each(|outages| outages.end(world.now));
                 }
                 _ => {}
             }

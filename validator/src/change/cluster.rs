@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
+use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::live::Simulation;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{DataId, EntryId, GroupId, Id, NodeId, ResourceId, ServiceId};
@@ -14,6 +15,7 @@ use serde_json::{Value as Json, json};
 
 use super::description::{Description, Kind, items, items_mut, text};
 use super::registry::{Registry, RegistryData};
+use super::setting::{Setting, Value};
 use crate::check;
 use crate::finding::Severity;
 use crate::words::names::{folded, same_name};
@@ -226,6 +228,42 @@ impl LiveCluster {
             );
         }
         now
+    }
+
+    /// The same cluster, with each role whose owner is not stated where `other` has it, or else on the first node that may have it.
+    /// Such a role has the note `Placed`.
+    pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
+        let (estate, mut placed) = (self.estate(), Description::clone(&self.description));
+        for (id, role) in estate
+            .groups
+            .pairs()
+            .filter(|(_, role)| self.description.get(Kind::Role, &role.name)["owner-node"].is_null())
+        {
+            let takes_roles = |node: &NodeId| {
+                let state = Setting::Node(estate.cluster.nodes[*node].name.clone());
+                self.read(&state) == Value::UP
+                    || self.read(&state) == Value::PAUSED && other.read(&state) == Value::PAUSED
+            };
+            let present = other.owner(&role.name).and_then(|node| self.node(node).ok());
+            let may_own = possible_owners(estate, id);
+            // A role that is out of place already is not moved unasked.
+            let was_out_of_place = other.role(&role.name).is_ok_and(|id| {
+                !possible_owners(other.estate(), id).contains(other.simulation.world().groups[id].owner)
+            });
+            let node = present
+                .filter(|node| was_out_of_place || may_own.contains(*node))
+                .into_iter()
+                .chain(may_own.iter())
+                .find(takes_roles);
+            placed.put(
+                Kind::Role,
+                &role.name,
+                "owner-node",
+                json!(node.map(|node| &estate.cluster.nodes[node].name)),
+            );
+            placed.put(Kind::Role, &role.name, "Placed", json!(true));
+        }
+        LiveCluster::new(placed, Description::clone(&self.spare))
     }
 
     /// Takes times, loads, clients, packages and the like from another estate, and its promises beside the own ones.

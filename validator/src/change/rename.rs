@@ -52,7 +52,7 @@ fn each_reference(json: &mut Json, keys: &[&str], is_reference: bool, edit: &dyn
     match json {
         Json::String(name) if is_reference => edit(name),
         Json::Array(items) => {
-            items.iter_mut().for_each(|item| each_reference(item, keys, is_reference, edit))
+            items.iter_mut().for_each(|item| each_reference(item, keys, is_reference, edit));
         }
         Json::Object(table) => table
             .iter_mut()

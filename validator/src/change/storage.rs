@@ -193,7 +193,7 @@ impl LiveCluster {
         self.edit_volume(volume, path, &|holder| match to {
             Value::File(file) => {
                 *entry_at(&mut holder["file"], path) =
-                    json!({ "path": path, "Text": file.text, "Utf16": file.is_utf16 })
+                    json!({ "path": path, "Text": file.text, "Utf16": file.is_utf16 });
             }
             _ => items_mut(&mut holder["file"]).retain(|file| !is_at(file, path)),
         })

@@ -145,7 +145,7 @@ impl Checks {
 
 /// The states after one fault, times the faults and the resources, in which a second fault is tried. It keeps a plan within
 /// seconds; `sweep` goes further.
-const MOST_WORK: usize = 10_000_000;
+const MOST_WORK: usize = 4_000_000;
 
 /// With one fault, and perhaps with two.
 fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {

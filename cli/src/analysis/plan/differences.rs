@@ -134,12 +134,7 @@ impl<'a> Differences<'a> {
         let (kind, name) = holder_of(setting);
         let (from, to) = (stated(current, setting), stated(desired, setting));
         let (differs, stays) = (!from.means(&to), self.stays(kind, name));
-        // A role does not stay on a node that leaves, whether or not the estate says where it goes.
-        if matches!(setting, Setting::Owner(role) if stays && !same_name(role, AVAILABLE_STORAGE))
-            && !desired.description().has(Kind::Node, &from.to_string())
-        {
-            return true;
-        }
+
         tells(desired, setting)
             && match setting {
                 Setting::Resource(disk) if self.is_former_witness(disk) => true,
@@ -161,6 +156,7 @@ impl<'a> Differences<'a> {
                         || !property.has_default() && to != Value::None
                 }
                 _ if !stays => kind != Kind::Node && !to.means(&Value::None),
+                Setting::Owner(_) if desired.description().get(kind, name)["Placed"] == true => differs,
                 // Which address of a name is online follows from where its role is.
                 Setting::State(_) if is_alternative(desired, name) && is_alternative(current, name) => false,
                 Setting::Property(_, property) if property.key == "network" => {

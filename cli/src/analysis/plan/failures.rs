@@ -158,7 +158,7 @@ impl Rehearsal<'_> {
         let mut half_way = last.before.clone();
         if half_way.write(&last.setting, &last.to).is_ok() {
             half_way.simulate(|simulation| {
-                simulation.wait(Millis(time_between(&last.before, &last.after).0 / 2))
+                simulation.wait(Millis(time_between(&last.before, &last.after).0 / 2));
             });
         }
         for node in nodes_of(step) {

@@ -62,7 +62,10 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
         Goal::Patch { .. } => current.clone(),
     };
     let start = LiveCluster::new(current, desired.clone())?;
-    let differences = Differences::between(&start, LiveCluster::new(desired, Description::default())?)?;
+    let differences = Differences::between(
+        &start,
+        LiveCluster::new(desired, Description::default())?.placed_like(&start)?,
+    )?;
     if differences.wanted.len() > MOST_CHANGES {
         return Err(Refusal(format!(
             "the estates differ in {} settings, and the limit is {MOST_CHANGES}; make several plans",

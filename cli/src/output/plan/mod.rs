@@ -369,7 +369,7 @@ fn proofs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
                     is: Value::None.to_string(),
                     read: Call::of("Read-SsisWarning").text("Name", name),
                     only_at_start: false,
-                })
+                });
             }
             _ => {}
         }

@@ -143,10 +143,10 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
                     .after_all(Stopped, &resources_of_service(all.current, one.service)),
             ),
             Some(to) if all.current.read(&start_type) == Value::None => {
-                tasks.push(task(format!("Install {name}")).set(start_type, to).gives(ServicesInstalled, ""))
+                tasks.push(task(format!("Install {name}")).set(start_type, to).gives(ServicesInstalled, ""));
             }
             Some(to) if stops => {
-                stop = task(format!("Stop {name}, with the start type {to}")).set(start_type, to)
+                stop = task(format!("Stop {name}, with the start type {to}")).set(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
