@@ -22,6 +22,8 @@ pub mod twin;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
 
 use callboard::disk::DiskFiles;
 use callboard::io::Io;
@@ -88,4 +90,22 @@ impl Files for Overlay {
             None => std::fs::read(workspace().join(name)).map_err(|error| error.to_string()),
         }
     }
+}
+
+/// The program as a file, for whoever has to start it as a process. Cargo builds it by itself only for the tests of its own package.
+pub fn program() -> &'static str {
+    static PROGRAM: LazyLock<String> = LazyLock::new(|| {
+        let profile = if cfg!(debug_assertions) { "dev" } else { "release" };
+        let built = Command::new(env!("CARGO"))
+            .current_dir(workspace())
+            .args(["build", "--message-format", "json", "--profile", profile])
+            .output()
+            .expect("cargo starts");
+        let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>();
+        messages
+            .flatten()
+            .find_map(|message| message["executable"].as_str().map(str::to_owned))
+            .expect("the program builds")
+    });
+    &PROGRAM
 }

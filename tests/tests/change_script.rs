@@ -228,7 +228,7 @@ fn the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result()
     let change = clustering_ssis().handed_over("");
     let Some(session) = session(&change, &[]) else { return };
     let apply = |powershell: &std::ffi::OsStr, switches: &str, code, says: &str| {
-        let output = std::process::Command::new(env!("CARGO_BIN_EXE_callboard-for-tests"))
+        let output = std::process::Command::new(callboard_tests::program())
             .current_dir(change.0.path())
             .envs(session.get_envs().filter_map(|(name, value)| Some((name, value?))))
             .env("CALLBOARD_STATE", "back-backend.state")

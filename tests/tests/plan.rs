@@ -159,6 +159,11 @@ fn an_override_is_in_every_output() {
 fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
     for (unread, desired, command) in [
         (
+            "group = [{ name = 'SQLG', unknown = ['anti-affinity-class-names'] }]",
+            "group = [{ name = 'SQLG', auto-failback-type = 1 }]",
+            "AutoFailbackType of SQLG was not read",
+        ),
+        (
             "group = [{ name = 'SQLG', unknown = ['preferred-owners'] }]",
             "group = [{ name = 'SQLG', preferred-owners = ['N1'] }]",
             "Get-ClusterGroup -Name 'SQLG' | Get-ClusterOwnerNode",

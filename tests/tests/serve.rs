@@ -14,7 +14,7 @@ pub(crate) fn session(change: &Change, needs: &[&str]) -> Option<Command> {
     let program = command.get_program().to_owned();
     command.env("PWSH", program).current_dir(change.0.path()).env_remove("COMPUTERNAME").envs([
         ("PSModulePath", change.path("modules").as_str()),
-        ("CALLBOARD_PROGRAM", env!("CARGO_BIN_EXE_callboard-for-tests")),
+        ("CALLBOARD_PROGRAM", callboard_tests::program()),
         ("CALLBOARD_CLUSTER", "current.toml"),
         ("XDG_CACHE_HOME", env!("CARGO_TARGET_TMPDIR")),
         ("SHARED", powershell::shared().to_str().unwrap()),

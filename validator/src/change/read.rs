@@ -214,6 +214,22 @@ impl LiveCluster {
             .unwrap_or(&Json::Null)
     }
 
+    /// An import lists under `unknown` only the keys that an answer needs. Where those of one listing are unread, so are the rest.
+    fn is_among_unread(&self, name: &str, property: &Property) -> bool {
+        let thing = self.description.get(property.of, name);
+        let signs: &[&str] = match property.of {
+            Kind::Resource if property.is_private() => {
+                &["service-name", "dns-name", "network", "instance-name", "lease-timeout"]
+            }
+            Kind::Resource => &["restart-action"],
+            Kind::Role if thing["failover-period"].is_null() => &["anti-affinity-class-names"],
+            Kind::Cluster => &["same-subnet-threshold"],
+            _ => &[],
+        };
+        thing[property.key].is_null()
+            && signs.iter().any(|key| self.description.is_unknown(property.of, name, key))
+    }
+
     /// Whether the estate tells what a setting holds: by a value, or by leaving out a key that has a default.
     pub fn knows(&self, setting: &Setting) -> bool {
         let described = &self.description;
@@ -232,6 +248,7 @@ impl LiveCluster {
             Setting::State(name) => has(Kind::Resource, name, "state"),
             Setting::Property(name, property) => {
                 has(property.of, name, property.key)
+                    && !self.is_among_unread(name, property)
                     && (property.has_default()
                         || exists()
                         || !self.properties_of(property.of, name).any(|own| own.key == property.key))
