@@ -164,7 +164,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
             "AutoFailbackType of SQLG was not read",
         ),
         (
-            "group = [{ name = 'SQLG', unknown = ['preferred-owners'] }]",
+            "group = [{ name = 'SQLG', unknown = 'preferred-owners' }]",
             "group = [{ name = 'SQLG', preferred-owners = ['N1'] }]",
             "Get-ClusterGroup -Name 'SQLG' | Get-ClusterOwnerNode",
         ),

@@ -155,13 +155,18 @@ pub(super) fn text(json: &Json) -> &str {
     json.as_str().unwrap_or_default()
 }
 
+/// An estate may state a list of one text without its brackets.
 pub(super) fn items(json: &Json) -> &[Json] {
-    json.as_array().map_or(&[], Vec::as_slice)
+    match json {
+        Json::Array(items) => items,
+        Json::String(_) => std::slice::from_ref(json),
+        _ => &[],
+    }
 }
 
 pub(super) fn items_mut(json: &mut Json) -> &mut Vec<Json> {
     if !json.is_array() {
-        *json = json!([]);
+        *json = json!(items(json));
     }
     json.as_array_mut().expect("it has just become a list")
 }
