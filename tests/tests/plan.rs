@@ -338,3 +338,57 @@ fn a_role_without_a_stated_owner_moves_only_if_it_must() {
     );
     assert_plan(&Change::of("m2w", ONLY_N1, &format!("{only_n2}\n{unstated}")), 0, "Move the role G to N2");
 }
+
+#[test]
+fn nothing_stops_before_it_is_known_what_depends_on_it() {
+    let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
+    let change = Change::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
+    assert_plan(&change, 1, "Dependencies of SQLV1");
+    assert_plan(&Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"), 0, "Ready");
+}
+
+#[test]
+fn an_address_must_be_able_to_come_online() {
+    let both = "network = [{ name = 'LAN', address = '192.0.2.0', address-mask = '255.255.255.0' }]
+        resource = [{ name = 'A', type = 'IP Address', group = 'G', network = 'LAN', address = '192.0.2.10', subnet-mask = '255.255.255.0' },
+                    { name = 'B', type = 'IP Address', group = 'G', address = '192.0.2.40' }]";
+    for (keys, code, words) in [
+        ("address = '192.0.2.300'", 1, "is no IP address"),
+        ("address = '10.9.9.9'", 1, "is no host address of LAN, 192.0.2.0/24"),
+        ("address = '192.0.2.0'", 1, "is no host address"),
+        ("address = '192.0.2.255'", 1, "is no host address"),
+        ("address = '192.0.2.40'", 1, "A and B are both online as 192.0.2.40"),
+        ("subnet-mask = '255.0.255.0'", 1, "is no subnet mask"),
+        ("address = '192.0.2.254'", 0, "Ready"),
+        ("address = '10.9.9.9', subnet-mask = '255.255.255.255'", 0, "Ready"),
+    ] {
+        assert_plan(&Change::of("m2w", both, &format!("resource = [{{ name = 'A', {keys} }}]")), code, words);
+    }
+}
+
+#[test]
+fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
+    let k2 = estate("k2", &[]);
+    assert_plan(&Change::between(&k2, &k2.replace("Disk S", "Data")), 1, "both online as S:");
+    assert_plan(
+        &Change::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
+        1,
+        "stops depending on Disk S",
+    );
+    assert_plan(
+        &Change::of("k2", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),
+        1,
+        "The witness needs a path like",
+    );
+}
+
+#[test]
+fn a_person_drains_the_node_of_a_replica() {
+    let script = |shipped| Change::of(shipped, "", "").handed_over("--change patch").read("apply.ps1");
+    assert!(script("k2").contains("| Suspend-ClusterNode"));
+    let with_replicas = script("ag2w");
+    assert!(
+        with_replicas.contains("replicas are synchronized")
+            && !with_replicas.contains("| Suspend-ClusterNode")
+    );
+}

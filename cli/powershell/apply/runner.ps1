@@ -254,7 +254,10 @@ function Complete-Plan {
     }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.'
     $lines = @("DONE. $(Get-Standing)")
-    if (-not $Steps[-1].NoWayBack) { $lines += "To go back: $File -Undo" }
+    if (-not $Steps[-1].NoWayBack) { $lines += "To go back:       $File -Undo" }
+    $last = @($Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Standing })[-1]
+    if ($last -and -not $Undo) { $other += ". It stops at step $($last.Id), which has no way back." }
+
     $lines += $Settings.Values | Where-Object { $_.Problem } | ForEach-Object { "Not checked. $($_.Problem)" }
     Write-End $lines
 }
@@ -291,6 +294,9 @@ function Write-Stop([string]$Why) {
     if ($Result.exit -in 2, 3) {
         if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
         return Write-End (@('NOT STARTED. Nothing was changed.') + $lines + 'checklist.md has the same steps by hand.')
+    }
+        if ($Undo -and $Current.NoWayBack) {
+        return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
     }
     if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
     else {

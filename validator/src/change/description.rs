@@ -235,13 +235,17 @@ impl Description {
         self.things.contains_key(&(kind, folded(name)))
     }
 
+    /// The keys of each thing of a kind.
+    pub fn all(&self, kind: Kind) -> impl Iterator<Item = &Json> {
+        self.things.iter().filter(move |((of, _), _)| *of == kind).map(|(_, thing)| &**thing)
+    }
+
     /// The names of all things of a kind.
     pub fn names(&self, kind: Kind) -> Vec<String> {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        let mut all: Vec<&Json> =
-            self.things.iter().filter(|((of, _), _)| *of == kind).map(|(_, thing)| &**thing).collect();
+        let mut all: Vec<&Json> = self.all(kind).collect();
         if kind == Kind::Node {
             all.sort_by_key(|node| node["Number"].as_u64());
         }

@@ -91,8 +91,13 @@ impl<'a> Differences<'a> {
                 let is_default = from.is_null()
                     && (key == "node-id" || key == "persistent-state" && (*to == 1 || *to == true));
                 if self.stays(kind, &name) && !to.is_null() && from != to && !is_default {
+                    let hint = if key == "persistent-state" {
+                        " To stop or start a resource, change its `state`."
+                    } else {
+                        ""
+                    };
                     self.not_included
-                        .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}."));
+                        .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}.{hint}"));
                 }
             }
         }

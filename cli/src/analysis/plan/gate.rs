@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::{services, wrong_configurations};
 use callboard_sim::model::scenario::Action;
+use callboard_validator::words::names::same_name;
+
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value, Witness};
 use callboard_validator::finding::{Finding, Severity};
 
@@ -66,6 +68,7 @@ impl Gate {
             gate.check_arrival(all, end, workloads);
             gate.check_points(&order.steps);
         }
+        gate.check_hazards(all.current, &order.steps, end);
         gate.check_findings_and_promises(all, end)?;
         gate.check_owners(all.current, &order.steps, end);
         gate.check_failures(&order.steps, failures);
@@ -78,6 +81,8 @@ impl Gate {
         let is_optional = |setting: &Setting| matches!(setting, Setting::Property(_, property) if !property.has_default() && !property.is_needed());
         let lacks_path = |witness: &Value| matches!(witness, Value::Witness(Witness::Share(None), _));
         let mut unread: Vec<Setting> = Vec::new();
+        let mut with_unread_dependencies = all.current.description().names(Kind::Resource);
+        with_unread_dependencies.retain(|name| !all.current.knows(&Setting::Dependencies(name.clone())));
         for change in steps.iter().flat_map(|step| &step.changes).filter(|change| change.tie == Tie::None) {
             let (kind, name) = holder_of(&change.setting);
             if !all.current.knows(&change.setting) || lacks_path(&change.from) {
@@ -102,6 +107,21 @@ impl Gate {
                         [Setting::Checkpoint { resource: name.to_owned(), key: "*".to_owned() }]
                             .into_iter()
                             .filter(|any| kind == Kind::Resource && !all.current.knows(any)),
+                    );
+                }
+                // What goes offline or online with a resource is told by the dependencies in its role.
+                (Setting::State(_), _, to) => {
+                    let described = change.before.description();
+                    let concerned = |other: &String| {
+                        (*to == Value::ONLINE) == same_name(other, name)
+                            && same_name(described.role_of(other), described.role_of(name))
+                    };
+                    unread.extend(
+                        with_unread_dependencies
+                            .iter()
+                            .filter(|other| concerned(other))
+                            .cloned()
+                            .map(Setting::Dependencies),
                     );
                 }
                 (Setting::Resource(_), Value::None, _) => {

@@ -8,6 +8,7 @@ pub(crate) mod checks;
 mod differences;
 pub(crate) mod failures;
 pub(crate) mod gate;
+mod hazards;
 pub(crate) mod order;
 pub(crate) mod position;
 pub(crate) mod step;

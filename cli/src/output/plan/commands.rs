@@ -118,6 +118,15 @@ pub(super) fn writing(transition: &Transition<'_>, origin: &OriginV1) -> Call {
     let (text, goes) = (to.to_string(), *to == Value::None);
     let resource = |name: &str, command| find(Kind::Resource, name).pipe(command);
     match setting {
+        // A drain would move a primary replica without asking whether the other one has caught up.
+        Setting::Node(name)
+            if (from, to) == (&Value::UP, &Value::PAUSED)
+                && then.estate().resources.iter().any(|one| one.is_availability_group()) =>
+        {
+            by_person(&format!(
+                "Check that all replicas are synchronized. Fail each availability group whose primary is {name} over in SQL Server. Then drain {name}: Suspend-ClusterNode with -Drain."
+            ))
+        }
         Setting::Node(name) => node(name, from, to),
         Setting::Role(name) if goes => find(Kind::Role, name).pipe("Remove-ClusterGroup").switch("Force"),
         Setting::Role(name) => Call::of("Add-ClusterGroup").text("Name", name),
