@@ -1,36 +1,34 @@
 //! Whether an exhaustive sweep visits every state that chance can lead to: for any driver that draws.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Mutex;
-use std::sync::atomic::AtomicBool;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_sim::choices::{Choices, Seeded, Site};
 use callboard_sim::event::Event;
-use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
-use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::sweep::encoding::Encoding;
 use callboard_sim::sweep::exhaustive::durations;
-use callboard_sim::sweep::{Exploration, Settings, explore_and_look};
+use callboard_sim::sweep::{Settings, explore_and_look};
 use callboard_sim::world::World;
 
-/// The canonical states that a sweep leaves behind, moment by moment, and what it found.
-pub fn visited(vocabulary: &Scenario, settings: &Settings) -> (BTreeSet<Vec<Vec<u8>>>, Exploration) {
-    let states = Mutex::new(BTreeSet::new());
-    let look = |world: &World| {
-        let state = state(&vocabulary.estate, world);
-        states.lock().expect("nobody panics with it").insert(state);
+/// The times of those worlds whose canonical state a sweep leaves behind at no moment.
+pub fn unvisited(vocabulary: &Scenario, settings: &Settings, worlds: Vec<World>) -> Vec<SimTime> {
+    let encoding = Encoding::of(&vocabulary.estate);
+    let without_script = |mut world: World| {
+        world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
+        (world.now, encoding.encode(&world))
     };
-    let found = explore_and_look(vocabulary, settings, &AtomicBool::new(false), &look);
-    (states.into_inner().expect("nobody panics with it"), found)
-}
-
-/// The canonical state of a world, whatever lines of its script are still to come.
-pub fn state(estate: &Estate, world: &World) -> Vec<Vec<u8>> {
-    let mut world = world.clone();
-    world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
-    Encoding::of(estate).encode(&world).parts().map(<[u8]>::to_vec).collect()
+    let missing = Mutex::new(worlds.into_iter().map(without_script).collect::<Vec<_>>());
+    let found_all = AtomicBool::new(false);
+    explore_and_look(vocabulary, settings, &found_all, &|world| {
+        let state = encoding.encode(world);
+        let mut missing = missing.lock().expect("nobody panics with it");
+        missing.retain(|(_, wanted)| *wanted != state);
+        found_all.store(missing.is_empty(), Ordering::Relaxed);
+    });
+    missing.into_inner().expect("nobody panics with it").into_iter().map(|(at, _)| at).collect()
 }
 
 /// Draws only what a sweep enumerates: of a time its textbook value and, where an estate states a spread, its ends.

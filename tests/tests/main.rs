@@ -87,3 +87,8 @@ fn every_suite_is_part_of_the_program() {
         assert!(listed.contains(&format!("\nmod {suite};\n")), "{name} is no module of main.rs");
     }
 }
+
+/// That of the program: the laws spend their time where it does.
+#[cfg(unix)]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

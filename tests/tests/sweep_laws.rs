@@ -20,10 +20,12 @@ use callboard_sim::step::step;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::encoding::Encoding;
 use callboard_sim::sweep::weak_points::WeakPoint;
-use callboard_sim::sweep::{Exploration, Mode, Settings, explore, vocabulary};
+use callboard_sim::sweep::{
+    Exploration, Mode, Settings, explore, explore_completely, explore_promises, vocabulary,
+};
 use callboard_sim::world::World;
 use callboard_tests::cases::cases;
-use callboard_tests::contained::{Corners, state, visited};
+use callboard_tests::contained::{Corners, unvisited};
 use callboard_tests::estates::{Made, made, made_for_health_checks};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::{check, written};
@@ -157,10 +159,9 @@ fn assert_same_verdict(count_of_cases: u32, classes: &[FaultClass], change: impl
         let plain = Settings { faults: 2, most_states: 2_000, ..Settings::default() };
         let mut changed = plain.clone();
         change(&mut changed);
-        let (one, other) = (of(&scenario, &plain), of(&scenario, &changed));
-        if !one.is_complete() || !other.is_complete() {
-            return Ok(());
-        }
+                let Some(other) = explore_completely(&scenario, &changed) else { return Ok(()) };
+        let Some(one) = explore_completely(&scenario, &plain) else { return Ok(()) };
+
         count(0);
         prop_assert_eq!(verdict(&scenario, &one), verdict(&scenario, &other), "{}", estate);
         if one.merged > 0 {
@@ -174,6 +175,25 @@ fn merging_states_never_changes_a_verdict() {
     assert_same_verdict(30, &SOME, |settings| settings.merge = false);
     let [compared, merged, _] = COUNT.get();
     assert!(compared > 15 && merged > 5, "{merged} of {compared} sweeps merged anything");
+}
+
+#[test]
+fn asking_for_less_changes_nothing_of_the_rest() {
+    COUNT.set([0; 3]);
+    proptest!(cases(60), |(genes in genes(), limit in 0..90_000u64)| {
+        let estate = promising(&made(&genes), &[limit, limit / 2, 0]);
+        let Some(scenario) = swept(&estate, &SOME) else { return Ok(()) };
+        let settings = Settings { faults: 2, mode: Mode::Settled, most_states: 12, ..Settings::default() };
+        let all = Some(of(&scenario, &settings)).filter(Exploration::is_complete);
+        prop_assert_eq!(format!("{:?}", explore_completely(&scenario, &settings)), format!("{all:?}"), "{}", estate);
+        count(usize::from(all.is_some()));
+        if let Some(all) = all {
+            let promises = explore_promises(&scenario, &settings);
+            prop_assert_eq!(verdict(&scenario, &promises), (verdict(&scenario, &all).0, Vec::new()), "{}", estate);
+        }
+    });
+    let [cut, complete, _] = COUNT.get();
+    assert!(cut > 5 && complete > 5, "{cut} sweeps were cut, {complete} complete");
 }
 
 /// Two sweeps with the same settings, but that one plays every course, find the same to the last number.
@@ -271,12 +291,11 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
             return Ok(());
         }
         let settings = Settings { faults: 2, most_states: 2_000, fold: false, ..Settings::default() };
-        let (states, found) = visited(&vocabulary, &settings);
-        if !found.is_complete() {
+                if explore_completely(&vocabulary, &settings).is_none() {
             return Ok(());
         }
         let scenario = drawn(&vocabulary, faults, at, seed);
-        let (mut seen, mut missing) = (0, Vec::new());
+        let mut worlds = Vec::new();
         let mut rested = false;
         let last = scenario.script[1].at;
         let run = observe(&scenario, &mut Corners::new(seed), |world| {
@@ -284,10 +303,8 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
             if !over || world.now < SimTime(60_000) || rested {
                 return;
             }
-            seen += 1;
-            if !states.contains(&state(&vocabulary.estate, world)) {
-                missing.push(world.now);
-            }
+                        worlds.push(world.clone());
+
             rested = world.now >= last && quiescence::of(world) <= Quiescence::Waiting;
         });
         // Where every fault is refused nothing has happened yet.
@@ -295,7 +312,8 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
         if refused >= scenario.script.len() {
             return Ok(());
         }
-        prop_assert!(missing.is_empty(), "{:?} of {} states, at {:?}", missing, seen, scenario.script);
+                let missing = unvisited(&vocabulary, &settings, worlds);
+        prop_assert!(missing.is_empty(), "the states at {:?} of {:?}", missing, scenario.script);
         count(0);
     });
     let [compared, ..] = COUNT.get();
@@ -394,11 +412,9 @@ fn folding_twins_never_changes_a_verdict() {
         let textbook = genes[89] % 2 == 0;
         let plain =
             Settings { faults: 2, mode: Mode::Settled, textbook, most_states: 2_000, ..Settings::default() };
-        let folded = of(&scenario, &plain);
-        let whole = of(&scenario, &Settings { fold: false, ..plain });
-        if !folded.is_complete() || !whole.is_complete() {
-            return Ok(());
-        }
+                let Some(whole) = explore_completely(&scenario, &Settings { fold: false, ..plain }) else { return Ok(()) };
+        let Some(folded) = explore_completely(&scenario, &plain) else { return Ok(()) };
+
         count(0);
         if folded.folded > 0 {
             count(1);

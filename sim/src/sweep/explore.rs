@@ -14,7 +14,7 @@ use super::path::{Path, Point, starts};
 use super::trail::Trail;
 use super::visited::Visited;
 use super::weak_points::keep_worst;
-use super::{Broken, Exploration, Sweep, interchangeable};
+use super::{Broken, Exploration, Sweep, Wanted, interchangeable};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
@@ -99,8 +99,16 @@ impl Search {
         let mut faults_left = level.len() * sweep.scenario.script.len();
         let mut jobs = level.flat_map(|point| jobs_of(sweep, point));
         while jobs_left > 0 && self.work < most_work && !sweep.is_stopped() {
+            if sweep.wanted == Wanted::CompleteResult && !self.told.is_complete() {
+                break;
+            }
             let batch: Vec<Job> = jobs.by_ref().take(at_a_time).collect();
-            let allowance = Allowance::of(&sweep.limits, most_work - self.work, batch.len(), jobs_left);
+            let mut allowance = Allowance::of(&sweep.limits, most_work - self.work, batch.len(), jobs_left);
+            if sweep.wanted == Wanted::Promises && self.is_full(sweep) && !self.told.is_complete() {
+                // Further states would be written down only to be counted.
+                allowance.memory = 0;
+            }
+
             for jobs in batch.chunks(together) {
                 let known =
                     Known { points: &self.points, visited: &self.visited, remembered: &self.remembered };
@@ -145,11 +153,9 @@ impl Search {
             }
         }
         for ReachedState { link, only_losses, state, present } in found.states {
-            let is_full = self.visited.len() >= sweep.settings.most_states
-                || self.visited.bytes() + self.points_memory > sweep.limits.visited;
             if sweep.settings.merge && is_visited(&self.visited, &state, link.stage, only_losses) {
                 self.told.merged += 1;
-            } else if is_full {
+            } else if self.is_full(sweep) {
                 self.told.unvisited += 1;
             } else {
                 self.points_memory += size_of::<Point>() + size_of_val(&*link.options);
@@ -158,6 +164,11 @@ impl Search {
                 self.points.push(Point { before: Some(job.point), link, only_losses, present });
             }
         }
+    }
+
+    fn is_full(&self, sweep: &Sweep<'_>) -> bool {
+        self.visited.len() >= sweep.settings.most_states
+            || self.visited.bytes() + self.points_memory > sweep.limits.visited
     }
 
     fn conclude(mut self, sweep: &mut Sweep<'_>) -> Exploration {

@@ -84,8 +84,18 @@ impl Default for Settings {
     }
 }
 
+/// What the caller has a use for.
+#[derive(Clone, Copy, PartialEq)]
+enum Wanted {
+    Everything,
+    Promises,
+    CompleteResult,
+}
+
 /// What a sweep works with.
 pub(crate) struct Sweep<'a> {
+    wanted: Wanted,
+
     scenario: &'a Scenario,
     settings: &'a Settings,
     limits: limits::Limits,
@@ -172,10 +182,22 @@ impl Exploration {
 
 /// Simulates every sequence of faults of a vocabulary (see [`vocabulary::scenario`]) until done or stopped.
 pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> Exploration {
-    play(scenario, settings, stop, &|_| {})
+    play(scenario, settings, Wanted::Everything, stop, &|_| {})
 }
 
-/// The same, and shows every state that a moment leaves behind, so that every run is simulated. With several threads in
+/// [`explore`] without the weak points, and without an exact count of what is left out. In a large cluster those take
+/// half of the time.
+pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
+    play(scenario, settings, Wanted::Promises, &AtomicBool::new(false), &|_| {})
+}
+
+/// What [`explore`] finds if that is complete. It gives up at the first thing that it would leave out.
+pub fn explore_completely(scenario: &Scenario, settings: &Settings) -> Option<Exploration> {
+    Some(play(scenario, settings, Wanted::CompleteResult, &AtomicBool::new(false), &|_| {}))
+        .filter(Exploration::is_complete)
+}
+
+/// As [`explore`], and shows every state that a moment leaves behind, so that every run is simulated. With several threads in
 /// no order.
 pub fn explore_and_look(
     scenario: &Scenario,
@@ -183,24 +205,27 @@ pub fn explore_and_look(
     stop: &AtomicBool,
     look: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
-    play(scenario, &Settings { remember: false, ..settings.clone() }, stop, look)
+    play(scenario, &Settings { remember: false, ..settings.clone() }, Wanted::Everything, stop, look)
 }
 
 fn play(
     scenario: &Scenario,
     settings: &Settings,
+    wanted: Wanted,
+
     stop: &AtomicBool,
     look: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let estate = &scenario.estate;
     let mut sweep = Sweep {
+        wanted,
         scenario,
         settings,
         stop,
         look,
         starts: Vec::new(),
         limits: limits::Limits::of(settings),
-        watched: weak_points::watched(estate),
+        watched: if wanted == Wanted::Promises { Vec::new() } else { weak_points::watched(estate) },
         twins: if settings.fold {
             interchangeable::InterchangeableParts::of(estate)
         } else {
