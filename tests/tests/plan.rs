@@ -161,7 +161,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
         (
             "group = [{ name = 'SQLG', unknown = ['anti-affinity-class-names'] }]",
             "group = [{ name = 'SQLG', auto-failback-type = 1 }]",
-            "AutoFailbackType of SQLG was not read",
+            "AutoFailbackType of SQLG: not read",
         ),
         (
             "group = [{ name = 'SQLG', unknown = 'preferred-owners' }]",
@@ -391,4 +391,13 @@ fn a_person_drains_the_node_of_a_replica() {
         with_replicas.contains("replicas are synchronized")
             && !with_replicas.contains("| Suspend-ClusterNode")
     );
+}
+
+#[test]
+fn a_title_names_all_that_changes_its_role() {
+    let both = "group = [{ name = 'H', owner-node = 'N1' }]
+        resource = [{ name = 'Data', type = 'Physical Disk', group = 'G' },
+                    { name = 'Log', type = 'Physical Disk', group = 'G', depends-on = ['Data'] }]";
+    let moved = "resource = [{ name = 'Data', group = 'H' }, { name = 'Log', group = 'H' }]";
+    assert_plan(&Change::of("m2w", both, moved), 0, "Move Data into the role H, and with it Log");
 }

@@ -88,7 +88,8 @@ function Invoke-Step($s, $Part) {
     $script:Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
     $report = $Result.steps[$s.Id - 1]
     $start = Get-Date
-    Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title) (about $($s.Seconds) s)"
+        $about = if ($Undo) { '' } else { " (about $($s.Seconds) s)" }
+    Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
     if (-not $WhatIfPreference) { $report.outcome = 'failed' }      # until all of it is done
@@ -295,7 +296,7 @@ function Write-Stop([string]$Why) {
         if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
         return Write-End (@('NOT STARTED. Nothing was changed.') + $lines + 'checklist.md has the same steps by hand.')
     }
-        if ($Undo -and $Current.NoWayBack) {
+            if ($Undo -and $Current.NoWayBack) {
         return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
     }
     if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
@@ -323,7 +324,11 @@ function Get-Title {
     "$word $($Current.Id) of $($Steps.Count): $($Current.Title)"
 }
 
-function Get-Standing { if ($Standing) { $Steps[$Standing - 1].Now } else { $Plan.Now } }
+function Get-Standing {
+    # Whatever stopped the step may have done more, so this must not pass for a reading.
+    $rehearsed = if ($Standing) { $Steps[$Standing - 1].Now } else { $Plan.Now }
+    "$rehearsed (As rehearsed. Get-ClusterResource shows the real state.)"
+}
 
 # ---- Names -------------------------------------------------------------------
 

@@ -76,6 +76,9 @@ impl Complaints {
 
 /// A text as a string of TOML.
 pub(crate) fn quoted(text: &str) -> String {
+    if text.bytes().all(|byte| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\')) {
+        return ["\"", text, "\""].concat();
+    }
     if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
         return format!("'{text}'");
     }

@@ -1,7 +1,6 @@
 //! How a cluster stands: its findings, its promises, what its clients can do, and its votes.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::AtomicBool;
 
 use callboard_sim::decisions::{clients, quorum};
 use callboard_sim::model::estate::Estate;
@@ -11,7 +10,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
-use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
+use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
@@ -168,7 +167,7 @@ fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {
             ..Settings::default()
         });
     }
-    settings.iter().map(|settings| explore(&scenario, settings, &AtomicBool::new(false))).collect()
+    settings.iter().map(|settings| explore_promises(&scenario, settings)).collect()
 }
 
 /// The roles that a promise depends on.

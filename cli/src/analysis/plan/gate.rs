@@ -56,6 +56,7 @@ impl Gate {
         failures: &[Failures],
         end: &LiveCluster,
         workloads: &Workloads,
+        ends: [Checks; 2],
     ) -> Result<Gate, Refusal> {
         let mut gate = Gate::default();
         gate.check_values(all, &order.steps);
@@ -69,7 +70,7 @@ impl Gate {
             gate.check_points(&order.steps);
         }
         gate.check_hazards(all.current, &order.steps, end);
-        gate.check_findings_and_promises(all, end)?;
+        gate.check_findings_and_promises(all, ends)?;
         gate.check_owners(all.current, &order.steps, end);
         gate.check_failures(&order.steps, failures);
         gate.check_losses(all.current, end, workloads);
@@ -215,9 +216,8 @@ impl Gate {
     fn check_findings_and_promises(
         &mut self,
         all: &Differences<'_>,
-        end: &LiveCluster,
+        [mut before, after]: [Checks; 2],
     ) -> Result<(), Refusal> {
-        let (mut before, after) = (Checks::of(all.current, Depth::Full), Checks::of(end, Depth::Full));
         if after.broken_promises.iter().any(|promise| {
             !before.kept_promises.contains(promise) && !before.broken_promises.contains(promise)
         }) {

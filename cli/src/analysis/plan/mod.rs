@@ -18,7 +18,7 @@ pub(crate) mod workloads;
 use callboard_validator::change::{Description, Kind, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
-use self::checks::Checks;
+use self::checks::{Checks, Depth};
 use self::differences::Differences;
 use self::failures::Failures;
 use self::gate::Gate;
@@ -79,19 +79,22 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     };
     let workloads = Workloads::of(&differences, &tasks);
     let mut order = order::find(&start, tasks, &workloads);
+    order.steps.iter_mut().for_each(Step::name_companions);
     let settings = step::note_side_effects(&mut order.steps);
     let mut end = order.steps.last().map_or(&start, Step::after).clone();
     end.annotate_like(differences.desired.description())?;
 
-    let (checks, failures, gate) = std::thread::scope(|scope| {
+    let (checks, failures, ends) = std::thread::scope(|scope| {
+        let ends = [&start, &end].map(|cluster| scope.spawn(|| Checks::of(cluster, Depth::Full)));
         let checks = scope.spawn(|| Checks::of_each(&order.steps));
         let mut failures = failures::of_each(&order.steps, &settings, &workloads);
         if matches!(goal, Goal::Patch { can_be_removed: false }) {
             failures::mark_restarts(&order.steps, &mut failures);
         }
-        let gate = Gate::of(&differences, &order, &failures, &end, &workloads);
-        (checks.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), failures, gate)
+        (joined(checks), failures, ends.map(joined))
     });
+    let gate = Gate::of(&differences, &order, &failures, &end, &workloads, ends)?;
+
     let steps = order
         .steps
         .into_iter()
@@ -100,16 +103,11 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
         .map(|((step, checks), failures)| RehearsedStep { step, checks, failures })
         .collect();
     let not_included = differences.not_included;
-    Ok(Plan {
-        start,
-        end,
-        steps,
-        settings,
-        workloads,
-        lost_edits: order.lost_edits,
-        not_included,
-        gate: gate?,
-    })
+    Ok(Plan { start, end, steps, settings, workloads, lost_edits: order.lost_edits, not_included, gate })
+}
+
+fn joined<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 /// The names or ids of two clusters, if the estates say that they are not the same.

@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use callboard_sim::live::PATIENCE;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use crate::text::phrases::list;
 
 /// What a command takes, assumed.
 pub(crate) const COMMAND_TIME: Millis = Millis::seconds(1);
@@ -121,6 +124,21 @@ impl Step {
 
     pub(crate) fn after(&self) -> &LiveCluster {
         &self.last().after
+    }
+
+    /// A resource takes all that dependencies tie to it into its new role.
+    pub(super) fn name_companions(&mut self) {
+        let Setting::Resource(moved) = &self.last().setting else { return };
+        let (before, after) = (self.before().description(), self.after().description());
+        let mut others = before.names(Kind::Resource);
+        others.retain(|name| {
+            !same_name(name, moved)
+                && after.has(Kind::Resource, name)
+                && before.role_of(name) != after.role_of(name)
+        });
+        if !others.is_empty() {
+            self.title += &format!(", and with it {}", list(others, "and"));
+        }
     }
 }
 

@@ -8,7 +8,7 @@ mod procedure;
 mod steps;
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, Setting, Value};
+use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::finding::Finding;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -148,7 +148,7 @@ impl PlanV1 {
                     .iter()
                     .map(|setting| {
                         format!(
-                            "{setting} was not read. Put it into the current estate; this reads it: {}",
+                            "{setting}: not read. Put the value into the current estate; this reads it: {}",
                             by_hand::reading(setting)
                         )
                     })
@@ -246,8 +246,16 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
             plan.end.description().role_of(ssis)
         );
     }
-    let mut roles: std::collections::BTreeSet<String> =
-        changes(plan).filter_map(Change::role).map(|role| format!("the role {role}")).collect();
+    let mut roles: std::collections::BTreeSet<String> = changes(plan)
+        .filter_map(Change::role)
+        .map(|role| {
+            if role == AVAILABLE_STORAGE {
+                "the available storage".to_owned()
+            } else {
+                format!("the role {role}")
+            }
+        })
+        .collect();
     roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| {
         match holder_of(&change.setting) {
             (Kind::Node, node) => format!("the node {node}"),
