@@ -94,6 +94,16 @@ fn a_file_keeps_its_owner_and_its_permissions() {
     assert_eq!(about(&file), before);
 }
 
+#[cfg(unix)]
+#[test]
+fn a_new_file_has_the_permissions_of_any_new_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let [ours, other] = ["report.json", "other"].map(|name| folder.path().join(name));
+    fs::write(&other, "").unwrap();
+    callboard(&["validate", "shipped:k2", "--output", ours.to_str().unwrap()]);
+    assert_eq!(fs::metadata(ours).unwrap().permissions(), fs::metadata(other).unwrap().permissions());
+}
+
 #[test]
 fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
     let folder = estate();

@@ -2,6 +2,10 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_sim::model::fault_class::FaultClass;
+use callboard_sim::model::ids::Id;
+use callboard_sim::model::object::Object;
+use callboard_sim::sweep::{Settings, explore_promises, vocabulary};
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, callboard_on};
 use serde_json::{Value, json};
@@ -334,6 +338,30 @@ fn a_short_interruption_of_the_standby_node_is_a_point_of_failure() {
     let estate = Changed::of("ag2w");
     estate.says("sweep", "the network of N2 fails for 1 s");
     assert_eq!(estate.ask("what-if|network-cut|N2")["run"]["role_outages"], json!([]));
+}
+
+#[test]
+fn a_promise_that_survives_the_loss_of_the_standby_node_breaks_when_it_is_interrupted() {
+    let promise = "promise = [{ group = 'Role', is = 'Online', within = 1, after = 'any-one-fault' }]";
+    let text = Changed::of("ag2w").with("", "", promise).estate.to_string();
+    let files = Overlay([(PATH.to_owned(), text.into_bytes())].into());
+    let estate = callboard_validator::check::estate(&files, PATH).estate.unwrap();
+    let is_broken = [vocabulary::scenario, vocabulary::with_interruptions].map(|faults| {
+        let mut scenario = faults(&estate, &[FaultClass::Nodes, FaultClass::Networks]).unwrap();
+        scenario.script.retain(|line| line.action.target().0 == Object::Node(Id::from_index(1)));
+        explore_promises(&scenario, &Settings::default()).breach_of(0).is_some()
+    });
+    assert_eq!(is_broken, [false, true]);
+}
+
+#[test]
+fn a_resume_does_not_fetch_back_a_drained_role_that_was_moved_by_hand() {
+    let outages = |between: &str| {
+        let said =
+            Changed::of("n3").ask(&format!("what-if|drain|N1|then|{between}resume|N1|failback=immediate"));
+        said["run"]["role_outages"].as_array().unwrap().iter().filter(|one| one["role"] == "A").count()
+    };
+    assert_eq!([outages(""), outages("move|A|to=N3|then|")], [2, 2]);
 }
 
 #[test]
