@@ -414,3 +414,74 @@ fn a_release_has_only_its_own_properties_and_size() {
         [0, 1]
     );
 }
+
+#[test]
+fn the_address_of_the_other_subnet_is_offline_and_healthy() {
+    let estate = Changed::of("two-subnets").with("resource", "Orders IP West", "state = 'Offline'");
+    estate.says("what-if|move|Orders|to=DB3", "offline for 17 s and then runs on DB3");
+    let stopped = estate.with("resource", "Orders IP West", "persistent-state = 0");
+    assert_eq!(stopped.verdict("move|Orders|to=DB3"), "no");
+}
+
+#[test]
+fn a_name_that_changes_its_subnet_needs_dns() {
+    let estate = Changed::of("two-subnets");
+    estate.says("what-if|move|Orders|to=DB3", "gets another address");
+    estate.says("what-if|dns-loss|then|move|Orders|to=DB3", "the new address was not registered");
+    assert_eq!(
+        ["DB3", "DB2"].map(|to| estate.verdict(&format!("dns-loss|then|move|Orders|to={to}"))),
+        ["unknown", "yes"]
+    );
+}
+
+#[test]
+fn a_paused_partner_is_named_as_the_cause() {
+    let estate = Changed::of("two-subnets").with("node", "DB2", "state = 'Paused'");
+    estate.says("what-if|node-power-off|DB1", "Resume DB2.");
+    estate.says("what-if|patch|DB1", "First resume DB2");
+}
+
+#[test]
+fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
+    let estate = Changed::of("ag2w").with("node", "N1", "state = 'Paused'");
+    estate.says("what-if|patch|N1", "Until N1 is back, N2");
+    assert!(
+        estate.ask("what-if|patch|N1")["answer"]["risks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|risk| risk["while_away"] == json!(["N1"]))
+    );
+    Changed::of("ag2w").says("what-if|witness-loss|then|patch|N1", "While N1 is paused or down, N1");
+}
+
+#[test]
+fn only_a_role_that_served_comes_back_and_only_unaided_by_itself() {
+    let estate = Changed::of("two-subnets");
+    estate.says("what-if|offline|DBFS|then|online|DBFS|then|move|DBDTC", "and come back.");
+    let idle = estate.with("resource", "File Server (DBFS)", "state = 'Offline'");
+    idle.says("what-if|move|DBFS", "no role is interrupted");
+}
+
+#[test]
+fn nobody_is_told_to_set_the_owners_of_an_availability_group() {
+    let manual = Changed::of("ag2w").with("resource", "AG", "possible-owners = ['N1']");
+    manual.says("what-if|node-power-off|N1", "a synchronous replica");
+    assert!(manual.ask("validate").to_string().contains("a synchronous replica"));
+}
+
+#[test]
+fn without_ssis_no_hop_is_blocked() {
+    Changed::of("two-subnets").says("hop", "has no SSIS service");
+}
+
+#[test]
+fn a_configuration_that_only_the_checkpoint_names_is_checked() {
+    let saved = export("[\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]\n@=\"S:\\\\saved.xml\"");
+    let estate = Changed::of("k2")
+        .and("saved.reg", saved)
+        .with("", "", r"checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile', copy = 'saved.reg' }]")
+        .with("resource", "Disk S", r"file = [{ path = 'S:\saved.xml', from = 'k2/server-is-node.ini.xml' }]");
+    let findings = estate.ask("validate")["findings"].to_string();
+    assert!(findings.contains("server-is-node.ini.xml"), "{findings}");
+}

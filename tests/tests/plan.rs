@@ -401,3 +401,14 @@ fn a_title_names_all_that_changes_its_role() {
     let moved = "resource = [{ name = 'Data', group = 'H' }, { name = 'Log', group = 'H' }]";
     assert_plan(&Change::of("m2w", both, moved), 0, "Move Data into the role H, and with it Log");
 }
+
+#[test]
+fn a_plan_is_a_plain_yes_only_if_nobody_must_act_and_nothing_stays_offline() {
+    let verdict = |shipped, desired, goal| {
+        let said = Change::of(shipped, "", desired).run(&format!("plan @current.toml {goal} --format json"));
+        serde_json::from_str::<Value>(&said.out).unwrap()["answer"]["verdict"].take()
+    };
+    assert_eq!(verdict("m2w", "group = [{ name = 'G', priority = 3000 }]", "@desired.toml"), "yes");
+    assert_eq!(verdict("m2w", "resource = [{ name = 'App', state = 'Offline' }]", "@desired.toml"), "yes-if");
+    assert_eq!(verdict("m2w", "", "--change patch"), "yes-if");
+}

@@ -160,3 +160,14 @@ fn a_service_has_the_same_stand_in_as_its_registry_key() {
     let (copy, _) = redacted(estate, "");
     assert!(copy.contains("\"a1-service\"") && copy.contains(r"Services\a1-service\Parameters"), "{copy}");
 }
+
+#[test]
+fn a_misspelled_operator_is_hidden_and_stays_a_mistake() {
+    let (copy, _) = redacted(
+        "resource = [{ name = 'A', depends-on = '[B] payroll [C]' }, { name = 'B' }, { name = 'C' }]",
+        "",
+    );
+    let estate: toml::Table = copy.parse().unwrap();
+    let between = estate["resource"][0]["depends-on"].as_str().unwrap().split([']', '[']).nth(2).unwrap();
+    assert!(!["", "and", "or", "payroll"].contains(&between.trim()), "{copy}");
+}

@@ -19,14 +19,20 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::run::{self, Run};
 use callboard_sim::sweep::vocabulary;
 use callboard_sim::telling::describe;
+use callboard_tests::changes::{Change, everyday};
 use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read};
 use callboard_tests::pages::{as_estate, examples, laid_over};
 use callboard_tests::{Overlay, callboard_on, drawn, workspace};
 use callboard_validator::check;
 use callboard_validator::files::resolve;
+use callboard_validator::redact::redact;
 use callboard_validator::rules::RULES;
+use callboard_validator::source::text::decode;
+use serde_json::json;
 use toml::{Table, Value};
+
+use crate::{plan_laws, serve};
 
 /// What was answered, by group of calls.
 #[derive(Default)]
@@ -38,6 +44,19 @@ impl Answers {
         let refusal = if said.code > 1 { said.err.as_str() } else { "" };
         let text = self.0.entry(format!("{group} {}", arguments[0])).or_default();
         writeln!(text, "{arguments:?}: {}\n{}{refusal}", said.code, said.out).unwrap();
+    }
+
+    /// Commands that write into a folder, and all that it holds afterwards.
+    fn write(&mut self, group: &str, folder: &Change, lines: &[&str]) {
+        let mut all = String::new();
+        for line in lines {
+            let said = folder.run(line);
+            writeln!(all, "{line}: {}\n{}{}", said.code, said.out, said.err).unwrap();
+        }
+        for file in files_below(folder.0.path(), &["toml", "json", "md", "ps1", "yml", "reg", "xml"]) {
+            all += &String::from_utf8_lossy(&std::fs::read(file).unwrap());
+        }
+        *self.0.entry(group.to_owned()).or_default() += &all.replace(&name_of(folder.0.path()), "FOLDER");
     }
 
     /// Without the words for people, so that it holds while those change.
@@ -280,8 +299,134 @@ fn questions_about_wrong_estates_are_answered_as_their_golden() {
             if number < 2 {
                 call(&format!("compare ESTATE ESTATE {format}"));
                 call(&format!("diff shipped:k2 ESTATE {format}"));
+                call(["plan shipped:k2 ESTATE -v", "plan ESTATE shipped:k2 --format=json"][number]);
             }
         }
     }
     answers.assert_golden("replay-wrong-estates");
+}
+
+#[test]
+fn plans_are_handed_over_as_their_golden() {
+    let mut answers = Answers::default();
+    let untidy = |seed| made(&drawn::bytes(seed, 400)).estate();
+    let changes = everyday()
+        .into_iter()
+        .chain((0..12).map(|seed| ("healthy", plan_laws::change(seed))))
+        .chain((0..12).map(|seed| ("untidy", Change::between(&untidy(seed), &untidy(seed + 1)))));
+    for (group, change) in changes {
+        answers.write(
+            group,
+            &change,
+            &[
+                "plan @desired.toml @current.toml --format=brief",
+                "plan @current.toml --change=patch --format=json",
+                "plan @current.toml @desired.toml -v --override=drawn -o @plan.json",
+                "apply @plan.json --backend=script",
+            ],
+        );
+    }
+    answers.assert_golden("replay-plans");
+}
+
+/// Whole, with some lines lost, and cut off: each over what the one before has left.
+#[test]
+fn exports_are_imported_as_their_golden() {
+    let mut answers = Answers::default();
+    for path in files_below(
+        &workspace().join("tests/tests/exports"),
+        &["txt", "csv", "json", "xml", "reg", "log", "ldf"],
+    ) {
+        let name = path.file_name().unwrap().to_str().unwrap();
+        let whole = decode(std::fs::read(&path).unwrap()).unwrap().text;
+        let lines: Vec<&str> = whole.split_inclusive('\n').collect();
+        let kept = lines.iter().zip(drawn::bytes(1, lines.len())).filter(|(_, gene)| *gene > 15);
+        let folder = Change::between("", "");
+        folder.write(
+            "nodes.txt",
+            "PS> Get-ClusterNode\n\nName  State\n----  -----\nALMA1 Up\nALMA2 Up\nALMA3 Up\n",
+        );
+        for text in [whole.clone(), kept.map(|(line, _)| *line).collect(), lines[..lines.len() / 2].concat()]
+        {
+            folder.write(name, &text);
+            answers.write(
+                name,
+                &folder,
+                &[
+                    &format!("import @nodes.txt @{name} --windows-server=2019 -o @imported -v"),
+                    "validate @imported",
+                    "what-if @imported/estate.toml lose ALMA1 --format=brief",
+                ],
+            );
+        }
+    }
+    answers.assert_golden("replay-imports");
+}
+
+#[test]
+fn wrong_estates_are_redacted_as_their_golden() {
+    let mut answers = Answers::default();
+    for rule in RULES {
+        for (path, files) in examples(rule.page).iter().filter_map(|example| as_estate(example)) {
+            let text = answers.0.entry(rule.code[..rule.code.len() - 1].to_owned()).or_default();
+            for (name, bytes) in redact(&files, &path).into_iter().flat_map(|copy| copy.files.0) {
+                writeln!(text, "{name}\n{}", String::from_utf8_lossy(&bytes)).unwrap();
+            }
+        }
+    }
+    answers.assert_golden("replay-redactions");
+}
+
+#[test]
+fn drawn_requests_are_served_as_their_golden() {
+    const NODES: &str = "N1,N2,N9";
+    const ROLES: &str = "SQLG,ISG,Cluster Group,New";
+    const RESOURCES: &str = "SSIS,SQL Server,Disk P,IS IP,ISV1,Witness,New";
+    // Of what, its names, what is done, and how or to which property.
+    let kinds = [
+        (
+            "ClusterNode",
+            NODES,
+            "pause,drain,resume,start-node,start-node,stop-node,shut-down,power-off,add-node,remove-node",
+            ",force,Immediate,Policy,force-quorum",
+        ),
+        ("ClusterGroup", ROLES, "move,start-role,stop-role,add-role,remove-role,preferred-owners", ""),
+        (
+            "ClusterResource",
+            RESOURCES,
+            "start-resource,stop-resource,fail,kill,add-resource,remove-resource,move-resource",
+            "",
+        ),
+        ("ClusterResource", RESOURCES, "possible-owners,dependencies,add-checkpoint,remove-checkpoint", ""),
+        (
+            "ClusterResource",
+            RESOURCES,
+            "set",
+            "Name,State,RestartThreshold,MaintenanceMode,HostRecordTTL,Description",
+        ),
+        ("ClusterGroup", ROLES, "set", "Name,FailoverThreshold,AntiAffinityClassNames"),
+        ("Cluster", r"Witness,Disk P,\\FS\a", "witness,events", "disk,disk-only,share,cloud,none"),
+    ];
+    let request = |genes: &[u8]| {
+        let pick = |at: usize, words: &'static str| words.split(',').cycle().nth(genes[at].into()).unwrap();
+        let (of, names, verbs, how) = kinds[usize::from(genes[0]) % kinds.len()];
+        json!({
+            "do": pick(1, verbs), "of": of, "name": pick(2, names), "how": pick(3, how), "property": pick(3, how),
+            "private": pick(3, how) == "HostRecordTTL",
+            "value": ([json!("New"), json!(3), json!(true)][usize::from(genes[4]) % 3]),
+            "on": "N1", "to": pick(4, NODES), "nodes": [pick(4, NODES)], "role": pick(4, ROLES),
+            "type": "Generic Application", "key": r"SOFTWARE\Microsoft",
+            "expression": format!("[{}]", pick(4, RESOURCES)),
+            "wait": (genes[5] > 40).then_some(-1),
+        })
+    };
+    let mut answers = Answers::default();
+    for seed in 0..60 {
+        let requests: Vec<_> = drawn::bytes(seed, 150).chunks(6).map(request).collect();
+        let text = answers.0.entry(format!("seeds from {:02}", seed / 10 * 10)).or_default();
+        for (request, answer) in requests.iter().zip(serve::answers("shipped:k2d", &requests)) {
+            writeln!(text, "{request}\n{answer}").unwrap();
+        }
+    }
+    answers.assert_golden("replay-requests");
 }

@@ -5,6 +5,7 @@ use std::process::Command;
 
 use callboard_tests::changes::Change;
 use callboard_tests::{powershell, workspace};
+use serde_json::{Value, json};
 
 /// A PowerShell in the folder of a change, whose cluster is `current.toml`.
 pub(crate) fn session(change: &Change, needs: &[&str]) -> Option<Command> {
@@ -39,6 +40,28 @@ pub(crate) fn holds(change: &Change, needs: &[&str], script: &str) -> bool {
         String::from_utf8_lossy(&output.stdout)
     );
     true
+}
+
+/// The answers of a cluster to requests of the protocol.
+pub(crate) fn answers(estate: &str, requests: &[Value]) -> Vec<Value> {
+    let input = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&input, requests.iter().map(|request| request.to_string() + "\n").collect::<String>())
+        .unwrap();
+    let said = Command::new(callboard_tests::program())
+        .args(["serve", estate])
+        .stdin(input.reopen().unwrap())
+        .output()
+        .unwrap();
+    assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
+    serde_json::Deserializer::from_slice(&said.stdout).into_iter().map(Result::unwrap).collect()
+}
+
+#[test]
+fn a_property_that_is_not_simulated_reads_as_it_was_set() {
+    let set = json!({ "do": "set", "of": "ClusterGroup", "name": "SQLG", "property": "Description", "value": "Ticket 42" });
+    let said = answers("shipped:k2", &[json!({ "do": "sync" }), set]);
+    let changed: Vec<_> = said[1]["changed"].as_object().unwrap().values().collect();
+    assert!(changed.len() == 1 && changed[0]["Description"] == "Ticket 42", "{changed:?}");
 }
 
 #[test]

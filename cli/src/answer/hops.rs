@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::service::ServiceKind;
 
 use super::wording::{refusal, simulated_from, yes_or_no};
 use crate::output::answer::{AnswerV1, TableV1};
@@ -16,6 +17,13 @@ const MOST_TOLD: usize = 3;
 type Pair<'a> = &'a [HopV1];
 
 pub(crate) fn of(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
+    if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
+        let mut answer =
+            AnswerV1::new("The estate has no SSIS service, so there is no hop to show.".to_owned());
+        answer.to_do.push("If SSIS is installed, add it to each node as [[node.service]].".to_owned());
+        answer.basis = simulated_from(path);
+        return answer;
+    }
     let pairs: Vec<Pair<'_>> =
         result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)).collect();
     // The nodes stand in as clients, for somebody who logs on there. The estate's own clients matter more.

@@ -20,7 +20,7 @@ use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
 use super::wording::{self, node, resource, role};
-use super::{actions, flaws, membership, obstacles, risks, standing, timeline, unknown};
+use super::{actions, addresses, flaws, membership, obstacles, risks, standing, timeline, unknown};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
@@ -72,8 +72,24 @@ impl Simulated<'_> {
         self.run.given_up || quiescence::of(&self.run.last) == Quiescence::UnderWay
     }
 
+    /// Whether somebody brings something online after the first step.
+    pub(super) fn is_helped(&self) -> bool {
+        self.steps
+            .iter()
+            .skip(1)
+            .any(|(_, action)| matches!(action, Action::OnlineGroup(_) | Action::OnlineResource(_)))
+    }
+
+    /// A role whose services are offline throughout does not "come back" when its disks and names do.
+    fn is_idle(&self, hit: &RoleImpact) -> bool {
+        impact::services(self.estate(), hit.role)
+            .iter()
+            .all(|one| !hit.resources.contains(one) && !self.run.last.serving(self.estate(), *one))
+    }
+
     pub(super) fn answer(&self) -> (AnswerV1, Harm) {
-        let roles = impact::roles(self.estate(), self.run);
+        let mut roles = impact::roles(self.estate(), self.run);
+        roles.retain(|hit| hit.offline.is_none() || !self.is_idle(hit));
         let mut draft = Draft {
             of: self,
             roles: &roles,
@@ -99,6 +115,7 @@ impl Simulated<'_> {
         draft.add_risks();
         membership::add_overlaps(self, &mut draft.answer);
         membership::add_unknown_checks(self, &mut draft.answer);
+        addresses::add_changes(self, &mut draft.answer, &mut draft.harm);
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
@@ -290,8 +307,9 @@ impl Draft<'_> {
                 self.owner(one)
             ),
             _ => format!(
-                "{}{other} roles are offline for up to {longest} and come back by themselves",
-                back.len()
+                "{}{other} roles are offline for up to {longest} and come back{}",
+                back.len(),
+                if self.of.is_helped() { "" } else { " by themselves" }
             ),
         };
         let estate = self.of.estate();
@@ -489,6 +507,7 @@ impl Draft<'_> {
             ));
         }
         self.answer.unknown.dedup();
+        self.answer.to_do.dedup();
         self.answer.basis = wording::simulated_from(self.of.path);
     }
 

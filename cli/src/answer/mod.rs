@@ -1,6 +1,8 @@
 //! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
 
 mod actions;
+mod addresses;
+
 pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod explain;

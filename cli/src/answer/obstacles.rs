@@ -1,5 +1,6 @@
 //! Why an order is not carried out or a role stays offline, and what a person would have to do.
 
+use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::impact::{self, RoleImpact};
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
@@ -7,7 +8,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, Settable};
 use callboard_sim::record::RecordKind;
 use callboard_sim::why;
-use callboard_sim::world::ResourceState;
+use callboard_sim::world::{ResourceState, World};
 
 use super::impact::Simulated;
 use super::wording::{node, nodes, resource, role};
@@ -37,7 +38,15 @@ pub(super) fn refusals(of: &Simulated<'_>) -> Vec<Refusal> {
             _ => continue,
         };
         let to_do = stuck.map(|group| {
-            format!("Make sure that another node can own {}, or plan for its downtime.", role(estate, group))
+            let mut partners =
+                paused(of.before, possible_owners(estate, group).intersection(of.before.working_members()));
+            partners.remove(of.before.groups[group].owner);
+            let name = role(estate, group);
+            if partners.is_empty() {
+                format!("Make sure that another node can own {name}, or plan for its downtime.")
+            } else {
+                format!("First resume {}: a paused node takes no roles.", nodes(estate, partners))
+            }
         });
         let asked = of
             .steps
@@ -55,6 +64,10 @@ pub(super) fn refusals(of: &Simulated<'_>) -> Vec<Refusal> {
         all.extend(of.steps.last().and_then(|(_, action)| in_vain(of, action)));
     }
     all
+}
+
+fn paused(world: &World, among: NodeSet) -> NodeSet {
+    among.iter().filter(|node| world.nodes[*node].paused).collect()
 }
 
 /// A move to a node that may not own the role.
@@ -132,19 +145,34 @@ pub(super) fn of_role(of: &Simulated<'_>, hit: &RoleImpact) -> (String, String) 
                 .to_owned(),
         );
     }
-    let owners: NodeSet =
-        members.iter().fold(estate.cluster.nodes.ids().collect(), |owners: NodeSet, one| {
-            owners.intersection(estate.resources[*one].possible_owners)
-        });
-    if owners.intersection(world.working_members()).is_empty() && !owners.is_empty() {
+    let owners = possible_owners(estate, hit.role);
+    let left = owners.intersection(world.working_members());
+    if left.is_empty() && !owners.is_empty() {
         let (count, owners) = (owners.len() as usize, nodes(estate, owners));
         return (
             format!("only {owners} {} of {name}", agree(count, "is a possible owner", "are possible owners")),
-            format!(
-                "Bring {owners} back. To prevent this, make another node a possible owner of every resource in {name}."
-            ),
+            // SQL Server overwrites the possible owners of an availability group.
+            if members.iter().any(|one| estate.resources[*one].is_availability_group()) {
+                format!(
+                    "Bring {owners} back, or force a failover of {name} in SQL Server, which can lose data. To prevent this, give it a synchronous replica with automatic failover."
+                )
+            } else {
+                format!(
+                    "Bring {owners} back. To prevent this, make another node a possible owner of every resource in {name}."
+                )
+            },
         );
     }
+    let was_displaced =
+        gone.contains(of.before.groups[hit.role].owner) || !left.contains(world.groups[hit.role].owner);
+    if !left.is_empty() && was_displaced && paused(world, left) == left {
+        let (count, left) = (left.len() as usize, nodes(estate, left));
+        return (
+            format!("only {left} could take {name}, and {} paused", agree(count, "it is", "they are")),
+            format!("Resume {left}."),
+        );
+    }
+
     if let Some(hung) =
         members.iter().find(|one| world.is_hung(estate, **one)).map(|one| resource(estate, *one))
     {

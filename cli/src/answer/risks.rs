@@ -27,6 +27,14 @@ pub(super) fn sentences(estate: &Estate, risks: &[Risk], until: &str) -> Vec<Str
         let when = match away.len() as usize {
             0 if risks.iter().any(|risk| risk.lasts) => until.to_owned(),
             0 => "Meanwhile".to_owned(),
+            // A node that is only paused still has its vote to lose.
+            count
+                if away
+                    .iter()
+                    .any(|node| risks.iter().any(|risk| risk.fault == Action::NodePowerOff(node))) =>
+            {
+                format!("While {} {} paused or down", nodes(estate, *away), agree(count, "is", "are"))
+            }
             count => format!("Until {} {} back", nodes(estate, *away), agree(count, "is", "are")),
         };
         let again =

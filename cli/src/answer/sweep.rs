@@ -151,7 +151,7 @@ fn hits_a_bystander(estate: &Estate, hit: &Hit<'_>) -> bool {
 }
 
 /// Faults with the same result share a row.
-fn rows(swept: &SweepResult, hits: &[Hit<'_>]) -> Vec<Vec<String>> {
+fn rows<'a>(swept: &SweepResult, hits: &'a [Hit<'_>]) -> Vec<Vec<String>> {
     let estate = &swept.vocabulary.estate;
     let mut faults: BTreeMap<_, usize> = BTreeMap::new();
     for hit in hits {
@@ -159,7 +159,7 @@ fn rows(swept: &SweepResult, hits: &[Hit<'_>]) -> Vec<Vec<String>> {
             hit.alike;
     }
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
-    let row = |hit| {
+    let row = |hit: &'a Hit<'_>| {
         let &Hit { fault, cost, ref roles, only, .. } = hit;
         let others = match faults.remove(&(cost, roles, only, hits_a_bystander(estate, hit)))? - 1 {
             0 => String::new(),
@@ -174,6 +174,9 @@ fn rows(swept: &SweepResult, hits: &[Hit<'_>]) -> Vec<Vec<String>> {
         let result = match cost {
             Cost::Wrong => "online, wrong configuration".to_owned(),
             Cost::Offline => "offline until repaired".to_owned(),
+            Cost::Outage(Reverse(time)) if hit.roles.len() > 1 => {
+                format!("offline for up to {}", duration(time))
+            }
             Cost::Outage(Reverse(time)) => format!("offline for {}", duration(time)),
         };
         Some(vec![phrase(estate, fault) + &others, roles, result])

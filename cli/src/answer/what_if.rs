@@ -26,7 +26,7 @@ pub(crate) fn of(
     let scenario = &chain.scenario;
     let script = chain.script(&played.starts);
     let steps = script.iter().map(|step| (step.at, &step.action)).collect();
-    let (mut answer, harm) = Simulated {
+    let simulated = Simulated {
         path,
         scenario,
         steps,
@@ -34,8 +34,8 @@ pub(crate) fn of(
         run: &played.run,
         aftermath,
         findings: &report.findings,
-    }
-    .answer();
+    };
+    let (mut answer, harm) = simulated.answer();
     let gone = played.before.working_members().difference(played.run.last.working_members());
     if answer.verdict == Some(Verdict::Yes) {
         answer.sentences.push(
@@ -44,7 +44,10 @@ pub(crate) fn of(
         );
     }
     if answer.to_do.is_empty() && !gone.is_empty() {
-        answer.to_do.push(format!("Bring {} back. The roles need no help.", nodes(&scenario.estate, gone)));
+        let more = if simulated.is_helped() { " more" } else { "" };
+        answer
+            .to_do
+            .push(format!("Bring {} back. The roles need no{more} help.", nodes(&scenario.estate, gone)));
     }
     let estate = &scenario.estate;
     let hit: BTreeSet<_> =

@@ -19,7 +19,7 @@ use crate::world::event::Event;
 pub struct Risk {
     /// The failure.
     pub fault: Action,
-    /// The nodes that are down or paused at that time, and were not before.
+    /// The nodes that are down or paused at that time, and are not before or after the run.
     pub away: NodeSet,
     /// The roles that would stay offline.
     pub offline: BTreeSet<GroupId>,
@@ -43,10 +43,11 @@ struct Cost {
 pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, before: &World, states: &[World]) {
     scenario.horizon = SimTime(u64::MAX);
     let before = at_rest(scenario, before);
+    let usual = available(&before).union(states.last().map(available).unwrap_or_default());
 
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = at_rest(scenario, state);
-        let away = available(&before).difference(available(&state));
+        let away = usual.difference(available(&state));
         for fault in faults(scenario.in_force(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
             let now = cost(scenario, &state);

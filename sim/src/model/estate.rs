@@ -126,6 +126,16 @@ impl Estate {
         if dependents.is_empty() { self.may_be_alternative(resource) } else { !dependents.iter().any(alone) }
     }
 
+    /// Whether an address is that of another subnet than its role starts in, for a name that is online. Windows shows it as
+    /// Offline, and starts it when the role comes to its subnet.
+    pub fn is_standby_address(&self, resource: ResourceId) -> bool {
+        let address = &self.resources[resource];
+        let ResourceKind::IpAddress { network: Some(network) } = address.kind else { return false };
+        !self.cluster.networks[network].nodes.contains(self.groups[address.group].owner_node)
+            && self.is_alternative(resource)
+            && address.dependents.iter().any(|name| self.resources[*name].starts_online)
+    }
+
     /// Where the dependencies were not read, addresses in different networks are taken for those of one name.
     fn may_be_alternative(&self, resource: ResourceId) -> bool {
         let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);

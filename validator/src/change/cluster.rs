@@ -8,6 +8,7 @@ use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::live::Simulation;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{DataId, EntryId, GroupId, Id, NodeId, ResourceId, ServiceId};
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::states::{NodeState, ResourceState};
 use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
@@ -219,12 +220,14 @@ impl LiveCluster {
                 json!(if online { "Online" } else { "Offline" }),
                 json!("Online"),
             );
+            // The default of an address of another subnet depends on the rest of its role.
+            let may_stand_by = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(world.owner_of(estate, id)));
             put(
                 Kind::Resource,
                 &resource.name,
                 "persistent-state",
                 json!(u8::from(wanted)),
-                json!(u8::from(online)),
+                if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) },
             );
         }
         now

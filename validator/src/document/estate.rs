@@ -407,7 +407,7 @@ pub struct ResourceDocument {
     pub maintenance_mode: Field<u32>,
     /// Whether it is locked: online, offline and move are refused. Default 0.
     pub locked: Field<Flag>,
-    /// PersistentState: whether it is meant to be online. Default: what `state` says.
+    /// PersistentState: whether it is meant to be online. Default: what `state` says; 1 for the address of another subnet of a name that is online.
     pub persistent_state: Field<Flag>,
     /// EmbeddedFailureAction: 0 to 2. Default 2. Not simulated: it affects only virtual machines.
     pub embedded_failure_action: Field<u32>,

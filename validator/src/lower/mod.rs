@@ -218,7 +218,7 @@ impl Lowering<'_, '_> {
                 resources[checkpoint.resource].checkpoints.push(id);
             }
         }
-        Some(Estate {
+        let mut estate = Estate {
             name: document.name.text().unwrap_or("estate").to_owned(),
             sql_server: self.survey.sql,
             cluster,
@@ -249,7 +249,9 @@ impl Lowering<'_, '_> {
             rates: Rates::default(),
             stand_alone_sql: self.stand_alone_sql(&msdb),
             unknown: self.unknown_facts(),
-        })
+        };
+        self.want_standby_addresses(&mut estate);
+        Some(estate)
     }
 
     /// Services of every node, in id order.

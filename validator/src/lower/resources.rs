@@ -2,6 +2,7 @@
 
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::resource::{MaintenanceMode, Resource, ResourceKind, RestartAction};
 use callboard_sim::model::time::{Millis, Timing};
@@ -42,6 +43,14 @@ impl Lowering<'_, '_> {
             }
         }
         resources
+    }
+
+    pub(super) fn want_standby_addresses(&self, estate: &mut Estate) {
+        for (document, id) in self.survey.document.resource.iter().zip(&self.ids.resources) {
+            if document.value.persistent_state.value().is_none() && estate.is_standby_address(*id) {
+                estate.resources[*id].persistent_state = true;
+            }
+        }
     }
 
     fn resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {

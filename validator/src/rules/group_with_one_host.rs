@@ -2,7 +2,7 @@
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::Survey;
+use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU003",
@@ -28,7 +28,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             facts.name.value
         );
         let finding = findings.report(&facts.name.value, facts.name.place, message);
-        finding.help("make a second node a possible owner of every resource in the role");
+        // SQL Server overwrites the possible owners of an availability group.
+        let is_manual = survey
+            .resources_in(group)
+            .map(|one| &survey.resources[one])
+            .any(|one| one.kind == ResourceType::AvailabilityGroup && one.owners.len() == 1);
+        finding.help(if is_manual {
+            "in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003"
+        } else {
+            "make a second node a possible owner of every resource in the role"
+        });
         for resource in survey.resources_in(group) {
             if survey.resources[resource].owners.len() < survey.nodes.len() {
                 finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));

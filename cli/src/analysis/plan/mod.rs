@@ -15,6 +15,8 @@ pub(crate) mod step;
 mod tasks;
 pub(crate) mod workloads;
 
+use std::thread;
+
 use callboard_validator::change::{Description, Kind, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
@@ -84,14 +86,15 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     let mut end = order.steps.last().map_or(&start, Step::after).clone();
     end.annotate_like(differences.desired.description())?;
 
-    let (checks, failures, ends) = std::thread::scope(|scope| {
-        let ends = [&start, &end].map(|cluster| scope.spawn(|| Checks::of(cluster, Depth::Full)));
-        let checks = scope.spawn(|| Checks::of_each(&order.steps));
+    let (checks, failures, ends) = thread::scope(|scope| {
+        let ends =
+            [&start, &end].map(|cluster| in_background(scope, move || Checks::of(cluster, Depth::Full)));
+        let checks = in_background(scope, || Checks::of_each(&order.steps));
         let mut failures = failures::of_each(&order.steps, &settings, &workloads);
         if matches!(goal, Goal::Patch { can_be_removed: false }) {
             failures::mark_restarts(&order.steps, &mut failures);
         }
-        (joined(checks), failures, ends.map(joined))
+        (checks(), failures, ends.map(|checks| checks()))
     });
     let gate = Gate::of(&differences, &order, &failures, &end, &workloads, ends)?;
 
@@ -106,8 +109,16 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     Ok(Plan { start, end, steps, settings, workloads, lost_edits: order.lost_edits, not_included, gate })
 }
 
-fn joined<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
-    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+/// Starts work, and gives what waits for its result. Where no thread can be started, that does the work itself.
+fn in_background<'scope, T: Send + 'scope>(
+    scope: &'scope thread::Scope<'scope, '_>,
+    work: impl FnOnce() -> T + Copy + Send + 'scope,
+) -> impl FnOnce() -> T {
+    let started = thread::Builder::new().spawn_scoped(scope, work);
+    move || match started {
+        Ok(thread) => thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        Err(_) => work(),
+    }
 }
 
 /// The names or ids of two clusters, if the estates say that they are not the same.
