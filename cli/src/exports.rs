@@ -4,7 +4,7 @@ use std::path::Path;
 
 use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
-use callboard_validator::import::{self, ESTATE, ImportError, Options};
+use callboard_validator::import::{self, ESTATE, ImportError, Imported, Options};
 
 use crate::disk::{DiskFiles, files_below, name_of, path_of, whole};
 use crate::error::Error;
@@ -50,8 +50,8 @@ pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
     files_with(path, &["xml", "reg"]).into_iter().filter(is_artefact).map(|(name, _)| name).collect()
 }
 
-/// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.
-pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+/// The name and the import of a path, if it stands for exports.
+fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
     let typed = name_of(path);
     // Answers print commands with the name that is given here.
     let name =
@@ -73,6 +73,27 @@ pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, 
         &Options { windows: io.windows, ..Options::default() },
         &|_| Ok(None),
     )?;
+    Ok(Some((name, imported)))
+}
+
+/// Why the exports of a path may not show the cluster as it is.
+pub(crate) fn doubts(path: &Path, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
+    let notes = imported(path, io)?.into_iter().flat_map(|(_, imported)| imported.notes.doubts);
+    Ok(notes.map(|note| format!("{}: {}", note.place, note.text)).collect())
+}
+
+/// Whether an import would take anything from a file.
+pub(crate) fn is_recognized(bytes: &[u8]) -> bool {
+    let file = MemoryFiles([(String::new(), bytes.to_vec())].into());
+    match import::import(&file, &[(String::new(), Origin::Named)], &Options::default(), &|_| Ok(None)) {
+        Ok(imported) => imported.is_recognized,
+        Err(why) => matches!(why, ImportError::Refused(_)),
+    }
+}
+
+/// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.
+pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+    let Some((name, imported)) = imported(path, io)? else { return Ok(None) };
     let lacks = |why: &str| Err(Error::Unreadable { name: name.clone(), why: why.to_owned() });
     if imported.counts[0] == 0 || imported.files.0.is_empty() {
         return lacks(

@@ -185,6 +185,21 @@ pub(crate) fn clean<'a>(paths: impl Iterator<Item = &'a Path>, io: &mut Io<'_>) 
     Ok(())
 }
 
+/// The path of a file that is to be written into a folder. Only the folder was typed, so a link in it is bound by `--confine-to`.
+pub(crate) fn within(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, Error> {
+    let path = folder.join(name);
+    let leads_out = |bounds: &PathBuf| {
+        path.ancestors()
+            .take_while(|part| *part != folder)
+            .any(|part| part.is_symlink() && !part.canonicalize().is_ok_and(|real| real.starts_with(bounds)))
+    };
+    if io.confined_to.as_ref().is_some_and(leads_out) {
+        let why = "a link leads out of the folder of `--confine-to`".to_owned();
+        return Err(Error::Unwritable { name: name_of(&path), why });
+    }
+    Ok(path)
+}
+
 /// What ships with the program is the same for everybody: nothing is written there.
 pub(crate) fn refuse_shipped(name: &str) -> Result<(), Error> {
     if !name.starts_with(SHIPPED) {

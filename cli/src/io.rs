@@ -32,6 +32,8 @@ pub struct Io<'a> {
     pub asked: Option<Box<dyn BufRead + 'a>>,
     /// The release of Windows Server, for exports that don't name it.
     pub windows: Option<WindowsVersion>,
+    /// The canonical folder of `--confine-to`.
+    pub confined_to: Option<std::path::PathBuf>,
 }
 
 impl<'a> Io<'a> {
@@ -44,7 +46,19 @@ impl<'a> Io<'a> {
         let asked = somebody.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
-        Io { out, err, files, colour: true, width, watched, stop, interruptible: true, asked, windows: None }
+        Io {
+            out,
+            err,
+            files,
+            colour: true,
+            width,
+            watched,
+            stop,
+            interruptible: true,
+            asked,
+            windows: None,
+            confined_to: None,
+        }
     }
 
     /// Writers of a test, with the files of the disk.
@@ -62,6 +76,7 @@ impl<'a> Io<'a> {
             interruptible: false,
             asked: None,
             windows: None,
+            confined_to: None,
         }
     }
 

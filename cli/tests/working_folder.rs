@@ -130,3 +130,47 @@ fn where_no_thread_can_be_started_the_result_is_the_same() {
         "#,
     );
 }
+
+#[test]
+fn exports_and_states_are_never_replaced_and_doubtful_ones_are_no_go() {
+    holds(
+        r#"
+        samples=$ESTATES/../../tests/tests/exports; mkdir ex; cp "$samples/alma.collected.json" ex/a.json
+        ends 0 import ex -o now; sed '0,/priority = 2000/s//priority = 3000/' now/estate.toml >now/new.toml
+        ends 0 plan now/estate.toml now/new.toml -o plan.json; gate="gate plan.json --approved $(sed -n 's/^Hash to approve: //p' out)"
+        ends 2 gate plan.json --approved wrong --current ex/a.json -o ex/a.json
+        ends 2 $gate --current ex -o ex/a.json; cmp ex/a.json "$samples/alma.collected.json"
+        for again in 1 2; do ends 0 what-if ex lose ALMA1 -o ex/result.txt; done
+        ends 0 serve shipped:k2 --state state </dev/null
+        for file in state now/last-import.state; do ends 2 rules -o $file; done
+        for export in ex "$samples"/{powershell-lists.txt,Get-ClusterGroup.csv}; do ends 0 $gate --windows-server 2019 --current "$export"; done
+        head -n 40 ex/a.json >ex/b.json; ends 2 $gate --current ex; grep -q 'cut off' err
+        rm ex/b.json; sed 's/"2000"/"1000"/' "$samples/Get-ClusterGroup.csv" >ex/b.csv
+        ends 2 $gate --current ex; grep -q 'leave open' err
+        "#,
+    );
+}
+
+#[test]
+fn nothing_is_written_through_a_link_that_leaves_the_confines() {
+    holds(
+        r#"
+        mkdir ../outside into; ln -s ../../outside into/files; ln -s ../../outside into/FailoverClusters
+        ends 2 import "$ESTATES/../../tests/tests/exports/alma.collected.json" -o into --confine-to .
+        ends 2 serve --module into --confine-to .; test -z "$(ls -A ../outside)"
+        ends 0 serve --module into --confine-to ..
+        "#,
+    );
+}
+
+#[test]
+fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
+    holds(
+        r#"
+        echo '[{"Name":"PrimaryKey","Value":"planted' >cut.json
+        ends 1 validate cut.json -v; test -z "$(grep planted out err)"
+        ends 0 what-if "$ESTATES/../../tests/tests/exports/Get-ClusterGroup.csv" lose ALMA1 --windows-server 2019
+        grep -q 'ALMADTC.*must start again' out; test -z "$(grep 'no help' out)"
+        "#,
+    );
+}

@@ -434,3 +434,47 @@ fn a_transcript_may_have_colors_json_and_rows_without_their_gaps() {
     let report = imported(&pasted("<html><title>Failover Cluster Validation Report</title></html>"));
     assert!(report.files.0.is_empty() && report.notes.findings[0].text.ends_with("a validation report"));
 }
+
+fn nodes_of(cluster: &str, rows: &str) -> String {
+    format!("PS C:\\> Get-ClusterNode -Cluster {cluster}\n\nName ID State\n---- -- -----\n{rows}\n")
+}
+
+#[test]
+fn what_follows_a_table_is_listed_and_becomes_no_name() {
+    for words in ["Thx", "Any ideas?\nBob", "k2==", "Get-ClusterGroup : The cluster service is not running."]
+    {
+        let found = imported(&pasted(&nodes_of("PROD", &format!("SQ1  1  Up\n{words}"))));
+        assert!(text(&found).contains("name = \"SQ1\"") && found.counts[0] == 1, "{words}");
+        assert!(
+            [found.notes.not_understood, found.notes.findings]
+                .concat()
+                .iter()
+                .any(|note| note.place == "pasted.txt:6"),
+            "{words}"
+        );
+    }
+    let key = "Object        Name       Value\n------        ----       -----\nCloud Witness PrimaryKey abcdefgh\nplanted==\n";
+    assert!(!format!("{:?}", imported(&pasted(key)).notes).contains("planted"));
+}
+
+#[test]
+fn a_node_in_quarantine_is_down() {
+    assert_has(
+        &imported(&pasted(&nodes_of("PROD", "SQ1  1  Up\nSQ2  2  Quarantined"))),
+        &[("node/SQ2/state", "Down")],
+    );
+}
+
+#[test]
+fn a_command_or_an_estate_that_people_wrote_tells_two_clusters_apart() {
+    let with = |other| pasted(&(nodes_of("PROD", "SQ1  1  Up") + &nodes_of(other, "SQ2  2  Up")));
+    let nodes = |other, wanted| {
+        try_into(&MemoryFiles::default(), &with(other), wanted).map(|found| found.counts[0]).ok()
+    };
+    assert_eq!([nodes("TEST", None), nodes("TEST", Some("test"))], [None, Some(1)]);
+    assert_eq!(["'prod.example.org'", "SQ1", "$name"].map(|other| nodes(other, None)), [Some(2); 3]);
+    let written = MemoryFiles([("estate.toml".to_owned(), b"[cluster]\nname = 'BERTA'\n".to_vec())].into());
+    assert!(
+        matches!(try_into(&written, &samples(COLLECTED), None), Err(ImportError::Refused(why)) if why.contains("BERTA"))
+    );
+}

@@ -56,7 +56,12 @@ impl Answers {
         for file in files_below(folder.0.path(), &["toml", "json", "md", "ps1", "yml", "reg", "xml"]) {
             all += &String::from_utf8_lossy(&std::fs::read(file).unwrap());
         }
-        *self.0.entry(group.to_owned()).or_default() += &all.replace(&name_of(folder.0.path()), "FOLDER");
+        // The width of a column depends on where the folder is.
+        let all = all.replace(&name_of(folder.0.path()), "FOLDER");
+        self.0
+            .entry(group.to_owned())
+            .or_default()
+            .extend(all.split_inclusive(' ').filter(|part| *part != " "));
     }
 
     /// Without the words for people, so that it holds while those change.
@@ -320,7 +325,7 @@ fn plans_are_handed_over_as_their_golden() {
             &change,
             &[
                 "plan @desired.toml @current.toml --format=brief",
-                "plan @current.toml --change=patch --format=json",
+                "plan @current.toml --change=patch --update=KB5000001 --format=json",
                 "plan @current.toml @desired.toml -v --override=drawn -o @plan.json",
                 "apply @plan.json --backend=script",
             ],

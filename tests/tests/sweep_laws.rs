@@ -432,3 +432,25 @@ fn folding_twins_never_changes_a_verdict() {
     let [compared, folded, _] = COUNT.get();
     assert!(compared > 20 && folded > 10, "{folded} of {compared} sweeps folded anything");
 }
+
+#[test]
+fn roles_that_look_alike_are_not_folded_where_something_else_tells_them_apart() {
+    let folds = |role: &str, rest: &str| {
+        let twin = |name| {
+            format!(
+                "[[group]]\nname = '{name}'\nowner-node = 'N1'\n{role}\n[[resource]]\nname = '{name}1'\ntype = 'Print Spooler'\ngroup = '{name}'\n"
+            )
+        };
+        let estate = format!(
+            "windows-server = 2022\nnode = [{{ name = 'N1' }}, {{ name = 'N2' }}]\n{rest}\n{}{}",
+            twin("A"),
+            twin("B")
+        );
+        of(&swept(&estate, &[FaultClass::Resources]).expect(&estate), &Settings::default()).folded > 0
+    };
+    assert!(folds("", ""));
+    assert!(!folds("anti-affinity-class-names = ['apart']", ""));
+    assert!(!folds("auto-failback-type = 1", ""));
+    assert!(!folds("", "promise = [{ resource = 'A1', is = 'Online', after = 'any-one-fault' }]"));
+    assert!(!folds("", "affinity-rule = [{ name = 'R', type = 'SameNode', groups = ['A', 'B'] }]"));
+}

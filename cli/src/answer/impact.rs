@@ -109,6 +109,10 @@ impl Simulated<'_> {
         draft.add_refusals();
         draft.add_lost_access();
         draft.effects.extend(flaws::after_moves(self, &mut draft.answer, &mut draft.harm));
+        if let Some(effect) = unknown::roles_without_resources(self) {
+            draft.harm.unknown = true;
+            draft.effects.push(effect);
+        }
         draft.add_interruptions();
         draft.add_overloads();
         draft.add_requests();

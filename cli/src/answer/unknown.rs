@@ -10,11 +10,12 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::ssis::Gap;
 use callboard_sim::telling::object_name;
+use callboard_validator::change::AVAILABLE_STORAGE;
 
 use super::impact::{Harm, Simulated};
-use super::wording::{node, resource};
+use super::wording::{node, resource, role};
 use crate::output::answer::AnswerV1;
-use crate::text::phrases::{list, name};
+use crate::text::phrases::{agree, list, name};
 
 /// The keys on which it depends whether the cluster keeps running.
 const OF_QUORUM: [&str; 6] =
@@ -52,6 +53,31 @@ pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> S
 /// Whether a vote may exist that the simulation doesn't have.
 pub(super) fn lacks_votes(estate: &Estate) -> bool {
     estate.unknown.iter().any(|fact| OF_QUORUM.contains(&fact.key))
+}
+
+/// A role whose resources were not read has no outage in the simulation, and one on the real cluster.
+pub(super) fn roles_without_resources(of: &Simulated<'_>) -> Option<String> {
+    let (estate, last) = (of.estate(), &of.run.last);
+    estate.unknown.iter().find(|fact| fact.key == "resource")?;
+    let hit: Vec<String> = estate
+        .groups
+        .pairs()
+        .filter(|(id, one)| {
+            let owner = of.before.groups[*id].owner;
+            one.resources.is_empty()
+                && !one.core
+                && one.name != AVAILABLE_STORAGE
+                && (last.groups[*id].owner != owner || of.before.is_alive(owner) && !last.is_alive(owner))
+        })
+        .map(|(id, _)| role(estate, id))
+        .collect();
+    let (count, roles) = (hit.len(), list(hit, "and"));
+    (count > 0).then(|| {
+        format!(
+            "{roles} must start again; without {} resources it is unknown whether and when",
+            agree(count, "its", "their")
+        )
+    })
 }
 
 /// For an answer about the whole estate.

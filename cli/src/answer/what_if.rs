@@ -44,10 +44,8 @@ pub(crate) fn of(
         );
     }
     if answer.to_do.is_empty() && !gone.is_empty() {
-        let more = if simulated.is_helped() { " more" } else { "" };
-        answer
-            .to_do
-            .push(format!("Bring {} back. The roles need no{more} help.", nodes(&scenario.estate, gone)));
+        let more = if harm.unknown || simulated.is_helped() { "" } else { " The roles need no help." };
+        answer.to_do.push(format!("Bring {} back.{more}", nodes(&scenario.estate, gone)));
     }
     let estate = &scenario.estate;
     let hit: BTreeSet<_> =

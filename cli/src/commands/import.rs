@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::Origin;
-use callboard_validator::import::{COLLECTOR, Options, import};
+use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, import};
 
 use super::options::view::{AnswerFormat, View, sections};
 use crate::disk::write::{self, NewContent};
@@ -67,6 +67,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let folder = path_of(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
     inputs::refuse_shipped(&name_of(&folder))?;
+    for name in [ESTATE, LAST_IMPORT] {
+        inputs::within(&folder, name, io)?;
+    }
     let names = files(&args.paths, &folder)?;
     // A file is replaced only if it is still as it was read.
     let read = RefCell::new(BTreeMap::new());
@@ -90,7 +93,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let unwritable = |why: String| Error::Unwritable { name: name_of(&folder), why };
     let mut changed = Vec::new();
     for (name, bytes) in &imported.files.0 {
-        let (path, replaces) = (folder.join(name), present(name).map_err(unwritable)?);
+        let (path, replaces) = (inputs::within(&folder, name, io)?, present(name).map_err(unwritable)?);
         fs::create_dir_all(path.parent().unwrap_or(&folder)).map_err(|why| unwritable(why.to_string()))?;
         inputs::clean([path.as_path()].into_iter(), io)?;
         if replaces.as_ref() != Some(bytes) {

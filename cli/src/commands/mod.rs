@@ -108,7 +108,7 @@ fn write_folder(
     inputs::refuse_shipped(&name_of(folder))?;
     let mut changed = Vec::new();
     for (name, bytes) in files {
-        let path = folder.join(name);
+        let path = inputs::within(folder, &name, io)?;
         let unwritable = |why: String| Error::Unwritable { name: name_of(&path), why };
         std::fs::create_dir_all(path.parent().unwrap_or(folder))
             .map_err(|why| unwritable(why.to_string()))?;

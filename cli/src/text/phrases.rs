@@ -66,7 +66,13 @@ pub(crate) fn duration(Millis(ms): Millis) -> String {
 /// With a capital at its start and a period at its end.
 pub(crate) fn sentence(text: &str) -> String {
     let mut letters = text.trim_end_matches('.').chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
+    letters
+        .next()
+        .into_iter()
+        .flat_map(char::to_uppercase)
+        .chain(letters)
+        .chain((!text.ends_with('?')).then_some('.'))
+        .collect()
 }
 
 /// A word of a command line, as PowerShell takes it.

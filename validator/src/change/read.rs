@@ -251,7 +251,8 @@ impl LiveCluster {
                     && !self.is_among_unread(name, property)
                     && (property.has_default()
                         || exists()
-                        || !self.properties_of(property.of, name).any(|own| own.key == property.key))
+                        || has(property.of, name, "type")
+                            && !self.properties_of(property.of, name).any(|own| own.key == property.key))
             }
             Setting::PreferredOwners(role) => has(Kind::Role, role, "preferred-owners"),
             Setting::PossibleOwners(name) => has(Kind::Resource, name, "possible-owners"),
@@ -268,7 +269,9 @@ impl LiveCluster {
             Setting::StartType { node, service } | Setting::Service { node, service } => {
                 !self.stated_service(node, service).is_null() || was_read(Kind::Node, node, "service")
             }
-            Setting::ServiceAccount { node, service } => exists() || self.service(node, service).is_err(),
+            Setting::ServiceAccount { node, service } => {
+                exists() || self.service(node, service).is_err() && was_read(Kind::Node, node, "service")
+            }
             Setting::RegistryValue { node, key, .. } => {
                 described.registry(node).is_some()
                     || keys::is_attempt(key)

@@ -44,8 +44,14 @@ impl LastImport {
         last.ok_or_else(|| format!("`{LAST_IMPORT}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
     }
 
-    pub(super) fn cluster(&self) -> Option<&str> {
-        self.things.iter().find(|thing| thing.kind == Kind::Cluster)?.text("name")
+    /// Of the last import, or else of an estate that people wrote.
+    pub(super) fn cluster(&self, present: Present<'_>) -> Option<String> {
+        let imported =
+            self.things.iter().find(|thing| thing.kind == Kind::Cluster).and_then(|thing| thing.text("name"));
+        imported.map(str::to_owned).or_else(|| {
+            let estate: toml_edit::DocumentMut = decode(present(ESTATE).ok()??).ok()?.text.parse().ok()?;
+            Some(estate.get("cluster")?.get("name")?.as_str()?.to_owned())
+        })
     }
 
     pub(super) fn add_to(&self, inventory: &mut Inventory) {

@@ -35,7 +35,8 @@ pub(super) enum Form {
 use Form::*;
 
 /// `State: 2` is Paused for a node, Failed for a role and Online for a resource.
-const NODE_STATES: Words = &[("Up", 0), ("Down", 1), ("Paused", 2), ("Joining", 3)];
+/// Failover Cluster Manager shows a node in quarantine under that word.
+const NODE_STATES: Words = &[("Up", 0), ("Down", 1), ("Quarantined", 1), ("Paused", 2), ("Joining", 3)];
 const GROUP_STATES: Words =
     &[("Online", 0), ("Offline", 1), ("Failed", 2), ("PartialOnline", 3), ("Pending", 4)];
 const RESOURCE_STATES: Words = &[

@@ -107,7 +107,14 @@ impl Merging<'_> {
         let Some(written) = record.recognized().filter(|kind| *kind != Kind::Other) else {
             return self.skip(
                 record.line,
-                "an object of no kind that an estate has; if it is one, keep its command above it".to_owned(),
+                match record.hint {
+                    None => {
+                        "an object of no kind that an estate has; if it is one, keep its command above it"
+                    }
+                    Some(Kind::Other) => "an object of no kind that an estate has",
+                    Some(_) => "an object without its name; export it with `| Format-List *`",
+                }
+                .to_owned(),
             );
         };
         let Some((kind, names)) = self.subject(written, record) else { return self.explain(written, record) };
@@ -304,7 +311,9 @@ impl Merging<'_> {
                     "`{key}` of {of} is {value} here, but {} at {}, which the estate has",
                     first.value, first.at
                 );
-                self.find_once(line, text);
+                if self.said.insert(text.clone()) {
+                    self.notes.doubt(&at, text);
+                }
             }
         }
     }

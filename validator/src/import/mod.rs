@@ -99,7 +99,7 @@ pub fn import(
         match read::file(files, name, *origin, &mut history) {
             Ok(export) => exports.push(export),
             Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
-            Err(why) => notes.find(name, format!("it was not read: {why}")),
+            Err(why) => notes.doubt(name, format!("it was not read: {why}")),
         }
     }
     names::keep_one_cluster(&mut exports, options.cluster.as_deref()).map_err(|all| {
@@ -122,7 +122,9 @@ pub fn import(
     }
     last.add_to(&mut inventory);
     let cluster = inventory.cluster().and_then(|cluster| cluster.text("name")).map(str::to_owned);
-    if let Some((new, old)) = cluster.as_ref().zip(last.cluster()).filter(|(new, old)| !same_name(new, old)) {
+    if let Some((new, old)) =
+        cluster.as_ref().zip(last.cluster(present)).filter(|(new, old)| !same_name(new, old))
+    {
         return Err(ImportError::Refused(format!(
             "the files describe {new}, but the folder holds {old}; choose another folder with -o"
         )));

@@ -1,6 +1,6 @@
 //! Which names and ids the files have, so that one file can speak of what another one lists.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::inventory::Inventory;
 use super::record::{Export, Kind, Record, Value};
@@ -121,6 +121,16 @@ fn common_name(distinguished: &str) -> Option<&str> {
 
 /// Leaves the records of one cluster. The error has the names of all, where there are several or not the wanted one.
 pub(super) fn keep_one_cluster(exports: &mut Vec<Export>, wanted: Option<&str>) -> Result<(), Vec<String>> {
+    // `-Cluster` takes the name of a node too.
+    let nodes: BTreeSet<String> = exports
+        .iter()
+        .flat_map(|export| &export.records)
+        .filter(|record| record.recognized() == Some(Kind::Node))
+        .filter_map(|record| record.text("name").map(folded))
+        .collect();
+    for record in exports.iter_mut().flat_map(|export| &mut export.records) {
+        record.asked_of.take_if(|name| nodes.contains(&folded(computer(name))));
+    }
     let all: BTreeMap<String, &str> = exports
         .iter()
         .flat_map(|export| &export.records)

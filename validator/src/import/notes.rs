@@ -14,6 +14,8 @@ pub struct Note {
 pub struct Notes {
     /// States of the cluster that are not healthy, and files that disagree.
     pub findings: Vec<Note>,
+    /// Those findings by which the estate may not be the cluster as it is: unread files, and disagreements.
+    pub doubts: Vec<Note>,
     /// What was decided or assumed.
     pub remarks: Vec<String>,
     /// What is in a file and not in the estate.
@@ -23,6 +25,11 @@ pub struct Notes {
 impl Notes {
     pub(super) fn find(&mut self, place: &str, text: String) {
         self.findings.push(Note { place: place.to_owned(), text });
+    }
+
+    pub(super) fn doubt(&mut self, place: &str, text: String) {
+        self.find(place, text);
+        self.doubts.extend(self.findings.last().cloned());
     }
 
     pub(super) fn skip(&mut self, place: &str, text: String) {

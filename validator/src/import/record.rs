@@ -148,6 +148,8 @@ pub(super) struct Record {
     pub(super) kind: Option<Kind>,
     /// What the command above it suggests.
     pub(super) hint: Option<Kind>,
+    /// The `-Cluster` of that command.
+    pub(super) asked_of: Option<String>,
     /// Whether it only stands inside another object, and so says nothing about others of its kind.
     pub(super) is_nested: bool,
     pub(super) line: usize,
@@ -189,6 +191,7 @@ impl Record {
     pub(super) fn cluster(&self) -> Option<&str> {
         self.text("cluster")
             .or_else(|| self.text("name").filter(|_| self.recognized() == Some(Kind::Cluster)))
+            .or(self.asked_of.as_deref())
             .map(computer)
     }
 

@@ -148,11 +148,15 @@ impl<'a> Reader<'a> {
         let format = FileFormat::of("", text);
         if format != FileFormat::Toml {
             let help = match format {
-                FileFormat::Json => "use `callboard diff` for stored runs, and `callboard merge` for shards",
+                FileFormat::Json => {
+                    "use `callboard import` for exports, `callboard diff` for stored runs, and `callboard merge` for shards"
+                }
                 _ => "use the estate that refers to this file, or check the file with `callboard validate`",
             };
             let message = format!("`{name}` is {}; estates and scenarios are TOML", format.name());
-            self.report("SYN001", name, asked_at.unwrap_or(Place::new(source, 0..0)), message).help(help);
+            // An export may hold a key, so none of it is quoted.
+            let place = asked_at.unwrap_or_else(|| Place::new(self.sources.add(name, ""), 0..0));
+            self.report("SYN001", name, place, message).help(help);
             return None;
         }
         let (tree, complaints) = tree::parse(source, text);

@@ -91,6 +91,16 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                 {
                     false
                 }
+                // "All nodes" says nothing where not all are listed.
+                Setting::Other { key: "nodes", .. } => [point, export].iter().all(|cluster| {
+                    ["node", "network"]
+                        .iter()
+                        .all(|all| !cluster.description().is_unknown(Kind::Estate, "", all))
+                }),
+                // Few listings have it, and it has no effect on other roles.
+                Setting::Property(_, property) if property.key == "resiliency-period" => {
+                    point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)
+                }
                 Setting::Owner(role) => touched.contains(&role.to_lowercase()),
                 Setting::State(_) => point.resource(name).is_ok_and(|id| !point.estate().is_alternative(id)),
                 Setting::Service { .. }

@@ -14,11 +14,11 @@ use super::described;
 use crate::analysis::plan::{Plan, other_cluster, position};
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
 use crate::output::apply::{ApplyV1, DifferenceV1};
 use crate::output::plan::PlanV1;
 use crate::output::plan::origin::OriginV1;
+use crate::{exports, inputs};
 
 /// A plan from a file, rehearsed again.
 struct Stored {
@@ -64,6 +64,18 @@ impl Stored {
             return Ok(Err(refusal(Exit::Failed, &lines)));
         }
         let Some(export) = export else { return Ok(Ok(0)) };
+        for path in inputs::expanded(&[export.to_owned()]) {
+            if let Some(doubt) = exports::doubts(&path, io)?.first() {
+                return Ok(Err(refusal(
+                    Exit::Stale,
+                    &[
+                        "The exports leave open how the cluster stands. Export again, into an empty folder."
+                            .to_owned(),
+                        format!("  {doubt}"),
+                    ],
+                )));
+            }
+        }
         let (export, start) = (described(export, io)?, self.plan.start.description());
         if let Some((found, planned)) = other_cluster(&export, start) {
             return Ok(Err(refusal(

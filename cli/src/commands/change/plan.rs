@@ -47,7 +47,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = update)]
     update: Option<String>,
     /// With patch and no --update: a node is done if it was restarted after this time, such as 2026-03-14T20:00Z [default: the present]
-    #[arg(long, value_name = "TIME", conflicts_with_all = ["desired", "update"])]
+    #[arg(long, value_name = "TIME", value_parser = time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,
     /// Open the gate although the rehearsal objects. The reason appears in every output
     #[arg(long = "override", value_name = "REASON", value_parser = reason)]
@@ -83,6 +83,12 @@ fn update(written: &str) -> Result<String, &'static str> {
         .parse::<u32>()
         .map(|number| format!("KB{number}"))
         .map_err(|_| "name an update such as KB5031989")
+}
+
+fn time(written: &str) -> Result<Timestamp, &'static str> {
+    written
+        .parse()
+        .map_err(|_| "write it with its time zone, as in 2026-03-14T20:00Z or 2026-03-14T21:00+01:00")
 }
 
 fn reason(written: &str) -> Result<String, &'static str> {

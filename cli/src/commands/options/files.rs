@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::check;
@@ -12,9 +13,9 @@ use crate::disk::write::{self, NewContent};
 use crate::disk::{STANDARD_INPUT, name_of, path_of};
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
 use crate::library::WithLibrary;
+use crate::{exports, inputs};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Files")]
@@ -48,9 +49,12 @@ impl FileOptions {
         let output = self.output.as_deref().filter(|path| *path != Path::new(STANDARD_INPUT));
         let file = output.map(|path| reserve(path, io)).transpose()?;
         let folder = self.confine_to.as_deref().map(real_folder).transpose()?;
+        let output_was_read = AtomicBool::new(false);
         let files = Restricted {
             files: io.files.as_ref(),
-            folder,
+            folder: folder.clone(),
+            output_was_read: &output_was_read,
+
             output: output.and_then(|path| path.canonicalize().ok()),
         };
         let mut result = Vec::new();
@@ -63,6 +67,7 @@ impl FileOptions {
             width: io.width.filter(|_| file.is_none()),
             stop: Arc::clone(&io.stop),
             interruptible: io.interruptible,
+            confined_to: folder,
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|person| Box::new(person) as _),
         };
@@ -71,7 +76,16 @@ impl FileOptions {
         let done = command(&mut within);
         drop(within);
         // A command that failed without a result leaves the last one in place.
-        if let Some(file) = file.filter(|_| done.is_ok() || result.len() > mark.len()) {
+        if let Some(file) =
+            file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > mark.len())
+        {
+            if output_was_read.into_inner() && file.replaces.as_deref().is_some_and(exports::is_recognized) {
+                io.out.write_all(&result)?;
+                let why = "it is one of the exports, and a result never replaces that: name another file"
+                    .to_owned();
+                return Err(Error::Unwritable { name: name_of(&file.path), why });
+            }
+
             let files = [NewContent { bytes: result, ..file }];
             if let Err(not_written) = write::write(&files) {
                 io.out.write_all(&files[0].bytes)?;
@@ -95,12 +109,18 @@ pub(crate) fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error>
     inputs::clean([path].into_iter(), io)?;
     write::can_write(path, true).map_err(refused)?;
     let replaces = write::present(path, false).map_err(refused)?;
-    if replaces.clone().is_some_and(|bytes| check::describes_cluster(&name, bytes)) {
+    if replaces.clone().is_some_and(|bytes| is_state(&bytes) || check::describes_cluster(&name, bytes)) {
         return Err(refused(
             "it describes a cluster, and a result never replaces that: name another file".to_owned(),
         ));
     }
     Ok(NewContent { path: path.to_owned(), bytes: Vec::new(), replaces, is_asked_for: false })
+}
+
+/// Of `serve` or `import`.
+fn is_state(bytes: &[u8]) -> bool {
+    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(200)]);
+    [r#""schema":"serve-state/"#, r#""schema":"import-state/"#].iter().any(|sign| start.contains(sign))
 }
 
 fn release(written: &str) -> Result<WindowsVersion, String> {

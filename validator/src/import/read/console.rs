@@ -37,7 +37,18 @@ pub(super) fn read(text: &str, export: &mut Export) {
         }
         if let Some(typed) = typed {
             let hint = hint(typed);
-            export.records[first..].iter_mut().for_each(|record| record.hint = hint);
+            for record in &mut export.records[first..] {
+                record.hint = hint;
+                if let Some(cluster) = asked_cluster(typed).filter(|_| record.cluster().is_none()) {
+                    record.asked_of = Some(cluster.to_owned());
+                }
+            }
+            if property(typed).is_some() {
+                export
+                    .reports
+                    .push((block[0].number, "a command failed here, so its output is missing".to_owned()));
+            }
+
             if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
                 .iter()
                 .any(|all| all.eq_ignore_ascii_case(typed))
@@ -77,6 +88,16 @@ fn command(line: &str) -> Option<&str> {
         return line.split_once('>').map(|(_, typed)| typed.trim());
     }
     (after(line, "Get-").is_some() || line.starts_with("#TYPE")).then_some(line)
+}
+
+/// The value of `-Cluster`, unless it is a variable or this computer.
+fn asked_cluster(typed: &str) -> Option<&str> {
+    let mut words = typed
+        .split([' ', '|', ')'])
+        .filter(|word| !word.is_empty())
+        .skip_while(|word| !word.eq_ignore_ascii_case("-Cluster"));
+    Some(words.nth(1)?.trim_matches(['\'', '"']))
+        .filter(|name| name.starts_with(char::is_alphabetic) && !name.eq_ignore_ascii_case("localhost"))
 }
 
 /// What the last cmdlet of a pipeline prints.

@@ -11,6 +11,9 @@ use crate::words::resource_types::ResourceType;
 /// Wider than any console, and than `Out-String -Width 4096`.
 const WIDEST: usize = 8192;
 const MOST_COLUMNS: usize = 128;
+/// In a table that fills the narrowest console, the last column begins here or later.
+const HALF_A_CONSOLE: usize = 39;
+const DOES_NOT_FIT: &str = "a row that does not fit the columns of its table";
 /// The right half of a wide character.
 const SECOND_HALF: char = '\0';
 
@@ -56,13 +59,23 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let borders = borders(&columns, &screen);
     let state = names.iter().position(|name| column(name) == "state");
     let mut table: Vec<(usize, Vec<String>)> = Vec::new();
+    let mut follows_row = false;
     for (row, shown) in rows.iter().zip(&screen) {
+        let may_continue = std::mem::replace(&mut follows_row, true);
+
         match cells(row.text, shown, &borders, state) {
+            // The end of a key that the console has wrapped.
+            Some(cells) if cells[0].ends_with('=') => export.skip(row.number, DOES_NOT_FIT),
             Some(cells) if !cells[0].is_empty() && state.is_none_or(|state| !cells[state].is_empty()) => {
                 table.push((row.number, cells));
             }
-            Some(cells) if table.last_mut().is_some_and(|(_, above)| continues(above, &cells, &borders)) => {}
-            _ => export.skip(row.number, "a row that does not fit the columns of its table"),
+            Some(cells)
+                if may_continue
+                    && table.last_mut().is_some_and(|(_, above)| continues(above, &cells, &borders)) => {}
+            _ => {
+                export.skip(row.number, DOES_NOT_FIT);
+                follows_row = false;
+            }
         }
     }
     for (line, cells) in table {
@@ -170,7 +183,9 @@ fn continues(above: &mut [String], cells: &[String], borders: &[usize]) -> bool 
     };
     let filled: Vec<usize> = (0..cells.len()).filter(|at| !cells[*at].is_empty()).collect();
     // A line of prose has only a first cell too, and must not become part of a name.
-    if filled.iter().any(|at| had_room(*at)) || filled == [0] && cells[0].ends_with(['.', ':', '`', '>']) {
+    let is_prose = cells[0].ends_with(['.', ',', '?', '!', ':', '`', '>'])
+        || !cells[0].contains(' ') && borders.last() < Some(&HALF_A_CONSOLE);
+    if filled.iter().any(|at| had_room(*at)) || filled == [0] && is_prose {
         return false;
     }
     for at in filled {
