@@ -161,3 +161,12 @@ fn junit_of_runs_has_a_suite_for_every_scenario_and_a_case_for_every_expectation
         assert!(cases > 0 && names.len() == cases, "{}", suite.name.as_str());
     }
 }
+
+#[test]
+fn junit_numbers_only_an_expectation_that_is_repeated() {
+    let scenario = "title = 't'\nestate = 'shipped:k2'\n[expect]\nnever = [{ object = 'SSIS', state = 'Failed' }, { object = 'SSIS', state = 'Failed' }]";
+    let files = Overlay([("s.toml".to_owned(), scenario.into())].into());
+    let suites = suites(&callboard_on(files, &["run", "s.toml", "--format", "junit"]).out);
+    let names: Vec<&str> = suites.test_suites[0].test_cases.iter().map(|case| case.name.as_str()).collect();
+    assert_eq!(names[1], format!("{} (2)", names[0]));
+}

@@ -454,3 +454,15 @@ fn what_is_wrong_in_the_directory_has_a_place() {
         assert!(said.err.contains(message) && said.err.contains("mine.toml:"), "{}", said.err);
     }
 }
+
+#[test]
+fn ssis_that_is_set_apart_is_in_one_role() {
+    let estate =
+        callboard_validator::check::estate(&Overlay::default(), "scenarios/estates/k2.toml").estate.unwrap();
+    let ssis = estate.intended[0].resource;
+    let apart =
+        callboard_sim::second_hop::regroup::apart(&estate, ssis, estate.cluster.nodes.ids().next().unwrap());
+    let holders: Vec<_> =
+        apart.groups.ids().filter(|role| apart.groups[*role].resources.contains(&ssis)).collect();
+    assert_eq!(holders, [apart.resources[ssis].group]);
+}
