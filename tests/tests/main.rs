@@ -68,6 +68,7 @@ mod sweep;
 mod sweep_laws;
 mod texts;
 mod too_much;
+mod transcripts;
 mod versions;
 mod what_if;
 mod words;

@@ -1,0 +1,10 @@
+# What every case of a transcript begins with. It runs in an empty folder of its own.
+
+# The program, with both of its streams and an exit code other than 0.
+callboard() { "$PROGRAM" "$@" 2>&1 || echo "[exit $?]"; }
+
+# Copies files of the project here: `take scenarios/estates/k2.toml scenarios/estates/k2`.
+take() { for name; do cp -R "$PROJECT/$name" . || return; done; }
+
+# Turns UTF-8 into what `>` of Windows PowerShell saves.
+as_powershell_saves() { printf '\377\376' && sed 's/$/\r/' | iconv -f UTF-8 -t UTF-16LE; }
