@@ -95,10 +95,22 @@ impl Files for Overlay {
 /// The program as a file, for whoever has to start it as a process. Cargo builds it by itself only for the tests of its own package.
 pub fn program() -> &'static str {
     static PROGRAM: LazyLock<String> = LazyLock::new(|| {
-        let profile = if cfg!(debug_assertions) { "dev" } else { "release" };
+        // With the profile and the features of the tests, whose build is used again: they run from `PROFILE/deps`.
+        let test = std::env::current_exe().expect("the test is a file");
+        let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");
+        let profile = if folder == "debug" { "dev" } else { folder };
         let built = Command::new(env!("CARGO"))
             .current_dir(workspace())
-            .args(["build", "--message-format", "json", "--profile", profile])
+            .args([
+                "build",
+                "--workspace",
+                "--bin",
+                "callboard",
+                "--message-format",
+                "json",
+                "--profile",
+                profile,
+            ])
             .output()
             .expect("cargo starts");
         let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>();
