@@ -1,0 +1,131 @@
+# How `import` reads CSV, also as a spreadsheet or a wiki has saved it.
+
+## The line #TYPE says what the rows are
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > both.csv <<'END'
+#TYPE Microsoft.FailoverClusters.PowerShell.ClusterNode
+"Name","State"
+"N1","Up"
+#TYPE Microsoft.FailoverClusters.PowerShell.ClusterNetwork
+"Name","State"
+"Public","Up"
+END
+import both.csv
+#>   both.csv: CSV
+#> [[network]]  name = "Public"
+#> [[node]]  name = "N1"
+
+## The separator line, empty rows and empty columns of a spreadsheet are passed over
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > roles.csv <<'END'
+sep=;
+;;;;
+Name;;OwnerNode;;
+Sales;checked;N1;;
+;;;;
+Orders;;N2
+END
+import roles.csv
+#>   roles.csv: CSV
+#> [[node]]  name = "N1"
+#> [[node]]  name = "N2"
+#> [[group]]  name = "Orders"  owner-node = "N2"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+
+## A row with too few or too many cells is listed with its line, and the others are read
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > roles.csv <<'END'
+Name,OwnerNode,State
+Sales,N1,Online
+
+Files,N1
+Print, Scan,N2,Online
+Orders,N2,Failed,,
+END
+import roles.csv
+#>   roles.csv: CSV
+#> findings
+#>   roles.csv:6: role `Orders` is Failed
+#> not understood
+#>   roles.csv:4: a row with another number of cells than its heading
+#>   roles.csv:5: a row with another number of cells than its heading
+#> [[node]]  name = "N1"
+#> [[node]]  name = "N2"
+#> [[group]]  name = "Orders"  owner-node = "N2"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+
+## Blanks after the commas and quotes around the cells are no part of a name
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > roles.csv <<'END'
+Name, OwnerNode, State
+Sales, "N1", "Online"
+"Orders ""West""", N2, Online
+END
+import roles.csv
+#>   roles.csv: CSV
+#> [[node]]  name = "N1"
+#> [[node]]  name = "N2"
+#> [[group]]  name = "Orders \"West\""  owner-node = "N2"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+
+## Cells that are copied from a spreadsheet have tabs between them
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+printf 'Name\tOwnerNode\tPriority\nSales West\tN1\t3,000\nOrders\t\t1000\n' > roles.txt
+import roles.txt
+#>   roles.txt: CSV
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Orders"  priority = 1000
+#> [[group]]  name = "Sales West"  owner-node = "N1"  priority = 3000
+
+## A table of a wiki is read
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > wiki.md <<'END'
+| Name  | OwnerNode |
+|:------|----------:|
+| Sales | N1        |
+END
+import wiki.md
+#>   wiki.md: CSV
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+
+## The rows end at the next heading, whether of CSV or of a table
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > all.txt <<'END'
+Name,NodeWeight
+N1,1
+Name;OwnerNode
+Sales;N1
+Name   OwnerNode
+----   ---------
+Orders N1
+END
+import all.txt
+#>   all.txt: CSV
+#> [[node]]  name = "N1"  node-weight = 1
+#> [[group]]  name = "Orders"  owner-node = "N1"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+
+## A property whose value lists words of headings is no heading
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+cat > roles.txt <<'END'
+AntiAffinityClassNames : Files;Domain;Network
+Name                   : Sales
+OwnerNode              : N1
+END
+import roles.txt
+#>   roles.txt: console output
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Sales"  owner-node = "N1"  anti-affinity-class-names = ["Domain", "Files", "Network"]
+
+## A heading has no cell of more than 128 characters
+. "$PROJECT/tests/tests/transcripts/exports/functions"
+for length in 128 129; do printf 'Name,OwnerNode,%s\nSales,N1,\n' "$(repeat $length x)" > $length.csv; done
+notes_of 128.csv 129.csv
+#>   128.csv: CSV
+#>   129.csv: no known export
+#> findings
+#>   129.csv:1: nothing was taken from it: it is no known export
+#> not understood
+#>   129.csv:1: a line outside any table or list
+#>   129.csv:2: a line outside any table or list
