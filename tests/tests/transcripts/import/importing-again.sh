@@ -1,0 +1,316 @@
+# Importing into a folder again keeps what people wrote there, and what earlier files knew.
+
+## New values replace those of the last import, but not those that people changed
+printf 'Name : PROD\nSameSubnetDelay : 1000\nSameSubnetThreshold : 10\nCrossSubnetThreshold : 20\n' > march.txt
+printf 'Name : PROD\nSameSubnetDelay : 2000\nSameSubnetThreshold : 15\nCrossSubnetThreshold : 40\n' > april.txt
+callboard import march.txt | head -1
+#> Imported cluster PROD into imported/estate.toml.
+sed -i -e 's/^same-subnet-delay.*/& # ticket 4711/' -e 's/^\(same-subnet-threshold =\).*/\1 30/' \
+    -e 's/^\(cross-subnet-threshold =\).*/\1 40/' imported/estate.toml
+callboard import april.txt | sed '/^To do/,$d'
+#> Imported cluster PROD into imported/estate.toml.
+#> Finding at april.txt:3: in estate.toml, `same-subnet-threshold` of [cluster] stays 30, but the export has 15.
+sed -n '/^\[cluster/,/^$/p' imported/estate.toml
+#> [cluster]
+#> name = "PROD"
+#> cross-subnet-threshold = 40
+#> same-subnet-delay = 2000 # ticket 4711
+#> same-subnet-threshold = 30
+#>
+
+## A table goes when it has nothing left to say
+printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
+printf 'Cluster : PROD\nQuorumResource :\n' > quorum.txt
+callboard import nodes.csv | head -1
+#> Imported a cluster with 1 node into imported/estate.toml.
+echo '# Checked by Jo.' >> imported/estate.toml
+callboard import quorum.txt | sed '/^To do/,$d'
+#> Imported cluster PROD with 1 node into imported/estate.toml.
+sed 1d imported/estate.toml
+#> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
+#> name = "PROD"
+#>
+#> [cluster]
+#> unknown = ["cross-subnet-threshold", "same-subnet-threshold"]
+#> name = "PROD"
+#>
+#> [[node]]
+#> name = "N1"
+#> node-id = 1
+#> unknown = ["node-weight", "service"]
+#> # Checked by Jo.
+
+## What is unknown follows the new files, but what people struck out or added stays so
+printf 'Name,OwnerGroup,ResourceType\nDisk,Sales,Physical Disk\n' > march.csv
+printf 'Name,State,OwnerGroup,PendingTimeout\nDisk,Online,Sales,180000\n' > april.csv
+callboard import march.csv | head -1
+#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+tail -1 imported/estate.toml
+#> unknown = ["depends-on", "possible-owners", "restart-action", "state", "volumes"]
+sed -i '$s/"depends-on"/"restart-period"/' imported/estate.toml
+callboard import april.csv | sed '/^To do/,$d'
+#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+sed -n '/^\[\[resource/,$p' imported/estate.toml
+#> [[resource]]
+#> name = "Disk"
+#> type = "Physical Disk"
+#> group = "Sales"
+#> unknown = ["deadlock-timeout", "possible-owners", "restart-action", "restart-period", "volumes"]
+#> pending-timeout = 180000
+
+## A list of what is unknown stays as people wrote it while the files change nothing in it
+printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
+callboard import roles.csv | head -1
+#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+sed -i '$s/.*/unknown = ["preferred-owners", "anti-affinity-class-names"] # ask Jo/' imported/estate.toml
+callboard import roles.csv | sed '/^To do/,$d'
+#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+tail -1 imported/estate.toml
+#> unknown = ["preferred-owners", "anti-affinity-class-names"] # ask Jo
+
+## Nothing becomes unknown in the tables of an estate that people wrote, only in those that the import adds
+mkdir prod
+cat > prod/estate.toml <<'END'
+windows-server = "2019"
+
+[[node]]
+name = "n1"
+
+[[group]]
+name = "Sales"
+owner-node = "N1"
+END
+printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
+callboard import nodes.csv -o prod --windows-server 2019 | sed '/^To do/,$d'
+#> Imported a cluster with 2 nodes into prod/estate.toml.
+cat prod/estate.toml
+#> windows-server = "2019"
+#>
+#> [[node]]
+#> name = "n1"
+#> node-id = 1
+#>
+#> [[node]]
+#> name = "N2"
+#> node-id = 2
+#> unknown = ["node-weight", "service"]
+#>
+#> [[group]]
+#> name = "Sales"
+#> owner-node = "N1"
+#>
+#> [cluster]
+#> unknown = ["cross-subnet-threshold", "same-subnet-threshold"]
+#>
+#> [quorum]
+#> unknown = ["quorum-resource"]
+
+## A role goes when a file of collect.ps1 lacks it, unless people have changed it
+collected() { printf '{ "schema": "collected/1", "groups": [%s] }\n' "$1"; }
+collected '{ "Name": "Edited" }, { "Name": "Gone" }, { "Name": "Kept" }, { "Name": "Struck" }' > march.json
+collected '{ "Name": "Kept" }, { "Name": "Struck" }' > april.json
+printf 'Name,State,OwnerNode\nKept,Online,N1\n' > filtered.csv
+callboard import march.json | head -1
+#> Imported a cluster with 4 roles into imported/estate.toml.
+callboard import filtered.csv | head -1
+#> Imported a cluster with 1 node and 4 roles into imported/estate.toml.
+sed -i -e '/"Edited"/a priority = 3000' -e 's/"Struck"/"Planned"/' imported/estate.toml
+callboard import april.json | sed '/^To do/,$d'
+#> Imported a cluster with 1 node and 2 roles into imported/estate.toml.
+#> Finding at estate.toml: in estate.toml, group `Edited` stays because it was changed by hand, but the export does not have it.
+#> Finding at april.json:1: in estate.toml, group `Struck` stays removed, but the export has it.
+sed -n '/^\[\[group/,$p' imported/estate.toml | grep -E '^(name|priority|owner-node) '
+#> name = "Edited"
+#> priority = 3000
+#> name = "Kept"
+#> owner-node = "N1"
+#> name = "Planned"
+
+## Files that describe no cluster add to the estate that is there, which forgets nothing
+cat > n1.json <<'END'
+{ "schema": "collected/1",
+  "nodes": [{ "Name": "N1", "Id": "1" }], "networks": [], "resources": [], "checkpoints": [] }
+END
+cat > N1.reg <<'END'
+Windows Registry Editor Version 5.00
+
+[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile]
+@="S:\\SSIS\\MsDtsSrvr.ini.xml"
+END
+callboard import n1.json | head -1
+#> Imported a cluster with 1 node into imported/estate.toml.
+grep -m1 ^unknown imported/estate.toml
+#> unknown = ["directory", "windows-server"]
+cp imported/estate.toml before.toml
+callboard import N1.reg | sed '/^To do/,$d'
+#> Imported a cluster with 1 node into imported/estate.toml.
+diff before.toml imported/estate.toml
+#> 13c13,14
+#> < unknown = ["node-weight", "service", "state"]
+#> ---
+#> > registry = "files/of-n1.reg"
+#> > unknown = ["file", "node-weight", "service", "state"]
+
+## Accounts alone add to an estate that people wrote
+mkdir prod
+printf 'windows-server = "2019"\n\n[[node]]\nname = "N1"\n' > prod/estate.toml
+printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
+callboard import accounts.csv -o prod --windows-server 2019 | head -1
+#> Imported a cluster with 1 account into prod/estate.toml.
+grep -A2 '^\[\[directory' prod/estate.toml
+#> [[directory.account]]
+#> name = "svc-sql"
+#> service-principal-name = ["MSSQLSvc/sales:1433"]
+
+## A new file of one node replaces its services and its entries of SSIS, and leaves all else
+cat > n1.json <<'END'
+{ "schema": "collected/1",
+  "nodes": [{ "Name": "N1", "Id": "1" }, { "Name": "N2", "Id": "2" }],
+  "computer": [{ "Name": "N1" }],
+  "services": [{ "Name": "MsDtsServer140", "StartMode": "Manual" }],
+  "ssis_registry": [{ "(default)": "S:\\SSIS\\140.xml",
+    "PSPath": "Registry::HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\140\\SSIS\\ServiceConfigFile" }] }
+END
+sed '/computer/s/N1/N2/' n1.json > n2.json
+sed 's/140/150/' n1.json > n1-upgraded.json
+cat > N1.reg <<'END'
+Windows Registry Editor Version 5.00
+
+[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\Instance Names\SQL]
+"SALES"="MSSQL15.SALES"
+END
+callboard import n1.json n2.json N1.reg | sed '/^To do/,$d'
+#> Imported a cluster with 2 nodes into imported/estate.toml.
+callboard import n1-upgraded.json | sed '/^To do/,$d'
+#> Imported a cluster with 2 nodes into imported/estate.toml.
+grep ^name imported/estate.toml
+#> name = "N1"
+#> name = "MsDtsServer150"
+#> name = "N2"
+#> name = "MsDtsServer140"
+for node in n1 n2; do iconv -f UTF-16 -t UTF-8 imported/files/of-$node.reg | tr -d '\r' | grep .; done
+#> Windows Registry Editor Version 5.00
+#> [HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile]
+#> @="S:\\SSIS\\150.xml"
+#> [HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\Instance Names\SQL]
+#> "SALES"="MSSQL15.SALES"
+#> Windows Registry Editor Version 5.00
+#> [HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\140\SSIS\ServiceConfigFile]
+#> @="S:\\SSIS\\140.xml"
+
+## A node that has gone from the cluster does not give its name to a file
+collected() { printf '{ "schema": "collected/1", "nodes": [%s] }\n' "$1"; }
+collected '{ "Name": "N1", "Id": "1" }, { "Name": "N2", "Id": "2" }' > march.json
+collected '{ "Name": "N1", "Id": "1" }' > april.json
+printf 'Name : Spooler\nStartType : Manual\n' > N2.txt
+for file in march.json april.json N2.txt; do callboard import $file | grep -e ^Imported -e ^Finding; done
+#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> Imported a cluster with 1 node into imported/estate.toml.
+#> Imported a cluster with 1 node into imported/estate.toml.
+#> Finding at N2.txt:1: the file does not say which node it is from; name it after the node, or add --node NAME.
+
+## A file beside the estate follows the export until people change it
+collected() {
+    printf '{ "schema": "collected/1", "computer": [{ "Name": "N1" }], "nodes": [{ "Name": "N1", "Id": "1" }],\n'
+    printf '  "ssis_files": [{ "Path": "C:\\\\SSIS\\\\ssis.xml", "Exists": "True", "Content": "<%s/>\\n" }] }\n' "$1"
+}
+again() { collected "$1" > n1.json; callboard import n1.json | grep ^Finding; cat imported/files/of-n1.ini.xml; }
+again march
+#> <march/>
+again april
+#> <april/>
+echo '<may/>' > imported/files/of-n1.ini.xml
+again april
+#> Finding at files/of-n1.ini.xml: it was changed by hand and stays, but the export differs.
+#> <may/>
+# The change has been made on the node, too.
+again may
+#> <may/>
+
+## The tables of a new node stay together, wherever people have moved the others
+collected() {
+    printf '{ "schema": "collected/1", "computer": [{ "Name": "%s" }], "groups": [{ "Name": "Sales" }],\n' "$1"
+    printf '  "services": [{ "Name": "On-%s", "StartMode": "Auto" }] }\n' "$1"
+}
+collected N2 > n2.json
+collected N1 > n1.json
+callboard import n2.json | head -1
+#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+printf '\n[[node]]\nname = "Planned"\n' >> imported/estate.toml
+callboard import n1.json | sed '/^To do/,$d'
+#> Imported a cluster with 2 nodes and 1 role into imported/estate.toml.
+grep -A1 '^\[\[' imported/estate.toml | grep -v '^--' | paste - -
+#> [[node]]	name = "N2"
+#> [[node.service]]	name = "On-N2"
+#> [[group]]	name = "Sales"
+#> [[node]]	name = "Planned"
+#> [[node]]	name = "N1"
+#> [[node.service]]	name = "On-N1"
+
+## A newly measured time brings its own line of the log, unless people wrote a comment there
+printf 'Name,OwnerGroup,ResourceType\nData,Sales,Physical Disk\nLogs,Sales,Physical Disk\n' > resources.csv
+log() {
+    for disk in Data Logs; do
+        echo "00000e1c.00001a40::2026/03/14-09:00:00.000 INFO  [RCM] TransitionToState($disk) Offline-->OnlineCallIssued."
+        echo "00000e1c.00001a40::2026/03/14-09:00:0$1.000 INFO  [RCM] TransitionToState($disk) OnlinePending-->Online."
+    done
+}
+log 2 > march.log
+log 5 > april.log
+callboard import resources.csv march.log | head -1
+#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+sed -i 's/# measured: march.log:4/# slow since the new array/' imported/estate.toml
+callboard import april.log | sed '/^To do/,$d'
+#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+grep ^online-time imported/estate.toml
+#> online-time = "5000ms" # measured: april.log:2
+#> online-time = "5000ms" # slow since the new array
+
+## An estate keeps the encoding and the line ends with which it was saved
+printf 'Name,Id,State\nN1,1,Up\n' > first.csv
+printf 'Name,Id,State\nN2,2,Up\n' > second.csv
+callboard import first.csv -o unix | head -1
+#> Imported a cluster with 1 node into unix/estate.toml.
+cp -R unix windows
+echo '# Checked by Jo.' >> unix/estate.toml
+as_powershell_saves < unix/estate.toml > windows/estate.toml
+for folder in unix windows; do callboard import second.csv -o $folder | head -1; done
+#> Imported a cluster with 2 nodes into unix/estate.toml.
+#> Imported a cluster with 2 nodes into windows/estate.toml.
+as_powershell_saves < unix/estate.toml | cmp - windows/estate.toml && echo 'the same but for the form'
+#> the same but for the form
+
+## A folder that holds another cluster is refused, also if people have renamed it in the estate
+printf 'Name : PROD\nSameSubnetDelay : 1000\n' > prod.txt
+printf 'Name : TEST\nSameSubnetDelay : 1000\n' > test.txt
+callboard import prod.txt | head -1
+#> Imported cluster PROD into imported/estate.toml.
+sed -i 's/"PROD"/"TEST"/' imported/estate.toml
+callboard import test.txt
+#> callboard: nothing was imported: the files describe TEST, but the folder holds PROD; choose another folder with -o
+#> [exit 2]
+
+## A state file of a later version, or an estate that is no TOML, stops the import
+printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
+callboard import nodes.csv -o later | head -1
+#> Imported a cluster with 1 node into later/estate.toml.
+cp -R later broken
+sed -i 's|import-state/1|import-state/2|' later/last-import.state
+callboard import nodes.csv -o later
+#> callboard: nothing was imported: `last-import.state` is damaged or of a later version; without it, everything in the estate counts as written by hand
+#> [exit 2]
+echo '[[node' >> broken/estate.toml
+callboard import nodes.csv -o broken
+#> callboard: nothing was imported: `estate.toml` is not valid TOML; correct it first
+#> [exit 2]
+
+## An id in a new file is resolved by what an earlier file has said
+printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
+printf 'SamAccountName : svc-ssis\nSID : S-1-5-21-1-2-3-1101\n' > first.txt
+printf 'SamAccountName : svc-sql\nPrincipalsAllowedToDelegateToAccount : {S-1-5-21-1-2-3-1101}\n' > second.txt
+callboard import nodes.csv first.txt | head -1
+#> Imported a cluster with 1 node and 1 account into imported/estate.toml.
+callboard import second.txt | head -1
+#> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
+grep other-identity imported/estate.toml
+#> ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-ssis"]
