@@ -1,0 +1,152 @@
+# How `plan` keeps a plan, and what `apply` and `gate` make of the file.
+
+## A plan goes into a JSON file that is new, empty or a plan, and never over an export
+: > plan.json
+callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
+callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
+#> Nothing to change: the cluster is as desired.
+#> Nothing to change: the cluster is as desired.
+echo '[{"Name":"N1"}]' > nodes.json
+callboard plan shipped:ag2 shipped:ag2 -o nodes.json
+#> callboard: cannot write `nodes.json`: it is not a plan, and may be an export: name another file
+#> [exit 2]
+
+## With a format, or another ending, the file gets what the screen would
+callboard plan shipped:ag2 shipped:ag2 -o plan.txt
+head -n 1 plan.txt
+#> Nothing to change: the cluster is as desired.
+callboard plan shipped:ag2 shipped:ag2 -o plan.json --format brief
+head -n 1 plan.json
+#> yes: Nothing to change: the cluster is as desired.
+
+## A plan is for one cluster, and an override needs a reason in words
+printf '%s\n' "windows-server = '2019'" "cluster = { name = 'TEST' }" "node = [{ name = 'N1' }]" > test.toml
+sed s/TEST/PROD/ test.toml > prod.toml
+callboard plan test.toml prod.toml
+#> callboard: the estates describe two clusters, TEST and PROD; a plan changes one
+#> [exit 3]
+callboard plan test.toml test.toml --override '...' | head -n 1
+#> error: invalid value '...' for '--override <REASON>': say why
+
+## A plan without steps writes no script
+callboard plan shipped:ag2 shipped:ag2 -o plan.json > /dev/null
+callboard apply plan.json --backend script
+ls
+#> Nothing to do: the plan has no steps.
+#> plan.json
+
+## A file that is no plan, or was edited, is refused
+echo '{"schema":"apply/1"}' > result.json
+callboard apply result.json
+#> callboard: cannot read `result.json`: it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`
+#> [exit 2]
+callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
+sed -i 's/"Drain N2"/"Drain N1"/' plan.json
+callboard apply plan.json
+#> callboard: cannot read `plan.json`: it is not what its estates lead to: it was edited, or made by another version of callboard; make the plan again
+#> [exit 2]
+
+## A rehearsal writes nothing, says how far an export has come, and takes no switch of the script
+take scenarios/estates/m2w.toml
+sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
+callboard plan m2w.toml new.toml -o plan.json > /dev/null
+callboard apply plan.json --current m2w.toml
+ls
+#> Rehearsed again, and the gate is open: 2 steps. Change the role Cluster Group and the role G.
+#> The export fits the plan. Next is step 1 of 2: Set RestartDelay of App to 100.
+#> Nothing is interrupted.
+#> Your cluster was not touched. To write the script: callboard apply plan.json --backend script
+#> m2w.toml
+#> new.toml
+#> plan.json
+callboard apply plan.json --backend script --undo
+#> callboard: invalid `--backend`: --what-if, --step, --undo and --done are for --backend powershell
+#> [exit 2]
+
+## A script that was signed and a check list that was ticked stay, and a script with more code is refused
+callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
+callboard apply plan.json --backend script > /dev/null
+printf '\r\n# SIG # Begin signature block\r\n# SIG # End signature block\r\n' >> apply.ps1
+sed -i 's/^- \[ \] Node/- [x] Node/' checklist.md
+callboard apply plan.json --backend script
+tail -n 1 apply.ps1 | tr -d '\r'
+grep -m 1 -F '[x]' checklist.md
+#> Wrote apply.ps1, with checklist.md and ansible.yml beside it.
+#> Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf
+#> # SIG # End signature block
+#> - [x] Node N2: Up -> Paused
+echo 'Restart-Computer' >> apply.ps1
+callboard apply plan.json --backend script
+#> callboard: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
+#> [exit 2]
+
+## The gate takes the approved hash in capitals too, and no other
+take scenarios/estates/m2w.toml
+sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
+hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Hash to approve: //p' | tr a-f A-F)
+callboard gate plan.json --approved "$hash" --current new.toml
+#> Go. The export fits the end of the plan: nothing is left to do.
+callboard gate plan.json --approved 0123abcd --current new.toml
+#> No go. The approved hash is not that of this plan. Ask a person to review it.
+#> [exit 2]
+
+## PowerShell is started only with --yes or --what-if, and gets the switches
+callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
+printf '%s\n' '#!/bin/sh' 'echo "started with $*" >&2' > powershell
+chmod +x powershell
+run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
+run
+#> callboard: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
+#> [exit 2]
+run --yes --step
+#> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.
+#> Run the same command with --what-if: it shows how far the plan has come.
+#> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
+#> [exit 1]
+run --what-if --undo | grep started
+#> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -WhatIf -Undo
+
+## Without a result for this plan a run counts as a change, and a preview does not
+callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
+callboard apply plan.json --format json > rehearsed.json
+printf '%s\n' '#!/bin/sh' 'cat result.json' > powershell
+chmod +x powershell
+run() { callboard apply plan.json --backend powershell --powershell ./powershell --format json "$@"; }
+sed 's/"plan": "/&0/' rehearsed.json > result.json
+run --yes | grep -m 3 -E '"(exit|changed|outcome)"'
+#>   "exit": 1,
+#>   "changed": true,
+#>       "outcome": "not-reached",
+sed 's,apply/1,apply/2,' rehearsed.json > result.json
+run --what-if | grep -E '"(exit|changed)"'
+#>   "exit": 1,
+#>   "changed": false,
+
+## What the script reports is shown step by step
+callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
+callboard apply plan.json --format json |
+    sed -E 's/"message": .*/"message": "Nothing was changed.",/; 0,/"after": \[\]/s//"after": ["Node N2: Paused"]/' > result.json
+printf '%s\n' '#!/bin/sh' 'cat result.json' > powershell
+chmod +x powershell
+callboard apply plan.json --backend powershell --powershell ./powershell --what-if
+#> Nothing was changed.
+#> Step 1, preview: Drain N2
+#>   Node N2: Paused
+
+## A closed gate stops the hand-over, and an override opens it and is shown
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [{ name = 'IP', type = 'IP Address', group = 'G', address = '192.0.2.7' }]
+END
+sed s/192.0.2.7/192.0.2.777/ now.toml > new.toml
+callboard plan now.toml new.toml -o plan.json > /dev/null
+callboard apply plan.json --backend script
+#> The gate of this plan is closed.
+#> IP would not come online: 192.0.2.777 is no IP address.
+#> [exit 1]
+hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Hash to approve: //p')
+callboard gate plan.json --approved "$hash" --current now.toml
+#> Go. The export fits the plan. Next is step 1 of 3: Take IP offline.
+#> The gate is overridden: a drill

@@ -1,0 +1,338 @@
+# Which steps two estates lead to, in which order, and what is left to a person.
+
+## What no step can set is named, unless it only states the default
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', service = [{ name = 'Agent' }] }, { name = 'N2' }]
+group = [{ name = 'G', owner-node = 'N1' }]
+resource = [{ name = 'A', type = 'Physical Disk', group = 'G' }, { name = 'B', type = 'Physical Disk', group = 'G' }]
+END
+cat > new.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', node-id = 1, service = [{ name = 'Agent', restart-service-after = '60s' }] }, { name = 'N2' }]
+group = [{ name = 'G', owner-node = 'N1', default-owner = 'N2', persistent-state = 1 }]
+resource = [
+    { name = 'A', type = 'Physical Disk', group = 'G', persistent-state = true },
+    { name = 'B', type = 'Physical Disk', group = 'G', persistent-state = 0 },
+]
+END
+callboard plan now.toml new.toml
+#> Nothing to change by script; the rest is for a person.
+#> To do: Check `default-owner` of G afterwards: no step sets it to "N2".
+#>        Check `persistent-state` of B afterwards: no step sets it to 0. To stop or start a resource, change its `state`.
+#>        Set the recovery of the services on N1 yourself: no step changes `restart-service-after`.
+#>
+#> More: -v, or --show steps,failures,order,gate,limits
+#> Simulated: each step, its failures and its undo; your cluster was not touched.
+
+## The same share under another name is the same witness
+cat > now.toml <<'END'
+windows-server = '2019'
+quorum = { quorum-resource = 'FSW' }
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Cluster Group' }]
+resource = [{ name = 'FSW', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\FS1\old' }]
+END
+sed s/FSW/Witness/ now.toml > renamed.toml
+callboard plan now.toml renamed.toml
+#> Nothing to change by script; the rest is for a person.
+#> To do: Rename the witness FSW to Witness, if you want that name.
+#>
+#> More: -v, or --show steps,failures,order,gate,limits
+#> Simulated: each step, its failures and its undo; your cluster was not touched.
+sed s/old/new/ renamed.toml > moved.toml
+callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
+#> Ready: 1 step. Make the share \\FS1\new the witness. Nothing is interrupted.
+#> steps
+#>   1. Make the share \\FS1\new the witness (script, 1 s)
+#>      Witness: the share \\FS1\old -> the share \\FS1\new
+#>      Interrupts nothing. Undo: back to the share \\FS1\old.
+
+## A new disk becomes the witness from Available Storage, and one that is there needs no move
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Cluster Group' }, { name = 'Available Storage' }]
+END
+cat now.toml - > new.toml <<'END'
+quorum = { quorum-resource = 'Q' }
+resource = [{ name = 'Q', type = 'Physical Disk', group = 'Cluster Group' }]
+END
+callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
+#> Ready: 3 steps. Change the available storage and the witness. Nothing is interrupted.
+#> 1 Create the resource Q in the role Available Storage, offline  person  -           remove it
+#> 2 Bring Q online                                                script  -           stop it
+#> 3 Make the disk Q the witness                                   script  -           remove it
+echo "resource = [{ name = 'Q', type = 'Physical Disk', group = 'Available Storage' }]" >> now.toml
+sed -i "/^quorum/s/ }/, quorum-type = 'DiskOnly' }/" new.toml
+callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
+#> steps
+#>   1. Make only the disk Q the witness (script, 1 s)
+#>      Witness: none -> only the disk Q
+#>      Interrupts nothing. Undo: remove it.
+
+## A person connects and disconnects networks, but not for a node that joins
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+network = [{ name = 'LAN', nodes = ['N1', 'N2'] }, { name = 'Old' }]
+END
+sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
+callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
+#> Ready: 3 steps. Change the cluster and the node N3. Nothing is interrupted.
+#> 1 Connect the network New     person  -           remove it, by hand
+#> 2 Add the node N3             script  -           evict it
+#> 3 Disconnect the network Old  person  -           add it again, by hand
+
+## A role without a stated owner stays on a node that was paused, and leaves one that is to be
+cat > up.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', state = 'Up' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'G', owner-node = 'N1' }]
+resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
+END
+sed s/Up/Paused/ up.toml > paused.toml
+sed "s/, owner-node = 'N1'//" paused.toml > anywhere.toml
+callboard plan paused.toml anywhere.toml | head -n 1
+#> Nothing to change: the cluster is as desired.
+callboard plan up.toml anywhere.toml | grep '^[0-9]'
+#> 1 Move the role G to N2  script  Disk (4 s)  back to N1
+#> 2 Drain N1               script  -           back to Up
+sed s/Paused/Down/ anywhere.toml > down.toml
+callboard plan paused.toml down.toml | grep '^[0-9]'
+#> 1 Move the role G to N2           script  Disk (4 s)  no way back
+#> 2 Stop the Cluster service on N1  script  -           back to Paused
+
+## A role on a node that may not own it is not moved unasked
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'G', owner-node = 'N1' }]
+resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', possible-owners = ['N2'], state = 'Offline' }]
+END
+sed "s/, owner-node = 'N1'//" now.toml > new.toml
+callboard plan now.toml new.toml | head -n 1
+#> Nothing to change: the cluster is as desired.
+
+## Patching skips a node that is down, and without a named update has no way back
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4', state = 'Down' }]
+group = [{ name = 'G', owner-node = 'N1' }]
+resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
+END
+callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d; /^More/,$d'
+#> Ready: 9 steps. Update the nodes one after the other. "Disk" is offline for 4 s.
+#> There is no way back from steps 2, 3, 5, 6, 8 and 9.
+#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
+#>        Update N4 yourself: it is down.
+#>
+#> STEP                     WHO     INTERRUPTS  UNDO
+#> 1 Drain N2               script  -           back to Up
+#> 2 Update and restart N2  person  -           no way back
+#> 3 Resume N2              script  -           no way back
+#> 4 Drain N3               script  -           back to Up
+#> 5 Update and restart N3  person  -           no way back
+#> 6 Resume N3              script  -           no way back
+#> 7 Drain N1               script  Disk (4 s)  back to Up
+#> 8 Update and restart N1  person  -           no way back
+#> 9 Resume N1              script  -           no way back
+#>
+
+## A folder with packages is never deleted, and an empty one goes with its rights
+cat > now.toml <<'END'
+windows-server = '2019'
+[[node]]
+name = 'N1'
+folder = [
+    { path = 'C:\Empty', grant = [{ to = 'CONTOSO\ops', rights = ['Read'] }] },
+    { path = 'C:\Store', packages = ['Load'], grant = [{ to = 'CONTOSO\ops', rights = ['Read'] }] },
+    { path = 'C:\Parent' },
+]
+END
+printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
+callboard plan now.toml new.toml | sed '/^Hash/d; /^More/,$d'
+#> Ready: 2 steps. Change the node N1. Nothing is interrupted.
+#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
+#>        Delete C:\Store on N1 when nobody needs it.
+#>
+#> STEP                                                        WHO     INTERRUPTS  UNDO
+#> 1 Create the folder C:\Parent\Child on N1, with its rights  script  -           delete it if it is empty
+#> 2 Delete the empty folder C:\Empty on N1                    script  -           add it again
+#>
+
+## Missing folders are made from the top down, but not a mount point
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', volumes = ['M:\Mounts\Data'], file = [] }]
+END
+sed 's/file = \[\]/folder = [{ path = "M:\/Mounts\/Data\/A\/B" }]/' now.toml > new.toml
+callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
+#> steps
+#>   1. Create the folder M:\Mounts\Data\A\B, with its rights (script, 2 s)
+#>      Folder M:\Mounts\Data\A on Disk: none -> present
+#>      Folder M:\Mounts\Data\A\B on Disk: none -> present
+#>      Interrupts nothing. Undo: delete it if it is empty.
+
+## A separate monitor needs a restart, and what has lost its last alternative stops too
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [
+    { name = 'A', type = 'IP Address', group = 'G', separate-monitor = 0 },
+    { name = 'B', type = 'IP Address', group = 'G', state = 'Offline' },
+    { name = 'Name', type = 'Network Name', group = 'G', depends-on = '[A] or [B]' },
+]
+END
+sed 's/monitor = 0/monitor = 1/' now.toml > new.toml
+callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
+#> Ready: 5 steps. Change the role G. "Name" is offline for 13 s.
+#> 1 Take Name offline              script  Name (1 s)  start it
+#> 2 Take A offline                 script  Name (2 s)  start it
+#> 3 Set SeparateMonitor of A to 1  script  Name (1 s)  back to 0
+#> 4 Bring A online                 script  Name (2 s)  stop it
+#> 5 Bring Name online              script  Name (7 s)  stop it
+
+## An alternative goes without an outage only while another one that stays is online
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [
+    { name = 'A', type = 'IP Address', group = 'G', address = '192.0.2.1' },
+    { name = 'B', type = 'IP Address', group = 'G', state = 'Online' },
+    { name = 'Name', type = 'Network Name', group = 'G', depends-on = '[A] or [B]' },
+]
+END
+steps() { callboard plan "$@" | sed -n '1p; /DNS/p; /^[0-9]/p'; }
+sed "/name = 'A'/d; s/\[A\] or //" now.toml > only-b.toml
+steps now.toml only-b.toml
+#> Ready: 3 steps. Change the role G. Nothing is interrupted.
+#>        Check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them.
+#> 1 Take A offline                     script  -           start it
+#> 2 Set the dependencies of Name to B  script  -           back to (A or B)
+#> 3 Remove the resource A              script  -           add it again
+sed s/Online/Offline/ now.toml > b-offline.toml
+steps b-offline.toml only-b.toml
+#> Ready: 6 steps. Change the role G. "Name" is offline for 8 s.
+#> 1 Bring B online                     script  -           stop it
+#> 2 Take Name offline                  script  Name (1 s)  start it
+#> 3 Set the dependencies of Name to B  script  Name (1 s)  back to (A or B)
+#> 4 Bring Name online                  script  Name (6 s)  stop it
+#> 5 Take A offline                     script  -           start it
+#> 6 Remove the resource A              script  -           add it again
+sed "s/^]/{ name = 'C', type = 'IP Address', group = 'G', address = '192.0.2.3' }]/; s/\[B\]/[C]/" only-b.toml > c.toml
+steps now.toml c.toml
+#> Ready: 7 steps. Change the role G. "Name" is offline for 8 s.
+#> 1 Create the resource C in the role G, offline  script  -           remove it
+#> 2 Bring C online                                script  -           stop it
+#> 3 Take Name offline                             script  Name (1 s)  start it
+#> 4 Set the dependencies of Name to C             script  Name (1 s)  back to (A or B)
+#> 5 Bring Name online                             script  Name (6 s)  stop it
+#> 6 Take A offline                                script  -           start it
+#> 7 Remove the resource A                         script  -           add it again
+
+## A resource that would drag a provider along is removed before the provider changes its role
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }, { name = 'H' }]
+resource = [
+    { name = 'Disk', type = 'Physical Disk', group = 'G' },
+    { name = 'App', type = 'Generic Application', group = 'G', depends-on = 'Disk', command-line = 'app' },
+]
+END
+sed "/App/d; s/group = 'G'/group = 'H'/" now.toml > new.toml
+callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
+#> Ready: 3 steps. Change the role G and the role H. "App" is offline from step 1 on.
+#> 1 Take App offline           script  App (1 s)   start it
+#> 2 Remove the resource App    script  App (1 s)   add it again
+#> 3 Move Disk into the role H  script  -           move it back
+
+## A resource whose type was not read is not made anew
+cat > new.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G' }]
+resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-line = 'app' }]
+END
+sed "s/type = .*/group = 'G', unknown = ['type'] }]/" new.toml > now.toml
+callboard plan now.toml new.toml | grep -e '^Resource' -e Remove -e Create
+#> Resource App: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Format-List *
+
+## The undo of a removal sets again only what is no default
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'G', priority = 1000 }]
+END
+sed /^group/d now.toml > new.toml
+callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
+#> steps
+#>   1. Remove the role G (script, 1 s)
+#>      Priority of G: 1000, which the undo sets again
+#>      Owner node of G: N1, which the undo sets again
+#>      Role G: present -> none
+#>      Interrupts nothing. Undo: add it again.
+
+## SSIS outside the cluster restarts only where its entry changes
+entry() {
+    printf '%s\n' 'Windows Registry Editor Version 5.00' "[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]" "$@"
+}
+entry '@="C:\\old.xml"' > old.reg
+entry '@="C:\\new.xml"' > new.reg
+entry '@="C:\\old.xml"' '"Note"="checked"' > noted.reg
+estate() {
+    echo "windows-server = '2019'"
+    for node in N1 N2 N3; do
+        printf '%s\n' '[[node]]' "name = '$node'" "registry = '$1.reg'" "service = [{ name = 'MsDtsServer130', $2 }]"
+        shift 2
+    done
+}
+estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account = 'LocalSystem'" > now.toml
+estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
+callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
+#> Ready: 9 steps. Change the node N1, the node N2 and the node N3. Nothing is interrupted.
+#> 1 Stop MsDtsServer130 on N1                                 script  -           start it
+#> 2 Stop MsDtsServer130 on N2                                 script  -           start it
+#> 3 Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  person  -           back to LocalSystem, by hand
+#> 4 Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    person  -           back to LocalSystem, by hand
+#> 5 Point SSIS on N1 to C:\new.xml                            script  -           the old value
+#> 6 Start MsDtsServer130 on N1                                script  -           stop it
+#> 7 Point SSIS on N2 to C:\new.xml                            script  -           the old value
+#> 8 Start MsDtsServer130 on N2                                script  -           stop it
+#> 9 Set the registry value Note on N3                         script  -           remove it
+
+## A plan carries the registry keys of SSIS and of checkpoints, and no others
+cat > node.reg <<'END'
+Windows Registry Editor Version 5.00
+[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS]
+"Version"="13"
+[HKEY_LOCAL_MACHINE\SOFTWARE\App\Jobs]
+"Count"="9"
+[HKEY_LOCAL_MACHINE\SOFTWARE\Contoso]
+"Password"="made up"
+END
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', registry = 'node.reg' }]
+group = [{ name = 'G' }]
+resource = [{ name = 'App', type = 'Generic Application', group = 'G' }]
+checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }, { resource = 'App', key = 'SOFTWARE\Plugins' }]
+END
+callboard plan estate.toml estate.toml --format json | grep -oE '(Version|Count|Password)\\"=' | sort -u
+#> Count\"=
+#> Version\"=
+
+## A node that is evicted leaves its networks by itself
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+network = [{ name = 'LAN', nodes = ['N1', 'N2', 'N3'] }]
+END
+sed "s/, { name = 'N3' }//; s/, 'N3'//" now.toml > new.toml
+callboard plan now.toml new.toml | grep '^[0-9]'
+#> 1 Evict the node N3  script  -           add it again
