@@ -1,0 +1,290 @@
+# What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
+
+## A failback window needs hours from 0 to 23, and failback counts however it is allowed
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU006 shipped:bare <<'END' | grep -v '^ *fix'
+change.group = [
+    { name = 'G', failback-window-start = 22, failback-window-end = 24 },
+    { name = 'H', auto-failback-type = 'allow' },
+    { name = 'I', auto-failback-type = true },
+    { name = 'J', auto-failback-type = 'Prevent' },
+]
+END
+#> warning CLU006   s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
+#> warning CLU006   s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
+#> warning CLU006   s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
+
+## A failback window with the hour 24 is no window, so the role fails back at once
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+scenario shipped:n3 <<'END'
+change.group = [{ name = 'A', preferred-owners = ['N1'], auto-failback-type = 1, failback-window-start = 22, failback-window-end = 24 }]
+script = [{ at = '0s', do = 'node-power-off', target = 'N1', lasts = '1min' }]
+expect.final = { A = 'Online@N1' }
+END
+callboard run s.toml | head -1
+#> PASS  A test: 1 of 1 expectation met
+
+## FailureConditionLevel 0 is excused only by a maintenance mode other than 0
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+for mode in 0 1; do
+    check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
+done
+#> warning CLU023   s.toml:3: the cluster never restarts `SQL Server` or fails it over when it fails, because its FailureConditionLevel is 0
+#>         fix      set FailureConditionLevel back to 3 (the default) after the maintenance
+#> No errors. 0 warnings, 0 notes
+
+## A role with one owner gets the advice for availability groups only if the group itself is the limit
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+with_owners() {
+    check CLU003 shipped:bare "change.resource = [{ name = 'AG', type = 'SQL Server Availability Group', group = 'G', possible-owners = [$1] }," \
+        "{ name = 'IP', type = 'IP Address', group = 'G', possible-owners = ['N1'] }]"
+}
+with_owners "'N1'"
+#> warning CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#>         fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
+with_owners "'N1', 'N2'"
+#> warning CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#>         fix      make a second node a possible owner of every resource in the role
+
+## A role without any owner shows which resource has none
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
+labels CLU002
+#> has no possible owner
+
+## A cycle is reported at the dependency that closes it
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU001 shipped:bare <<'END'
+change.resource = [
+    { name = 'Disk', type = 'Physical Disk', group = 'G', depends-on = ['Disk'] },
+    { name = 'Front', type = 'Generic Application', group = 'G', depends-on = [
+        'Disk',
+        'Back',
+    ] },
+    { name = 'Back', type = 'Generic Application', group = 'G', depends-on = ['Front'] },
+]
+END
+#> error   CLU001   s.toml:4: `Disk` depends on itself
+#>         fix      remove one dependency of the cycle
+#> error   CLU001   s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
+#>         fix      remove one dependency of the cycle
+
+## A role that overloads the only other node that is up is reported once
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU008 shipped:n3 <<'END'
+change.nodes.capacity.cpu = 4
+change.node = [{ name = 'N3', state = 'Down' }, { name = 'N2', capacity.cpu = 2 }]
+change.resource = [{ name = 'a1', load.cpu = 3 }]
+END
+#> warning CLU008   s.toml:4: if `N1` fails, the load of a1 is 3 cpu on `N2`, which has only 2
+#>         fix      add capacity to the node, lower the load, or keep a role off this node
+
+## A network name in the core group is foreign only if the cluster's own name is there too
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+names() {
+    scenario shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'Cluster Group' }," \
+        "{ name = 'Clustername', type = 'Network Name', dns-name = '$1', group = '$2' }]"
+    findings s.toml --only CLU026 | head -3
+}
+names bare 'Cluster Group'
+#> warning CLU026   s.toml:3: `Files` is in the core group `Cluster Group`, so its failure can move the cluster name and the witness
+#>         fix      move the resource to another role
+names other 'Cluster Group'
+#> No errors. 0 warnings, 0 notes
+names bare G
+#> No errors. 0 warnings, 0 notes
+
+## PendingTimeout is compared with the DeadlockTimeout of the resource's own type
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU013 shipped:bare <<'END'
+change.resource-type = [{ name = 'Physical Disk', deadlock-timeout = '1min' }]
+change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G', pending-timeout = '4min' }]
+END
+#> warning CLU013   s.toml:3: PendingTimeout of `Witness` is 3 min, but DeadlockTimeout limits it to 1 min
+#>         fix      raise DeadlockTimeout to the same value, or lower PendingTimeout
+
+## A retry period of 0 is always too short, and one of "never" is long enough for any restart period
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU014 shipped:k2 <<'END'
+change.resource = [
+    { name = 'SSIS', retry-period-on-failure = 0, restart-period = 0 },
+    { name = 'SQL IP', retry-period-on-failure = 1, restart-period = 0 },
+    { name = 'SQLV1', retry-period-on-failure = -1, restart-period = '60d' },
+]
+END
+#> error   SYN003   s.toml:6: `60d` is outside the range of this property
+#>         fix      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
+#> warning CLU014   s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
+#>         fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
+
+## A distributed network name serves a transaction coordinator as its name
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU016 shipped:bare <<'END'
+change.resource = [
+    { name = 'DNN', type = 'Distributed Network Name', group = 'G' },
+    { name = 'DTC', type = 'Distributed Transaction Coordinator', group = 'G', depends-on = ['DNN'] },
+]
+END
+#> error   CLU016   s.toml:5: Distributed Transaction Coordinator `DTC` cannot come online, because it depends on no Physical Disk
+#>         fix      add a Physical Disk of the same role to its dependencies
+
+## An address without a network counts unless it is stated to be offline
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+with_state() {
+    check CLU028 shipped:bare "change.network = [{ name = 'Public', nodes = ['N1'] }, { name = 'Private', role = 1 }]" \
+        "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G', state = '$1' }]"
+}
+with_state Online
+#> warning CLU028   s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
+#>         fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
+with_state Offline
+#> No errors. 0 warnings, 0 notes
+
+## An unused disk in the role of SQL Server is not said to stay behind
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
+#> No errors. 0 warnings, 0 notes
+
+## A service that SQL Server depends on is no side service
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU030 shipped:stand-alone <<'END'
+change.resource = [
+    { name = 'Keys', type = 'Generic Application', group = 'SQLG' },
+    { name = 'Backup', type = 'Generic Application', group = 'SQLG' },
+    { name = 'SQL Server', depends-on = ['Disk S', 'SQLV1', 'Keys'] },
+]
+END
+#> warning CLU030   s.toml:5: by default, repeated failures of `Backup` fail over its whole role and interrupt `SQL Server`
+#>         fix      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
+
+## Only enabled rules for different nodes keep roles apart, and only roles with resources count, each once
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU018 shipped:bare <<'END'
+change.windows-server = '2022'
+change.cluster.cluster-enforced-anti-affinity = 1
+change.group = [{ name = 'G', anti-affinity-class-names = ['Web', 'web'] }, { name = 'H' }, { name = 'Empty' }]
+change.resource = [{ name = 'g', type = 'Generic Application', group = 'G' }, { name = 'h', type = 'Generic Application', group = 'H' }]
+change.affinity-rule = [
+    { name = 'Apart', type = 'DifferentNode', groups = ['G', 'H', 'Empty'] },
+    { name = 'Disabled', type = 'DifferentNode', groups = ['G', 'H'], enabled = 0 },
+    { name = 'Together', type = 'SameNode', groups = ['G', 'H'] },
+]
+END
+#> warning CLU018   s.toml:8: anti-affinity `Apart` needs a separate node for each of G, H and has only 2, so one stays offline if a node fails (event 1639)
+#>         fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
+
+## A disk witness must be in the core group, have NTFS or ReFS, and hold no files
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU017 shipped:k2 <<'END'
+change.resource = [{ name = 'Witness', group = 'SQLG', file-system = 'FAT32', folder = [{ path = 'Q:\Packages' }] }]
+END
+#> warning CLU017   s.toml:3: the witness `Witness` is in role `SQLG`, not in the core group
+#>         fix      use a witness in `Cluster Group` that no role uses
+#> warning CLU017   s.toml:3: the witness `Witness` is formatted with FAT32
+#>         fix      use a disk with NTFS, or with ReFS on Windows Server 2012 and later
+#> warning CLU017   s.toml:3: the witness `Witness` holds files of a role
+#>         fix      move the files to a disk of their role
+
+## The site of a witness is that of its own share, and matters to a cluster of two sites
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+with_sites() {
+    check CLU007,CLU017 shipped:m4w <<END
+change.windows-server = '2019'
+change.node = [{ name = 'N1', site = 'East' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'West' }, { name = 'N4', site = '$1' }]
+change.share = [{ path = '\\\\FS1\\ssis', site = 'North' }, { path = '\\\\FS2\\witness', site = 'East' }]
+change.resource = [{ name = 'Witness', share-path = '\\\\FS2\\witness' }]
+END
+}
+with_sites West
+#> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
+#>         fix      move the witness to a third site
+#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#>         fix      move the witness to a separate site
+with_sites South
+#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#>         fix      move the witness to a separate site
+
+## The loss of quorum is reported at the step that causes it, not at a client's request in between
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check CLU007 shipped:k2 <<'END'
+script = [
+    { at = '0s', do = 'witness-loss' },
+    { at = '60s', do = 'node-power-off', target = 'N2' },
+    { at = '61s', do = 'client-list', target = 'C1', store = 'msdb' },
+]
+END
+#> error   CLU007   s.toml:5: at 1 min 5.6 s the cluster stops: the remaining nodes have 0 of 1 votes and need 1
+#>         fix      add a witness, reorder the steps, or leave more time between them
+
+## Registry settings that differ are shown only if both are numbers, because text may be a secret
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+key='SYSTEM\CurrentControlSet\Services\App\Parameters'
+registry n1.reg "$key" '@="a"' "$key" '"Port"=dword:50' "$key" '"Pin"="1234"' "$key" '"Code"=dword:1' \
+    "$key" '"Key"=hex:0a,0b' "$key" '"Host"="web"'
+registry n2.reg "$key" '@="b"' "$key" '"Port"=dword:51' "$key" '"Pin"=dword:1' "$key" '"Code"="1234"' \
+    "$key" '"Key"=hex:0a,0c' "$key" '"Host"="WEB"'
+with_checkpoint_of() {
+    check CLU029 shipped:bare "$OWN_EXPORTS" "change.checkpoint = [{ resource = '$1', key = '$key' }]" \
+        "change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G' }]" | grep -v '^ *fix'
+}
+# The checkpoint of another role does not help.
+with_checkpoint_of Witness
+#> warning CLU029   s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
+with_checkpoint_of App
+#> No errors. 0 warnings, 0 notes
+
+## Of the registry of SQL Server only settings are compared, not what it records
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+key='SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER'
+for node in 1 2; do
+    value="\"Value\"=dword:$node"
+    registry n$node.reg "$key\\MSSQLServer" "\"LoginMode\"=dword:$node" "$key\\MSSQLServer\\CurrentVersion" "$value" "$key\\Setup" "$value" \
+        'SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL.MSSQLSERVER\MSSQLServer' "$value"
+done
+check CLU029 shipped:stand-alone "$OWN_EXPORTS"
+#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
+
+## A rule is explained by its name in any letter case
+callboard explain Double-Hop | head -1
+#> # DEL001 · double-hop
+
+## An acknowledgment counts in any letter case; one that can't apply or names no rule is reported
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN,CLU003,CLU016 shipped:bare <<'END'
+change.resource = [{ name = 'Files', type = 'Network Name', group = 'G', possible-owners = ['N1'] }]
+change.acknowledge = [
+    { rule = 'clu003', reason = 'a test system' },
+    { rule = 'CLU016', reason = 'the address comes later' },
+    { rule = 'CLU009', reason = 'once there was one node' },
+    { rule = 'CLU999', reason = 'a slip' },
+    { reason = 'no rule' },
+]
+END
+#> error   SYN006   s.toml:8: no rule is named `CLU999`
+#>         fix      did you mean `CLU009`?
+#> error   SYN005   s.toml:9: an acknowledgment has no `rule`
+#>         fix      name the rule: `rule = "SSIS001"`
+#> error   CLU016   s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
+#>         fix      add an IP Address of the same role to its dependencies
+#> note    SYN012   s.toml:6: the acknowledgment of CLU016 does not apply to an error
+#>         fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
+#> note    SYN012   s.toml:7: the acknowledgment of CLU009 matches no finding
+#>         fix      remove it if you no longer need it
+#> note    CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#>         fix      acknowledged: a test system
+#>         accepted a test system
+
+## An address without a network fails a scenario only with a stricter --fail-on, because the run shows it
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expect.final = { N1 = 'Up' }" \
+    "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G' }]"
+callboard run s.toml | head -1
+#> PASS  A test: 1 of 1 expectation met
+callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
+#> FAIL  A test: 1 of 2 expectations not met
+#> s.toml expects that `validate` finds no errors beyond those it lists. Found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`

@@ -1,0 +1,243 @@
+# Every mistake in the head, the script and the expectations of a scenario is reported at its line, with what to do.
+
+## A scenario needs a title and an estate, and its change must be a table
+echo "script = []" > a.toml
+printf "title = ' '\nestate = 'shipped:bare'\nchange = 'N1'\n" > b.toml
+callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
+#> ::error file=a.toml,line=1,col=1,title=SYN005 missing-key::the scenario names no estate
+#> ::error file=b.toml,line=1,col=1,title=SYN005 missing-key::the scenario has no `title`
+#> ::error file=b.toml,line=3,col=10,title=SYN003 wrong-value::`change` must be a table of estate keys, found a string
+
+## A scenario that says `step` for `script` is still read as a scenario
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
+#> error   SYN002   s.toml:3: unknown key `step`
+#>         fix      allowed here: id, title, uses, sources, estate, horizon, script, choice, expect, lesson
+
+## An estate is not taken for a scenario, nor a scenario for an estate
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+scenario shipped:bare
+echo "windows-server = '2019'" > e.toml
+callboard run e.toml | sed -n '/^error\[/,$p'
+#> error[SYN005]: `e.toml` is not a scenario: it has no `estate` and no `script`
+#>  --> e.toml:1:1
+#>   |
+#> 1 | windows-server = '2019'
+#>   | ^
+#>   |
+#>   = help: to check an estate, use `callboard validate`
+#>   = note: documented: format; `callboard explain SYN005`
+#>
+#> [exit 2]
+callboard what-if s.toml witness-loss
+#> error[SYN005]: `s.toml` is a scenario, not an estate
+#>  --> s.toml:1:1
+#>   |
+#> 1 | title = 'A test'
+#>   | ^
+#>   |
+#>   = help: use the estate file that this scenario refers to
+#>   = note: documented: format; `callboard explain SYN005`
+#>
+#> callboard: fix the errors in `s.toml` first
+#> [exit 2]
+
+## A step needs a verb, a time and values that the verb knows
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END'
+script = [
+    { at = 'soon', do = 'witness-loss', lasts = 'long' },
+    { at = '0s', do = 'node-start', target = 'N1', how = 'quickly' },
+    { at = '0s', do = 'node-stop', target = 'N1', how = 'gently' },
+    { at = '0s', do = 'resume', target = 'N1', failback = 'later' },
+    { at = '0s', do = 'clock', time-of-day = '25:00' },
+    { at = '0s', do = 'client-list', target = 'C1', store = 'mdsb' },
+    { at = '0s', do = 'set', target = 'SQLH', property = 'priority', value = 1000 },
+]
+END
+#> error   SYN003   s.toml:4: `soon` is not a duration
+#>         fix      for example "60s", "1.5s", "15min"
+#> error   SYN003   s.toml:4: `long` is not a duration
+#>         fix      for example "10min"
+#> error   SYN003   s.toml:5: `quickly` is not a way to start a node
+#>         fix      one of: normal, force-quorum, prevent-quorum, clear-quarantine
+#> error   SYN003   s.toml:6: `gently` is not a way to stop a node
+#>         fix      one of: cluster-service, shutdown
+#> error   SYN003   s.toml:7: `later` is not a failback option
+#>         fix      one of: no, immediate, policy
+#> error   SYN003   s.toml:8: `25:00` is not a time of day
+#>         fix      use "00:00" to "23:59", or add seconds as in "21:59:59.999"
+#> error   SYN003   s.toml:9: `mdsb` is not a package store
+#>         fix      did you mean `msdb`?
+#> error   SYN006   s.toml:10: no node, role or resource is named `SQLH`
+#>         fix      did you mean `SQLG`?
+check SYN shipped:k2 "script = [{ at = '0s', target = 'N1' }]" | tail -1
+#>         fix      say what happens, for example `do = "node-power-off"`
+
+## A cut needs a target or two known sides, and only sides can be cut one way
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END'
+script = [
+    { at = '0s', do = 'network-cut' },
+    { at = '0s', do = 'network-cut', target = 'N3' },
+    { at = '0s', do = 'network-cut', target = 'N1', on = 'Private' },
+    { at = '0s', do = 'network-cut', target = 'N1', how = 'one-way' },
+    { at = '0s', do = 'network-cut', between = ['N1', 'N2'], how = 'both-ways' },
+    { at = '0s', do = 'network-cut', between = ['N1', 'N2', 'N1'] },
+    { at = '0s', do = 'network-cut', between = ['N1', 'West'] },
+]
+END
+#> error   SYN005   s.toml:4: `network-cut` needs the key `target`
+#>         fix      name a network, a node, or the two sides in `between`
+#> error   SYN006   s.toml:5: no network or node is named `N3`
+#>         fix      did you mean `N1`?
+#> error   SYN006   s.toml:6: no network is named `Private`
+#>         fix      known: Cluster Network 1
+#> error   SYN003   s.toml:7: `one-way` does not fit this cut
+#>         fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> error   SYN003   s.toml:8: `both-ways` does not fit this cut
+#>         fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> error   SYN003   s.toml:9: `between` names 3 sides
+#>         fix      name two sides: `between = ["N1", ["N2", "N3"]]`
+#> error   SYN006   s.toml:10: no node or site is named `West`
+#>         fix      known: N1, N2
+
+## A service is named by its resource, or with a node that has it
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END'
+change.node = [{ name = 'N1', service = [{ name = 'Spooler' }] }]
+script = [
+    { at = '0s', do = 'service-kill', target = 'Spooler' },
+    { at = '0s', do = 'service-kill', target = 'SISS' },
+    { at = '0s', do = 'service-hang', target = 'Spooler', node = 'N2' },
+]
+END
+#> error   SYN005   s.toml:5: `service-kill` needs the key `node`
+#>         fix      add the node that runs the service, or name its cluster resource instead
+#> error   SYN006   s.toml:6: no resource is named `SISS`
+#>         fix      did you mean `SSIS`?
+#> error   SYN006   s.toml:7: no service is named `Spooler`
+#>         fix      known: MsDtsServer130
+
+## An edit needs a key without a leading backslash, or a full path with a node only if it is local
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END'
+script = [
+    { at = '0s', do = 'registry-edit', target = 'N1', key = '\SOFTWARE\Shop' },
+    { at = '0s', do = 'file-edit', target = 'S:\a.xml', node = 'N1' },
+    { at = '0s', do = 'file-edit', target = 'a.xml' },
+]
+END
+#> error   SYN003   s.toml:4: the key begins with a backslash
+#>         fix      write it relative to HKEY_LOCAL_MACHINE
+#> error   SYN003   s.toml:5: a file on shared storage does not belong to a node
+#>         fix      remove `node`
+#> error   SYN003   s.toml:6: `a.xml` is not the full path of a file
+#>         fix      start with the drive letter
+
+## A script has at most eight settings
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+cat > e.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+END
+set -- $(seq 9)
+for seconds; do shift && set -- "$@" "do = 'set', target = 'cluster', property = 'quarantine-duration', value = $seconds"; done
+check SYN e.toml "$(steps "$@")"
+#> error   SYN008   s.toml:12: the script has more than 8 `set` steps
+#>         fix      split the scenario
+
+## An expected state must be one that its object can have
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END'
+expect.never = [
+    { object = 'SSIS' },
+    { object = 'SQLH', state = 'Online' },
+    { object = 'SQLG', state = 'Up' },
+    { object = 'SQLG', state = 'Online@N3' },
+    { object = 'SQLG', state = 'Online (defaults)' },
+    { object = 'SSIS', state = 'Online (broken)' },
+    { object = 'N1', state = 'Up@N2' },
+    { object = 'N1', state = 'Paused (Drained)' },
+]
+END
+#> error   SYN005   s.toml:4: an expectation of `never` needs an `object` and a `state`
+#>         fix      see docs/format.md
+#> error   SYN006   s.toml:5: no node, role or resource is named `SQLH`
+#>         fix      did you mean `SQLG`?
+#> error   SYN003   s.toml:6: `Up` is not a valid state for this object
+#>         fix      one of: Online, PartialOnline, Offline, Failed, Pending
+#> error   SYN006   s.toml:7: no node is named `N3`
+#>         fix      did you mean `N1`?
+#> error   SYN003   s.toml:8: only a clustered SSIS service has a configuration to check
+#>         fix      remove the part in parentheses
+#> error   SYN003   s.toml:9: `broken` is not a configuration status
+#>         fix      one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown
+#> error   SYN003   s.toml:10: the node state `Up` cannot have an owner node
+#>         fix      remove the `@` and the name after it
+#> error   SYN003   s.toml:11: `Drained` is not a node status
+#>         fix      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
+
+## Other expectations need their keys, and names and words that exist
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:k2 <<'END' | grep -v 'see docs'
+[expect]
+by = [{ object = 'N1', state = 'Up' }]
+client = [
+    { client = 'C1', verdict = 'allowed' },
+    { at = '0s', client = 'C2', verdict = 'alowed' },
+]
+outage = [
+    { from = '0s' },
+    { object = 'SISS', from = 'soon' },
+    { object = 'SSIS', to = '1s' },
+]
+event = [{ id = 1135 }]
+votes = ['N1', 'N3']
+END
+#> error   SYN005   s.toml:4: an expectation of `by` needs either `at` or `within`
+#> error   SYN005   s.toml:6: an expectation of `client` needs `at`, `client` and `verdict`
+#> error   SYN006   s.toml:7: no client is named `C2`
+#>         fix      did you mean `C1`?
+#> error   SYN003   s.toml:7: `alowed` is not a valid value for this key
+#>         fix      did you mean `allowed`?
+#> error   SYN005   s.toml:10: an expectation of `outage` needs an `object`
+#> error   SYN006   s.toml:11: no resource is named `SISS`
+#>         fix      did you mean `SSIS`?
+#> error   SYN003   s.toml:11: `soon` is not a duration
+#>         fix      for example "60s", "1.5s", "15min"
+#> error   SYN005   s.toml:12: an expectation of `outage` needs a `from` with its `to`
+#> error   SYN005   s.toml:14: an expectation of `event` needs an `id` and a `node`
+#>         fix      for example { id = 1135, node = "N1" }
+#> error   SYN006   s.toml:15: no node is named `N3`
+#>         fix      did you mean `N1`?
+
+## A node may be called Witness, and is then the one that `votes` means
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+cat > e.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'Witness' }]
+END
+scenario e.toml "expect.votes = ['N1', 'N2', 'witness']"
+callboard run s.toml | head -1
+#> PASS  A test: 1 of 1 expectation met
+
+## A choice needs all its keys and a known kind
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number = 1, what = 'placment', takes = 0 }]"
+#> error   SYN005   s.toml:3: a choice needs `number`, `what` and `takes`
+#>         fix      see docs/format.md
+#> error   SYN003   s.toml:3: no random choice is named `placment`
+#>         fix      did you mean `placement`?
+
+## The horizon is a time from the last step up to 100 years
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+for horizon in 1min 59s 100years soon; do
+    check SYN shipped:bare "horizon = '$horizon'" "script = [{ at = '1min', do = 'pause', target = 'N1' }]"
+done
+#> No errors. 0 warnings, 0 notes
+#> error   SYN003   s.toml:3: a step or expectation at 60 s is after the horizon (59 s)
+#>         fix      set `horizon` to a time after the last step and expectation
+#> No errors. 0 warnings, 0 notes
+#> error   SYN003   s.toml:3: `soon` is not a duration
+#>         fix      for example "10min"

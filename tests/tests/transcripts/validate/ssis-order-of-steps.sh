@@ -1,0 +1,105 @@
+# What validate says of the order of the steps that configure SSIS.
+
+## An edit waits for a restart only if SSIS runs at that moment
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+edit="do = 'registry-edit', target = 'N1', key = 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile', data = 'S:\b.xml'"
+after() { check SSIS025 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "$edit")" | head -1; }
+after
+#> warning SSIS025  s.toml:5: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+after "do = 'offline', target = 'SQL Server Agent'" "do = 'offline', target = 'Cluster Group'"
+#> warning SSIS025  s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+after "do = 'offline', target = 'SQLG'" "do = 'online', target = 'SQLG'"
+#> warning SSIS025  s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+after "do = 'offline', target = 'Disk S'"
+#> No errors. 0 warnings, 0 notes
+after "do = 'offline', target = 'SSIS'" "do = 'online', target = 'SQL Server Agent'" "do = 'online', target = 'Cluster Group'"
+#> No errors. 0 warnings, 0 notes
+
+## SSIS must be online at the end only if the steps configure it or start it
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+# Its disk stays offline in each run, and so does SSIS.
+after() {
+    check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "do = 'offline', target = 'Disk S'")" | head -1
+}
+after "do = 'restart', target = 'SQL Server Agent'" "do = 'online', target = 'Cluster Group'" \
+    "do = 'checkpoint-add', target = 'SQL Server', key = 'SOFTWARE\Shop'"
+#> No errors. 0 warnings, 0 notes
+after "do = 'checkpoint-add', target = 'SSIS', key = 'SOFTWARE\Shop'"
+#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+after "do = 'registry-edit', target = 'N1', key = 'SOFTWARE\Shop', data = '1'"
+#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+after "do = 'online', target = 'SQLG'"
+#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+
+## An edit while SSIS is offline is lost, unless it writes what the checkpoint holds
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+edit() { printf "do = 'registry-edit', target = 'N1', key = '%s', data = '%s'" "$(printf %s "$ENTRY" | tr A-Z a-z)" "$1"; }
+offline="do = 'offline', target = 'SSIS'" online="do = 'online', target = 'SSIS'"
+lost() { check SSIS018 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@")" | grep 'is offline' || echo kept; }
+lost "$offline" "$(edit 'S:\b.xml')" "$online"
+#> error   SSIS018  s.toml:6: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
+lost "$offline" "$(edit 's:\ssis\msdtssrvr.ini.xml')" "$online"
+#> kept
+lost "do = 'offline', target = 'Cluster Group'" "$(edit 'S:\b.xml')" "do = 'restart', target = 'SSIS'"
+#> kept
+# Another checkpoint goes, and the one of the entry stays.
+lost "$offline" "do = 'checkpoint-remove', target = 'SSIS', key = 'SOFTWARE\Shop'" "$(edit 'S:\b.xml')" "$online"
+#> error   SSIS018  s.toml:7: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
+
+## A file that a script puts in place is checked like a listed one, and leaves the others alone
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+configuration c.xml server=N1 'store=S:\Packages'
+entry n1.reg 'S:\New\MsDtsSrvr.ini.xml'
+cp n1.reg n2.reg
+put="do = 'file-edit', target = 'S:\New\MsDtsSrvr.ini.xml', from = 'c.xml'"
+check SSIS015,SSIS017 shipped:k2 "$OWN_EXPORTS" "$(steps "$put")"
+#> error   SSIS015  c.xml:3: `ServerName` `N1` is the node `N1`, which does not move with SQL Server; expected `SQLV1`
+#>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+check SSIS015,SSIS017 shipped:k2 "$(steps "$put")"
+#> No errors. 0 warnings, 0 notes
+check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\MsDtsSrvr.ini.xml'")"
+#> error   SSIS017  shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#>         fix      copy the file there, or correct the path
+#> error   SSIS017  shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#>         fix      copy the file there, or correct the path
+#> Unknown: its configuration file is not in the estate (needed by SSIS015)
+
+## An edit in a run changes the value and the file that it names, and no other
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+configuration c.xml server=N1
+scenario shipped:k2 "expect.final = { SSIS = 'Online@N1 (as-intended)' }" "$(steps \
+    "do = 'registry-edit', target = 'N1', key = 'SOFTWARE\Shop', data = 'x'" \
+    "do = 'registry-edit', target = 'N1', key = '$ENTRY', value-name = 'Note', data = 'x'" \
+    "do = 'file-edit', target = 'S:\Old\MsDtsSrvr.ini.xml', from = 'c.xml'" \
+    "do = 'restart', target = 'SSIS'")"
+callboard run s.toml | head -1
+#> PASS  A test: 1 of 1 expectation met
+
+## Removing a checkpoint that the resource doesn't have leaves its own in force
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+# N2 has the default path, so SSIS needs its checkpoint there.
+take scenarios/estates/k2/default.reg
+scenario shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" "expect.final = { SSIS = 'Online@N2 (as-intended)' }" "$(steps \
+    "do = 'checkpoint-remove', target = 'SSIS', key = '$ENTRY\\Old'" \
+    "do = 'checkpoint-remove', target = 'SSIS', key = '$SSIS_KEY'" \
+    "do = 'checkpoint-remove', target = 'SQL Server', key = '$ENTRY'" \
+    "do = 'move', target = 'SQLG'")"
+callboard run s.toml | head -1
+#> PASS  A test: 1 of 1 expectation met
+callboard what-if shipped:k2 checkpoint-remove SSIS "key=$ENTRY\\Old" then checkpoint-add 'SQL Server' "key=$ENTRY" \
+    then checkpoint-add SSIS "key=$SSIS_KEY" then checkpoint-remove SSIS "key=$ENTRY" --format lines | grep -i checkpoint
+#> t=0 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile\\Old" node=N1 action=refused verb=checkpoint-remove rule=wsfc:W-CHK-01
+#> t=1000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile" node=N1 action=checkpoint-added rule=wsfc:W-CHK-06,ssis:D-06
+#> t=2000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS" node=N1 action=checkpoint-added rule=wsfc:W-CHK-06,ssis:D-06
+#> t=3000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile" node=N1 action=checkpoint-removed rule=wsfc:W-CHK-09
+
+## An edit before the checkpoint is added is kept, whatever checkpoints other resources get
+. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
+scenario shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }]" "$(steps \
+    "do = 'offline', target = 'SSIS'" \
+    "do = 'checkpoint-add', target = 'SQL Server', key = '$ENTRY'" \
+    "do = 'registry-edit', target = 'N1', key = '$ENTRY', data = 'S:\b.xml'" \
+    "do = 'checkpoint-add', target = 'SSIS', key = '$ENTRY'" \
+    "do = 'online', target = 'SSIS'")"
+findings s.toml --only SSIS018 | grep 'is offline' || echo kept
+#> kept

@@ -1,0 +1,42 @@
+# Which files count as estates, scenarios and configuration files: in a folder, and as the place of `--output`.
+
+## In a folder, a damaged file is reported if it could be ours, and other programs' files are skipped
+mkdir d
+printf '[package\n' > d/damaged.toml
+printf '[package]\nname = "shop"\n' > d/Cargo.toml
+printf '\377\376<' > d/MsDtsSrvr.ini.xml
+printf '\377\376<' > d/pom.xml
+callboard validate d | grep -v '^ *fix'
+#> callboard: skipped 2 files of other programs, such as `d/Cargo.toml`
+#> 2 errors, 0 warnings, 0 notes in 2 files.
+#>
+#> error   SYN001   d/damaged.toml:1: unclosed table, expected `]`
+#> error   SYN004   d/MsDtsSrvr.ini.xml: `d/MsDtsSrvr.ini.xml` is not text at byte 2: the UTF-16 text is cut in the middle of a character
+#>
+#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> [exit 2]
+
+## A scenario that is not valid TOML fails its suite instead of being skipped
+mkdir d
+printf "title = 'Cut off\n" > d/a.toml
+callboard run d | head -4
+#> FAIL  1 scenario: 0 passed, 0 failed, 1 not simulated
+#>
+#> RESULT  SCENARIO
+#> error   d/a.toml has errors and can't be simulated
+
+## A result replaces an earlier result or other text, but no estate or scenario, whatever its name
+write_over() { printf '%s\n' "$2" > "$1" && callboard rules --output "$1" | grep . || echo "$1 is replaced"; }
+write_over result.json '{ "estate": "e.toml" }'
+#> result.json is replaced
+write_over settings.txt "color = 'red'"
+#> settings.txt is replaced
+write_over notes.txt "node = 'N1'
+was lost at noon"
+#> notes.txt is replaced
+write_over scenario.bak "estate = 'e.toml'"
+#> callboard: cannot write `scenario.bak`: it describes a cluster, and a result never replaces that: name another file
+#> [exit 2]
+write_over damaged.toml "[node"
+#> callboard: cannot write `damaged.toml`: it describes a cluster, and a result never replaces that: name another file
+#> [exit 2]
