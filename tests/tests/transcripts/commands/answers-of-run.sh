@@ -1,0 +1,103 @@
+# What `run` says about one scenario and about a suite.
+
+## A scenario without expectations passes and says so, also in JUnit
+printf "title = 'A quiet day'\nestate = 'shipped:m3'\n" > quiet.toml
+callboard run quiet.toml | head -1
+#> PASS  A quiet day: the file expects nothing
+callboard run quiet.toml --format junit | grep '<testcase'
+#>         <testcase name="the rehearsal ends" classname="quiet.toml" file="quiet.toml"/>
+
+## Five unmet expectations are spelled out, and the others counted
+cat > wrong.toml <<'END'
+title = 'All is down'
+estate = 'shipped:m3'
+expect.final = { N1 = 'Down', N2 = 'Down', N3 = 'Down', G = 'Failed', App = 'Failed', 'Cluster Group' = 'Failed' }
+END
+callboard run wrong.toml --format brief
+#> FAIL  All is down: 6 of 6 expectations not met
+#> wrong.toml:3 expects that N1 is Down at the end. Found: Up
+#> wrong.toml:3 expects that N2 is Down at the end. Found: Up
+#> wrong.toml:3 expects that N3 is Down at the end. Found: Up
+#> wrong.toml:3 expects that G is Failed at the end. Found: Online on N1
+#> wrong.toml:3 expects that App is Failed at the end. Found: Online on N1
+#> 1 more (--show expectations)
+#> As the cluster is set up, no role is interrupted.
+#> To do: The file and the simulation disagree: correct the expectation, or the cluster's settings.
+#> Simulated from wrong.toml; your cluster was not touched.
+#> [exit 1]
+
+## An error is called expected only if the scenario lists it
+cat > scenario.toml <<'END'
+title = 'A name without an address'
+estate = 'shipped:m3'
+change.resource = [{ name = 'SHOP', type = 'Network Name', group = 'G' }]
+END
+callboard run scenario.toml | grep -e '^FAIL' -e '^PASS' -e '^Expected'
+#> FAIL  A name without an address: 1 of 1 expectation not met
+echo "expect.validate = ['CLU016']" >> scenario.toml
+callboard run scenario.toml | grep -e '^FAIL' -e '^PASS' -e '^Expected'
+#> PASS  A name without an address: 1 of 1 expectation met
+#> Expected error CLU016: Network Name `SHOP` cannot come online, because it depends on no IP Address
+
+## Notes are counted, except those that the scenario expects or the estate accepts
+printf "title = 'Notes'\nestate = 'shipped:k2d'\n" > scenario.toml
+findings() { callboard run scenario.toml --show findings | grep '^info'; }
+findings
+#> info: 2 more from `callboard validate`
+echo "expect.validate = ['SSIS033', 'SSIS015']" >> scenario.toml
+echo "change.acknowledge = [{ rule = 'SSIS001', reason = 'decided' }]" >> scenario.toml
+findings
+#> info SSIS033: SSIS is installed on N1, N2: each node needs a SQL Server license
+#> info SSIS001: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
+#> info SSIS015: there is no SQL Server in the role of `SSIS`; callboard assumes that it serves `SQL Server`
+
+## A suite lists what failed and what can't be simulated, and repeats the unmet expectations
+printf "title = 'Up'\nestate = 'shipped:m3'\nexpect.final.N1 = 'Up'\n" > up.toml
+printf "title = 'Down'\nestate = 'shipped:m3'\nexpect.final = { N1 = 'Down', N2 = 'Up' }\n" > down.toml
+printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.toml
+callboard run up.toml down.toml --show expectations
+#> FAIL  2 scenarios: 1 passed, 1 failed
+#> To do: Run the failed scenario alone to see what happens.
+#>
+#> RESULT  SCENARIO
+#> fail    down.toml:3 expects that N1 is Down at the end. Found: Up
+#> pass    Up
+#>
+#> Simulated from 2 files; your cluster was not touched.
+#>
+#> pass          Up
+#> fail          Down
+#>
+#> failures
+#>   down.toml
+#>     EXP001 final: N1 is Down (at the end: Up)
+#>
+#> 2 scenarios: 1 passed, 1 failed
+#> [exit 1]
+callboard run up.toml typo.toml --show expectations | grep -e '^FAIL' -e '^error  ' -e '^failures'
+#> FAIL  2 scenarios: 1 passed, 0 failed, 1 not simulated
+#> error   typo.toml has errors and can't be simulated
+#> error         typo.toml can't be simulated
+callboard run up.toml down.toml --format json | grep -e '"passed"' -e '"failed"'
+#>   "passed": 1,
+#>   "failed": 1
+
+## The scenarios that pass are listed up to 18
+for n in $(seq 18); do printf "title = 'Day $n'\nestate = 'shipped:m3'\n" > day-$n.toml; done
+callboard run . --format brief | grep -c '^pass'
+#> 18
+cp day-1.toml day-19.toml
+callboard run . --format brief
+#> PASS  19 scenarios: 19 passed, 0 failed
+#> Simulated from 19 files; your cluster was not touched.
+
+## A brief answer has at most 2,000 characters: the ends of long sentences give way
+brief() {
+  printf "title = 'Long'\nestate = 'shipped:m3'\nlesson.text = '%s'\n" "$(printf 'x%.0s' $(seq $1))" > long.toml
+  callboard run long.toml --format brief > answer
+  echo "$(wc -m < answer) characters, $(grep -c '\.\.\.$' answer) cut"
+}
+brief 1848
+#> 2000 characters, 0 cut
+brief 1849
+#> 1644 characters, 1 cut

@@ -1,0 +1,190 @@
+# How `explain` finds the page for a code, a source or a pasted message.
+
+## A source shows what it says, how far to trust it, and the rules that rest on it
+callboard explain WSFC:w-disk-01
+#> W-DISK-01
+#>
+#> Only the node with the reservation can use a disk, unless it is a Cluster Shared Volume.
+#>
+#> grade     documented
+#>
+#> rules
+#>   CLU027   SQL Server should depend on the disks of its databases
+callboard explain TENSION:t4
+#> tension:T4
+#>
+#> The procedure adds the checkpoint first, then changes the value while the resource is offline.
+#>
+#> decided   SSIS018 reports that the change is lost; you can still simulate that order
+#>
+#> rules
+#>   SSIS018  the registry checkpoint and every node must have the same configuration path
+callboard explain seed:001
+#> seed:001
+#>
+#> The page's title.
+
+## Advice with a message of its own shows the cause and the fix
+callboard explain ssis:D-10 | cut -c1-100
+#> ssis:D-10
+#>
+#> Management Studio must match the release of the SSIS service.
+#>
+#> cause     Another version of Management Studio looks for a service that is not installed. It fails w
+#> fix       Use the version of Management Studio that matches the SQL Server release of the SSIS servi
+
+## A rule's code inside a message counts only when the message is unknown
+callboard explain 'what about SSIS006 here' | head -1
+#> # SSIS006 · sql-server-not-required
+callboard explain 'Login failed for user SSIS006' | head -1
+#> delegation:D-43 · SQL Server received the account name, and refused the login
+
+## Only a word that looks like a rule's code is answered with the nearest rule
+callboard explain CLU999
+#> callboard: no rule is named `CLU999`; did you mean CLU009?
+#> [exit 2]
+callboard explain CLU | cut -d';' -f1
+#> callboard: no match for `CLU`
+#> [exit 4]
+callboard explain CLUX12 | cut -d';' -f1
+#> callboard: no match for `CLUX12`
+#> [exit 4]
+callboard explain 99999 | cut -d';' -f1
+#> callboard: no match for `99999`
+#> [exit 4]
+
+## A long text that matches nothing is quoted by its beginning
+callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
+#> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz`
+#> [exit 4]
+callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
+#> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz...`
+#> [exit 4]
+
+## An error number is found in each way that tools print it
+found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found 'it ended with 80070005'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+found 'it ended with -2147024891'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+found 'it ended with 2147942405'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+found 'it ended with 0x5'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+found 'stopped 0x9e'
+#> stop 0x9E · Windows stopped because a cluster process hung
+found 'stopped 158'
+#> callboard: no match for `stopped 158`
+found 'it ended with error5'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+
+## A hexadecimal number is never an event
+callboard explain 0x42d | cut -d';' -f1
+#> callboard: no match for `0x42d`
+#> [exit 4]
+
+## A word such as `error` holds for a list of numbers, and ends with it
+found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found 'errors 53 or 2'
+#> M-2 · SSIS cannot reach the SQL Server in its configuration file
+found 'error 53 in line 2'
+#> callboard: no match for `error 53 in line 2`
+
+## Zeros or a hyphen before a small number change nothing
+callboard explain 00001069 | head -1
+#> event 1069 · a resource failed
+callboard explain SQLV1-1069 | head -1
+#> event 1069 · a resource failed
+
+## A message with a slip is found from three words on, and a word of under four letters is taken as it is
+found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found 'anonymus logon'
+#> callboard: no match for `anonymus logon`
+found 'anonymus logon authority'
+#> M-3 · double hop: SQL Server sees an anonymous logon instead of the user
+found 'access iz denied'
+#> callboard: no match for `access iz denied`
+
+## One word alone finds a message only if it is rare
+found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found quorum
+#> error 5925 · this node has no quorum
+#> event 1177 · the Cluster service stopped because quorum was lost
+#> event 5396 · the Cluster service stopped because other nodes were started with forced quorum
+found witness
+#> callboard: no match for `witness`
+
+## A part of a message is found only if it is most of what was asked
+found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found 'file share witness'
+#> event 1559 · the file share witness is on a node of the cluster
+#> event 1562 · the file share witness failed
+found 'file share witness printer'
+#> callboard: no match for `file share witness printer`
+
+## Of several messages in one text each is found once, and a whole one makes guessing needless
+found() { callboard explain "$1" | grep ' · '; }
+found "Class not registered. Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"
+#> M-3 · double hop: SQL Server sees an anonymous logon instead of the user
+#> M-6 · Management Studio does not match the release of the SSIS service
+found 'Access is denied. Class not registred'
+#> M-4 · the user has no DCOM access to the SSIS service
+found 'error 5: Acess is denied'
+#> M-4 · the user has no DCOM access to the SSIS service
+#> M-13 · the SSIS service account lacks permissions
+
+## A percent sign before a word is no placeholder
+callboard explain '%Access is denied' | grep ' · '
+#> M-4 · the user has no DCOM access to the SSIS service
+
+## Slips are put right only in a text of up to 64 words
+found() { callboard explain "Class not registred $(seq -s ' ' -f 'x%g' $1)" | grep -o -e '.* · .*' -e 'no match'; }
+found 61
+#> M-6 · Management Studio does not match the release of the SSIS service
+found 62
+#> no match
+
+## The event that only says that something failed comes after the error that says why
+callboard explain 'event 1069 error 1060' | grep ' · '
+#> M-7 · the computer has no service with this name
+#> event 1069 · a resource failed
+
+## A misspelled Kerberos name is put right
+callboard explain KDC_ERR_BADOPTON | grep ' · '
+#> KDC_ERR_BADOPTION · the domain controller refused delegation
+
+## An entry is found by its source in any letter case
+callboard explain DELEGATION:d-43 | grep ' · '
+#> delegation:D-43 · SQL Server received the account name, and refused the login
+callboard explain d-43 | grep ' · '
+#> delegation:D-43 · SQL Server received the account name, and refused the login
+
+## The remark about commands stands only on pages that have commands
+for asked in CLU027 SYN001 M-4 M-1; do
+  echo "$asked: $(callboard explain $asked | grep -c 'The commands use example names')"
+done
+#> CLU027: 1
+#> SYN001: 0
+#> M-4: 1
+#> M-1: 0
+
+## `rules` lists the rules, and `--about` says where they come from
+callboard rules | grep CLU009
+#> CLU009   warning  a cluster should have at least two nodes
+callboard rules --about | head -3
+#> rules derived from   Configure the Integration Services Service as a Cluster Resource
+#> asset id             367835aa-9855-4791-a989-b3d08402ad4c
+#> technology           integration-services (article)
+
+## The man page of a command has the options that all commands share
+callboard man validate | grep -e '^.TH' -e 'fB.-.-confine' | tail -1
+#> \fB\-\-confine\-to\fR \fI<FOLDER>\fR
+
+## A text of more than a megabyte is read up to there, also where that is inside a character
+{ printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | grep ' · '
+#> M-4 · the user has no DCOM access to the SSIS service

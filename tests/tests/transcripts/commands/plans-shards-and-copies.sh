@@ -1,0 +1,152 @@
+# What `plan`, `apply`, `merge` and `redact` say and write, beyond what they work out.
+
+## A check list names the cluster if it has a name
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Shop', failover-threshold = 1 }]
+END
+sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
+callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
+#> Hash to approve: HASH
+echo "cluster.name = 'SHOPCLU'" | tee -a now.toml >> desired.toml
+callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
+#> Cluster SHOPCLU. Hash to approve: HASH
+
+## The check list of a closed gate has its reasons and no steps, and an override makes the verdict conditional
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Shop' }]
+resource = [{ name = 'IP', type = 'IP Address', group = 'Shop', address = '192.0.2.1' },
+            { name = 'SHOP', type = 'Network Name', group = 'Shop', depends-on = ['IP'], state = 'Offline' }]
+END
+sed "s/depends-on = \['IP'\], //" now.toml > desired.toml
+callboard plan now.toml desired.toml --format checklist
+#> # Set the dependencies of SHOP to none
+#>
+#> ## The gate is closed: do not make this change
+#>
+#> - The plan brings the error CLU016: Network Name \`SHOP\` cannot come online, because it depends on no IP Address.
+#> [exit 1]
+callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief | head -1
+#> yes-if: Ready: 1 step. Set the dependencies of SHOP to none. Nothing is interrupted.
+
+## A check list has no commands to undo a step that has no way back
+callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The way back/,$p' | grep -v '^$' | head -9
+#> ## The way back
+#> ### Undo step 9: no way back
+#> ### Undo step 8: no way back
+#> ### Undo step 7: back to Up
+#> Failover Cluster Manager: Nodes, N1, Resume, Do Not Fail Roles Back.
+#> ```powershell
+#> Get-ClusterNode -Name 'N1' | Resume-ClusterNode -Failback NoFailback
+#> ```
+#> ### Undo step 6: no way back
+
+## A plan without steps says when something is left for a person
+callboard explain shipped:k2d > now.toml
+sed 's/"CleanUp"/&, "Archive"/' now.toml > desired.toml
+callboard plan now.toml desired.toml --format brief
+#> yes-if: Nothing to change by script; the rest is for a person.
+#> To do: Copy the packages that you need to P:\Packages.
+#> Simulated: each step, its failures and its undo; your cluster was not touched.
+
+## A plan is unknown where a promise covers more faults than were tried
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Shop', failover-threshold = 1 }]
+resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop', state = 'Offline' }]
+promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
+END
+sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
+callboard plan now.toml desired.toml --format brief | grep -e '^[a-z-]*:' -e '^Unknown'
+#> unknown: Ready: 1 step. Set FailoverThreshold of Shop to 2. Nothing is interrupted.
+#> Unknown: whether this holds after all that it covers: Data is Offline once at rest after any-losses; run `callboard sweep` on the desired estate
+
+## Steps that an export shows as done are reported as done already
+cat > now.toml <<'END'
+windows-server = '2019'
+cluster.name = 'CLU'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Mail', failover-threshold = 1 }, { name = 'Shop', failover-threshold = 1 }]
+END
+sed 's/threshold = 1/threshold = 2/' now.toml > half.toml
+sed 's/threshold = 1/threshold = 2/g' now.toml > desired.toml
+callboard plan now.toml desired.toml -o plan.json > /dev/null
+callboard apply plan.json --current half.toml --format json | grep '"outcome"'
+#>       "outcome": "already",
+#>       "outcome": "not-reached",
+
+## A shard that makes no sense is refused
+callboard sample shipped:k2d-rates --runs 2 --years 1 --threads 1 --shard 0/1 -o shard.json
+merge() { sed -E "$1" shard.json > edited.json; callboard merge edited.json | cut -d: -f1-3; }
+merge 's|shard/1|shard/2|'
+#> callboard: cannot read `edited.json`: entry 1
+#> [exit 2]
+merge 's/"causes":\[/&[0,"0"],/'
+#> callboard: cannot read `edited.json`: entry 1
+#> [exit 2]
+merge 's/"packages":\[/&["P","SSIS"],/; s/,\]/]/'
+#> callboard: cannot read `edited.json`: entry 1
+#> [exit 2]
+merge 's/"shard":\[0,1\]/"shard":[1,1]/'
+#> callboard: cannot read `edited.json`: entry 1
+#> [exit 2]
+
+## Runs that were all flawless can be merged
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Shop' }]
+resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
+rates = { mttf = '100years', mttr = '1h' }
+END
+callboard sample estate.toml --runs 2 --threads 1 --shard 0/1 -o shard.json
+callboard merge shard.json --format brief
+#> Estimated 0 s of downtime a year for "Shop": 100 % available.
+#> There was no outage in 2.0 simulated years. For rarer ones, raise --runs or use --rare.
+#> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included.
+
+## A redacted copy comes with what to keep, what to check, and how to translate back
+callboard redact shipped:m3 -o copy
+#> The folder copy has the copy to hand on: 1 file with 8 names replaced.
+#> It has the same 1 finding as the original.
+#> To do: Keep copy.private.json to yourself: it has the real names.
+#>        Read the copy before you send it. Releases, layout, settings and times are still in it.
+#>        Translate an answer back: callboard redact --restore copy.private.json ANSWER
+#>
+#> Your own files were not changed.
+
+## A step of a check list has a box for what changes, the menu path and the command
+cat > now.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Shop' }]
+END
+sed '/^group/d' now.toml > desired.toml
+callboard plan now.toml desired.toml --format checklist | sed -n '/^### 1/,/^```$/p'
+#> ### 1. Remove the role Shop
+#>
+#> - [ ] Role Shop: present -> none
+#>
+#> Failover Cluster Manager: Roles, Shop, Remove.
+#>
+#> ```powershell
+#> Get-ClusterGroup -Name 'Shop' | Remove-ClusterGroup -Force
+#> ```
+
+## A brief answer gives up rows until it has 30 lines
+printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
+printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
+sed 's/1000/3000/' now.toml > desired.toml
+callboard plan now.toml desired.toml --format brief > answer
+wc -l < answer; grep 'more row' answer
+#> 30
+#> ... and 2 more rows (-v)
+
+## Merged shards keep the confidence that they were sampled with
+callboard sample shipped:k2d-rates --runs 3 --threads 1 --confidence 99 --shard 0/1 -o shard.json
+callboard merge shard.json --show statistics | grep between
+#>                        mean           99 % between
