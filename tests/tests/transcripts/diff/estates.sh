@@ -1,0 +1,80 @@
+# `diff` of estates: what counts as better, worse or not comparable.
+
+## An address that is only an alternative in one of the estates changes; it does not stop or start working
+estate() {
+  cat <<END
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [
+  { name = 'IP A', type = 'IP Address', group = 'Web' },
+  { name = 'IP B', type = 'IP Address', group = 'Web', state = '$2' },
+  { name = 'WEB1', type = 'Network Name', group = 'Web', depends-on = '[IP A] $1 [IP B]' },
+]
+END
+}
+estate and Online > both.toml
+estate or Offline > either.toml
+at_rest() { callboard diff $1 $2 --show differences | sed -n '/^when.*nothing happens/,/^$/p' | grep 'IP B .*->'; }
+at_rest both.toml either.toml
+#>   changes         IP B Online on N1 -> Offline on N1
+at_rest either.toml both.toml
+#>   changes         IP B Offline on N1 -> Online on N1
+
+## A resource that stops working is named even where a service only recovers more slowly
+estate() {
+  cat <<END
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Data' }]
+resource = [
+  { name = 'SQL', type = 'SQL Server', group = 'Data', online-time = '$1' },
+  { name = 'Backup disk', type = 'Physical Disk', group = 'Data', restart-action = $2 },
+  { name = 'Agent', type = 'SQL Server Agent', group = 'Data', depends-on = ['SQL'], restart-action = $2 },
+]
+END
+}
+estate 10s 1 > a.toml
+estate 40s 0 > b.toml
+callboard diff a.toml b.toml
+#> b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none.
+#> 3 settings differ:
+#> - resource Agent: restart-action = 1 -> 0
+#> - resource Backup disk: restart-action = 1 -> 0
+#> - resource SQL: online-time = 10s -> 40s
+#> To do: Check the rows marked worse before you make this change.
+#>
+#>        WHAT           BEFORE          AFTER           WHEN
+#> worse  "Agent"        Online on N1    Failed on N1    dll-hang SQL, and 4 more
+#> worse  "Backup disk"  Online on N1    Failed on N1    dll-hang SQL, and 3 more
+#> worse  "SQL"          offline 30.6 s  offline 60.6 s  node-power-off N1, and 8 more
+#>
+#> More: -v, or --show settings,differences
+#> Simulated from both files; your cluster was not touched.
+
+## An instance without its dependency on the disks is not compared, and the answer says so
+cat > a.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Data' }]
+resource = [
+  { name = 'Disk S', type = 'Physical Disk', group = 'Data', volumes = ['S:'] },
+  { name = 'SQL', type = 'SQL Server', group = 'Data', depends-on = ['Disk S'] },
+]
+END
+sed "s/, depends-on = .*\]//; /Disk S/s/group = 'Data'/group = 'Available Storage'/; s/^group = \[/&{ name = 'Available Storage' }, /" a.toml > b.toml
+callboard diff a.toml b.toml --show differences
+#> b.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027).
+#> Apart from that: b.toml has other settings than a.toml, and the same results in 20 simulated cases.
+#> 3 settings differ:
+#> - resource Disk S: group = Data -> Available Storage
+#> - resource SQL: depends-on = Disk S -> not stated
+#> - role Available Storage is added
+#> Not compared, because one estate lacks the dependency on the disks: "Disk S" and "SQL".
+#>
+#> Simulated from both files; your cluster was not touched.
+#>
+#> a  a.toml
+#> b  b.toml
+#>
+#> no difference in 20 of 20 cases

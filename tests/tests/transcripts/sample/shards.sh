@@ -1,0 +1,99 @@
+# `sample --shard` and `merge`: what fits together, and when the result is incomplete.
+
+## A sample is incomplete while a shard is missing or was interrupted
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = '1000h', mttr = '4h' }
+END
+for part in 0 1; do callboard sample estate.toml --runs 4 --shard $part/2 > part$part.json; done
+merge() { callboard merge "$@" --show statistics | grep 'INCOMPLETE\|runs\? of'; }
+merge part0.json part1.json
+#> 4 runs of a year each, seed 0
+merge part1.json
+#> INCOMPLETE: the figures cover only the runs that were finished.
+#> 2 runs of a year each, seed 0
+#> INCOMPLETE: stopped early; the figures cover only the finished runs
+sed 's/"complete":true/"complete":false/' part1.json > interrupted.json
+merge part0.json interrupted.json
+#> INCOMPLETE: the figures cover only the runs that were finished.
+#> 4 runs of a year each, seed 0
+#> INCOMPLETE: stopped early; the figures cover only the finished runs
+
+## A missing shard is missed even if it had no run to simulate
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = '1000h', mttr = '4h' }
+END
+for part in 0 1 2; do callboard sample estate.toml --runs 2 --shard $part/3 > part$part.json; done
+grep -o '"lives":[0-9]*' part?.json
+#> part0.json:"lives":0
+#> part1.json:"lives":1
+#> part2.json:"lives":1
+callboard merge $(grep -L '"lives":0' part?.json) | grep INCOMPLETE
+#> INCOMPLETE: the figures cover only the runs that were finished.
+callboard merge part?.json | head -2
+#> Estimated 2 days 13 h of downtime a year for a node: 99.30 % available.
+#> About 10 outages a year, half of them 4 h 57 min or less. The longest in 2.0 simulated years took 19 h 8 min.
+callboard merge $(grep -l '"lives":0' part?.json)
+#> callboard: no runs of `estate.toml` were simulated: set `--runs` to 1 or more
+#> [exit 2]
+
+## Shards that hold fewer runs than were asked for are incomplete, whatever they say
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = '1000h', mttr = '4h' }
+END
+callboard sample estate.toml --runs 4 --shard 0/1 | sed 's/"runs":4/"runs":5/' > part.json
+callboard merge part.json | grep INCOMPLETE
+#> INCOMPLETE: the figures cover only the runs that were finished.
+
+## Shards without an outage can be merged
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = { fixed = '2years' }, mttr = '4h' }
+END
+for part in 0 1; do callboard sample estate.toml --runs 4 --shard $part/2; done > parts.json
+callboard merge parts.json | head -2
+#> Estimated 0 s of downtime a year for a node: 100 % available.
+#> There was no outage in 4.0 simulated years. For rarer ones, raise --runs or use --rare.
+sed '2s/"longest":0/"longest":5000/' parts.json > edited.json
+callboard merge edited.json
+#> callboard: cannot read `edited.json`: entry 2: its figures contradict each other
+#> [exit 2]
+
+## What does not belong to the sample is named
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = '1000h', mttr = '4h' }
+END
+callboard sample estate.toml --runs 3 --shard 0/3 > part0.json
+callboard sample estate.toml --runs 3 --shard 2/3 --seed 7 > part2.json
+callboard merge part0.json part2.json
+#> callboard: cannot read `part0.json`: shard 2/3 belongs to a different sample than shard 0/3
+#> [exit 2]
+callboard merge part0.json part0.json
+#> callboard: cannot read `part0.json`: shard 0/3 is there twice
+#> [exit 2]
+{ cat part0.json; echo 'slurmstepd: job cancelled'; } > log.json
+callboard merge log.json
+#> callboard: cannot read `log.json`: entry 2 is not what `sample --shard` writes: expected value at line 1 column 1
+#> [exit 2]
+: > empty.json
+callboard merge empty.json
+#> callboard: no shard in `empty.json`
+#> [exit 4]
+
+## A shard whose runs have no length is refused
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+rates = { mttf = { fixed = '2years' }, mttr = '4h' }
+END
+callboard sample estate.toml --runs 2 --shard 0/1 | sed 's/"length_ms":[0-9]*/"length_ms":0/' > part.json
+callboard merge part.json | tail -1
+#> [exit 2]

@@ -1,0 +1,204 @@
+# What `sweep` says, in each of its formats.
+
+## The counterexample is told from the first fault to the breach, and no further
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', online-time = '10s' }]
+promise = [
+  { group = 'Web', is = 'Online', within = '0.5s', after = 'any-one-fault' },
+  { resource = 'Site', is = 'Online', within = '1min', after = 'any-one-fault' },
+]
+END
+callboard sweep estate.toml --only resources --show promises | sed -n '/^promises/,$p'
+#> promises
+#>   BROKEN Web is Online within 0.5s after any-one-fault
+#>          60 s  fault: fail Site [wsfc:W-HP-05]
+#>          60 s  N1 Site Online -> Failed: simulated failure [wsfc:W-HP-05]
+#>          60 s  N1 Web Online -> Failed: it follows the state of its resources [wsfc:W-GRP-01]
+#>     1 min 0.5 s  N1 Site Failed -> OnlinePending: restart 1 of 1 allowed on this node [wsfc:W-RST-02 wsfc:W-RST-03]
+#>     1 min 0.5 s  broken: Web is Pending@N1 [EXP001]
+#>   kept   Site is Online within 60s after any-one-fault
+#> [exit 1]
+
+## A promise that is broken from the start is said to be, and its counterexample still lists a fault
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', state = 'Offline' }]
+promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
+END
+callboard sweep estate.toml --only directory --show promises | sed -n '/^- /p; /^promises/,$p'
+#> - Web is Online in the end after one fault: not even without a fault.
+#> promises
+#>   BROKEN Web is Online once at rest after any-one-fault
+#>          60 s  fault: dns-loss [wsfc:W-NN-01]
+#>          60 s  broken: Web is Offline@N1 [EXP001]
+#> [exit 1]
+
+## --format lines has a line for each promise, each fault of a counterexample and each outage
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
+promise = [
+  { group = 'Web', is = 'Online', after = 'any-one-fault' },
+  { group = 'Web', is = 'Online', after = 'any-two-faults' },
+  { group = 'Web', is = 'Online', after = 'any-losses' },
+]
+END
+callboard sweep estate.toml --only resources --mode settled --format lines | sed 's/ memory=[0-9]*//'
+#> promise="Web is Online once at rest after any-one-fault" held=true tried=1
+#> promise="Web is Online once at rest after any-two-faults" held=false tried=2
+#> t=60000 fault="fail Site" rule=wsfc:W-HP-05 breaks="Web is Online once at rest after any-two-faults"
+#> t=61501 fault="fail Site" rule=wsfc:W-HP-05 breaks="Web is Online once at rest after any-two-faults"
+#> promise="Web is Online once at rest after any-losses" held=unknown tried=0
+#> point="fail Site" resource="Site" outage=1500 wrong=no rule=wsfc:W-HP-05
+#> states=2 sequences=2 complete=true
+#> [exit 1]
+
+## Faults after which SSIS runs with the wrong configuration come first
+take scenarios/estates/k2.toml scenarios/estates/k2
+# Without the checkpoint N2 keeps the configuration that setup installed.
+sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
+callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
+#> After 2 faults SSIS is online with the wrong configuration.
+#> N1 loses power, or 1 other fault  "SSIS" in "SQLG"  online, wrong configuration
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
+
+## A wrong configuration on one of the nodes that Windows could pick is found
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i '/^\[\[checkpoint/,/^key/d' k2.toml
+cat >> k2.toml <<'END'
+[[node]]
+name = 'N3'
+node-id = 3
+registry = 'k2/default.reg'
+service = [{ name = 'MsDtsServer130', start-type = 'Manual' }]
+END
+callboard sweep k2.toml --only nodes --show outages | grep 'SSIS  *after'
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
+
+## The command that is suggested names the keys of the fault
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Files' }]
+resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files' }]
+END
+callboard sweep estate.toml --only disks | grep what-if
+#>        Start with the first row: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
+
+## Three roles are "all 3" only if there is no fourth
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Web' }, { name = 'Mail' }, { name = 'Print' }, { name = 'Fax', owner-node = 'N2' }]
+resource = [
+  { name = 'Site', type = 'Generic Application', group = 'Web' },
+  { name = 'Relay', type = 'Generic Application', group = 'Mail' },
+  { name = 'Spooler', type = 'Generic Application', group = 'Print' },
+  { name = 'Modem', type = 'Generic Application', group = 'Fax' },
+]
+END
+callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
+#> N1 loses power, or 1 other fault  "Mail", "Print" and "Web"  offline for up to 21.6 s
+sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
+callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
+#> N1 loses power, or 1 other fault  all 3  offline for up to 21.6 s
+
+## Sections with nothing to list say so
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+END
+callboard sweep estate.toml --only directory --textbook -v | sed 's/ in [0-9]* kB//'
+#> 0 of 4 single faults would interrupt a role.
+#> To do: To test recovery times and double faults, add [[promise]] to the estate.
+#>
+#> Simulated from estate.toml; your cluster was not touched.
+#>
+#> promises
+#>   no promises to test: add [[promise]] to the file
+#>
+#> outages by fault, longest first
+#>   none: no single fault interrupts anything
+#>
+#> estate estate: every sequence of up to 1 fault
+#>   timing    during each recovery and after it, with typical times and choices
+#>   faults    4, of directory
+#>   tried     4 sequences, 4 runs
+#>   states    1 visited, 0 repeated, 0 equivalent faults skipped
+#>   complete  yes
+#>
+#> not simulated
+#>   forest trusts, Kerberos ticket lifetimes
+#>   permissions inside msdb, firewalls, certificate checks
+#>   Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an isolated node)
+#>   the time user databases need to recover after SQL Server is online
+
+## Promises that are kept are counted, and one about losses is not tried without them
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
+promise = [{ group = 'Web', is = 'Online', after = 'any-faults' }, { group = 'Web', is = 'Online', after = 'any-losses' }]
+END
+callboard sweep estate.toml --only directory --show promises | grep 'kept\|tried'
+#> 1 of 2 promises in the file kept; 1 could not be fully tested; each covers only the faults that it names.
+#>   kept   Web is Online once at rest after any-faults
+#>   not tried (no loss of a node among the faults) Web is Online once at rest after any-losses
+
+## A sweep that was cut short claims nothing about the faults that it did not try
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+END
+callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|INCOMPLETE'
+#> INCOMPLETE: so far, 0 of 4 single faults would interrupt a role.
+#> Not tried: 9 states or faults beyond the limit.
+#>   none: no single fault that was tried interrupts anything
+
+## --assumptions names the assumption that decides one promise, though another is always broken
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
+promise = [
+  { group = 'Web', is = 'Online', within = '20s', after = 'any-one-fault' },
+  { group = 'Web', is = 'Offline', after = 'any-one-fault' },
+]
+END
+callboard sweep estate.toml --only services --assumptions --show limits | grep -i 'assum\|changes the result'
+#> Whether a promise is kept depends on what is assumed for cluster-service-restart.
+#> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value.
+#> assumed
+#>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed [wsfc:W-NODE-12]; another value changes the result
+#>   3 combinations of assumptions tried
+callboard sweep - --only services --assumptions < estate.toml
+#> callboard: cannot read `-`: it is read once for each combination of assumptions: name a file
+#> [exit 2]
+
+## What an interrupted sweep left beside its counterexamples is removed and reported, for as many files as there are promises
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+END
+sweep() {
+  touch .case.toml.a1b2c3d4.callboard-new .case-2.toml.a1b2c3d4.callboard-new .case-3.toml.a1b2c3d4.callboard-new
+  callboard sweep estate.toml --only directory --counterexample case.toml | grep interrupted
+}
+sweep
+#> callboard: an earlier run was interrupted before it changed `case.toml`
+printf "[[promise]]\ngroup = 'Web'\nis = 'Offline'\nafter = '%s'\n" any-one-fault any-one-loss >> estate.toml
+sweep
+#> callboard: an earlier run was interrupted before it changed `case.toml`
+#> callboard: an earlier run was interrupted before it changed `case-2.toml`

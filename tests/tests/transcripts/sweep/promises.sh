@@ -1,0 +1,171 @@
+# When `sweep` finds a promise kept or broken, and which faults it tries.
+
+## Of the faults that break a promise, the one that breaks it earliest is shown
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', possible-owners = ['N1'], restart-action = 0 }]
+promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
+END
+# The loss of N1 is tried first, but the cluster is stable only once it has noticed.
+callboard sweep estate.toml --only nodes,resources | grep '^- '
+#> - Web is Online in the end after one fault: not if "Site" fails.
+
+## A retry that is due exactly at the limit of a promise is in time
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', restart-action = 1, restart-threshold = 0, retry-period-on-failure = '20min', online-time = 0 }]
+promise = [
+  { resource = 'Site', is = 'Online', within = '20min', after = 'any-one-fault' },
+  { resource = 'Site', is = 'Online', within = '1199s', after = 'any-one-fault' },
+  { resource = 'Site', is = 'Failed', within = '20min', after = 'any-one-fault' },
+]
+END
+callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN'
+#>   kept   Site is Online within 1200s after any-one-fault
+#>   BROKEN Site is Online within 1199s after any-one-fault
+#>   BROKEN Site is Failed within 1200s after any-one-fault
+
+## A promise without a limit is judged once, while one with a limit waits for a retry
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', restart-action = 1, restart-threshold = 0 }]
+promise = [
+  { resource = 'Site', is = 'Failed', after = 'any-one-fault' },
+  { resource = 'Site', is = 'Online', within = '2h', after = 'any-one-fault' },
+]
+END
+callboard sweep estate.toml --only resources --show promises --show outages | grep 'kept \|BROKEN\|after fail'
+#>   kept   Site is Failed once at rest after any-one-fault
+#>   kept   Site is Online within 2h 0m 0s after any-one-fault
+#>   offline until repaired   Site             after fail Site [wsfc:W-HP-05]
+
+## A promise that one fault breaks is shown once, with that fault alone
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', possible-owners = ['N1'] }]
+promise = [{ group = 'Web', is = 'Online', after = 'any-two-losses' }]
+END
+callboard sweep estate.toml --only nodes --mode settled | grep 'broken\|^- '
+#> 1 of 1 promise is broken:
+#> - Web is Online in the end after losing two nodes: not if N1 loses power.
+
+## A network that the cluster does not use is not cut, nor a node that has the name of a network
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'Backup' }]
+network = [{ name = 'Public' }, { name = 'BACKUP', role = 0 }]
+END
+# Public and N1, each for good and for 1 s.
+callboard sweep estate.toml --only networks --show search | grep '^  faults'
+#>   faults    4, of networks
+
+## A retry that begins in the first minute is over before the first fault
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Data' }]
+promise = [{ resource = 'SQL', is = 'Online', after = 'any-one-fault' }]
+[[resource]]
+name = 'SQL'
+type = 'SQL Server'
+group = 'Data'
+system-state = 'error'
+restart-action = 1
+restart-threshold = 0
+restart-period = '10s'
+retry-period-on-failure = '50s'
+online-time = { uniform = ['10s', '20s'] }
+END
+callboard sweep estate.toml --only directory --textbook --show promises | grep '  fault:'
+#>     1 min 15.001 s  fault: dns-loss [wsfc:W-NN-01]
+# Each length of that retry is a start of its own, and --max-states limits them.
+callboard sweep estate.toml --only directory --show search | grep '^  tried\|^  complete'
+#>   tried     12 sequences, 12 runs
+#>   complete  yes
+callboard sweep estate.toml --only directory --max-states 2 --show search | grep '^  tried'
+#>   tried     8 sequences, 8 runs
+
+## A fault after which the cluster never becomes stable makes the result incomplete
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Files' }]
+# Its restarts are forgotten faster than it fails.
+resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files', restart-period = '1s' }]
+END
+callboard sweep estate.toml --only disks --textbook | head -2
+#> INCOMPLETE: so far, 2 of 5 single faults would leave a role offline. Other outages end by themselves within 6.5 s.
+#> Not tried: 1 runs that were stopped because the cluster never became stable.
+
+## A cluster that never becomes stable even without a fault is not swept
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Data' }]
+resource = [{ name = 'SQL', type = 'SQL Server', group = 'Data', system-state = 'error', restart-period = '1s' }]
+END
+callboard sweep estate.toml --only directory --textbook | head -2
+#> INCOMPLETE: so far, 0 of 4 single faults would interrupt a role.
+#> Not tried: 1 runs that were stopped because the cluster never became stable.
+
+## --max-states also limits the random outcomes of one fault, and the result says so
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', online-time = { uniform = ['2s', '10s'] } }]
+promise = [{ group = 'Web', is = 'Online', within = '1min', after = 'any-one-fault' }]
+END
+callboard sweep estate.toml --only resources --max-states 2 | head -3
+#> INCOMPLETE: so far, 0 of 1 single fault would leave a role offline. The longest outage is 6.5 s.
+#> Not tried: 1 faults with random outcomes that were skipped.
+#> 0 of 1 promise in the file kept; 1 could not be fully tested; each covers only the faults that it names.
+callboard sweep estate.toml --only resources --max-states 3 | head -2
+#> 0 of 1 single fault would leave a role offline. The longest outage is 10.5 s.
+#> 1 of 1 promise in the file kept; each covers only the faults that it names.
+
+## Two faults during a recovery of random length come to the same on any number of threads
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Web' }]
+resource = [
+  { name = 'Cache', type = 'Generic Application', group = 'Web', online-time = { uniform = ['2s', '10s'] } },
+  { name = 'Site', type = 'Generic Application', group = 'Web', depends-on = ['Cache'], online-time = { uniform = ['1s', '3s'] } },
+]
+promise = [{ group = 'Web', is = 'Online', within = '40s', after = 'any-two-faults' }]
+END
+sweep() { callboard sweep estate.toml --only resources --show search --threads $1 | sed 's/ in [0-9]* kB//'; }
+sweep 1 | tee one | grep 'kept\|^  '
+#> 1 of 1 promise in the file kept; each covers only the faults that it names.
+#>   timing    during each recovery and after it, with every random outcome
+#>   faults    2, of resources
+#>   tried     80 sequences, 600 runs
+#>   states    64 visited, 52 repeated, 0 equivalent faults skipped
+#>   complete  yes
+sweep 2 | cmp - one
+
+## An estate with more than 60,000 faults is refused, short interruptions included
+estate() {
+  echo "windows-server = '2019'"
+  printf "[[node]]\nname = 'N%s'\n" $(seq 64)
+  printf "[[group]]\nname = 'Files'\n"
+  printf "[[resource]]\nname = 'Disk %s'\ntype = 'Physical Disk'\ngroup = 'Files'\n" $(seq $1)
+}
+# Each disk has 66 faults, and 65 of them can also be short.
+estate 910 > estate.toml
+callboard sweep estate.toml --only disks
+#> callboard: `estate.toml` has 60060 possible faults, and the limit is 60000: choose some with --only
+#> [exit 2]
+estate 459 > estate.toml
+callboard sweep estate.toml --only disks
+#> callboard: `estate.toml` has 60129 possible faults, and the limit is 60000: choose some with --only
+#> [exit 2]
