@@ -15,12 +15,11 @@ failure = [
   { do = 'fail', target = 'Green site', mttf = { fixed = '200d' } },
 ]
 END
-sed -i '/resource-type/,$d; s/online-time/reports-progress-every = "1min", &/' estate.toml
 callboard sample estate.toml --runs 1 --of Blue,Green | head -1
 #> Estimated 50.5 s of downtime a year for "Blue" or "Green": 99.99984 % available.
 callboard sample estate.toml --runs 1 --of Blue,Green --any | head -1
-
 #> Estimated 20.5 s of downtime a year for "Blue" and "Green" at once: 99.999935 % available.
+
 ## The cluster is down while it has no quorum, and a node while its machine is off
 cat > estate.toml <<'END'
 windows-server = '2019'
