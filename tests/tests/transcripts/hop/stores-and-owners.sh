@@ -1,0 +1,66 @@
+# Which clients, stores and owner nodes `hop` tries.
+
+## A store that is asked for twice is shown once
+callboard hop shipped:k2d --client C1 --target msdb --target SQLV1 --as-stated --format mermaid | head -1
+#> sequenceDiagram
+
+## A node that has a client gets no second one, and a node that is down owns nothing
+take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i 's/"WS1"/"N2"/' k2d.toml
+printf "[[node]]\nname = 'N3'\nstate = 'Down'\n" >> k2d.toml
+callboard hop k2d.toml --target msdb | sed -n '/^FROM/,/^$/p'
+#> FROM             msdb of SQLV1
+#> client C1 on N2  yes, until a failover
+#> node N1          expect no (Kerberos)
+#> node N3          no (not reachable)
+#>
+callboard hop k2d.toml --target msdb --client C1 --show exchanges | grep '^  ISG on'
+#>   ISG on N2, SQLG on N1
+#>   ISG on N2, SQLG on N2
+#>   ISG on N1, SQLG on N1
+#>   ISG on N1, SQLG on N2
+
+## Stand-alone instances are local to the SSIS of their own node, and a double hop from another
+cat > estate.toml <<'END'
+windows-server = '2019'
+sql-server = '2016'
+node = [
+    { name = 'N1', service = [{ name = 'MsDtsServer130' }, { name = 'MSSQLSERVER' }] },
+    { name = 'N2', service = [{ name = 'MSSQL$TEST' }] },
+]
+client = [{ name = 'C1', connects-to = 'N1' }]
+END
+callboard hop estate.toml --client C1 --target msdb | sed -n '/^FROM/,/^$/p'
+#> FROM             msdb of N1  msdb of N2\TEST
+#> client C1 on C1  yes         no (double hop)
+#>
+callboard hop estate.toml --client C1 --target 'msdb of N1' --show exchanges | grep -E '^C1|no role|credentials \(|derived'
+#> C1 (C1 at C1) to msdb of N1
+#>   no role with SSIS or SQL Server
+#>     credentials (KDC: windows): not needed, because both services run on one node (delegation:D-01)
+#>     token path: derived: works only while both services run on this node (delegation:D-01, delegation:D-02)
+
+## Where no file is the intended one, the folders of every valid configuration are tried
+take scenarios/estates/stand-alone.toml scenarios/estates/stand-alone scenarios/estates/k2/unclosed.ini.xml
+sed -i 's|\.\.\\Packages|S:\\Packages|' stand-alone/MsDtsSrvr.ini.xml
+sed -i "/^computer = /a connects-to = 'N1'" stand-alone.toml
+sed -i "/^volumes = \[\"S:/a folder = [{ path = 'S:\\\\Packages' }, { path = 'S:\\\\Archive' }]\nfile = [{ path = 'S:\\\\old.ini.xml', from = 'unclosed.ini.xml' }]" stand-alone.toml
+callboard hop stand-alone.toml --client C1 --as-stated | sed -n '/^FROM/,/^$/p'
+#> FROM              msdb of SQLV1    folder S:\Packages
+#> client C1 on WS1  no (double hop)  yes
+#>
+
+## A network name that is offline lends the node no keys
+take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i "/^computer = /a connects-to = 'N2'" k2d.toml
+cat >> k2d.toml <<'END'
+[[resource]]
+name = 'OLD'
+type = 'Network Name'
+group = 'ISG'
+state = 'Offline'
+[directory]
+account = [{ name = 'OLD$', service-principal-name = ['RPCSS/N2'] }]
+END
+callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
+#>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account (delegation:D-32)
