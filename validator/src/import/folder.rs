@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::estate::ESTATE;
-use super::inventory::{Inventory, Thing};
+use super::inventory::{COLLECTED, Inventory, Thing};
 use super::names::{Alias, Names};
 use super::notes::Notes;
 use super::record::Kind;
@@ -54,7 +54,15 @@ impl LastImport {
         })
     }
 
-    pub(super) fn add_to(&self, inventory: &mut Inventory) {
+    pub(super) fn add_to(&self, inventory: &mut Inventory, notes: &mut Notes) {
+        let newest = inventory.all(Kind::Node).into_iter().max_by_key(|node| node.number(COLLECTED));
+        let before = self.things.iter().filter_map(|thing| thing.number(COLLECTED)).max();
+        if let Some(node) = newest.filter(|node| node.number(COLLECTED) < before)
+            && let Some(time) = node.facts.get(COLLECTED)
+        {
+            let text = "this file is older than one that was imported before, and replaces its values; import both together";
+            notes.doubt(&time.at, text.to_owned());
+        }
         inventory.fill_in(&self.things);
         inventory.listed.extend(&self.listed);
         inventory.complete.extend(&self.complete);

@@ -154,29 +154,36 @@ impl Inventory {
         self.things.values().cloned().collect()
     }
 
-    /// Keeps what an earlier import knew, unless the new files know better or show that it is gone.
-    pub(super) fn fill_in(&mut self, earlier: &[Thing]) {
-        let renewed = |key| -> BTreeSet<String> {
+    /// Where it has everything that there is.
+    pub(super) fn coverage(&self) -> Coverage {
+        let nodes_with = |key| -> BTreeSet<String> {
             self.all(Kind::Node)
                 .into_iter()
                 .filter(|node| node.has(key))
                 .map(|node| folded(node.name()))
                 .collect()
         };
-        let (services, registries) = (renewed(ALL_SERVICES), renewed(ALL_ENTRIES));
+        Coverage {
+            complete: self.complete.clone(),
+            services: nodes_with(ALL_SERVICES),
+            registries: nodes_with(ALL_ENTRIES),
+            files: (self
+                .all(Kind::File)
+                .iter()
+                .filter(|file| file.has("Exists"))
+                .map(|file| folded(file.owner())))
+            .collect(),
+            disks: self.all(Kind::Volume).iter().map(|volume| folded(volume.owner())).collect(),
+        }
+    }
+
+    /// Keeps what an earlier import knew, unless the new files know better or show that it is gone.
+    pub(super) fn fill_in(&mut self, earlier: &[Thing]) {
+        let coverage = self.coverage();
         for old in earlier {
             let names: Vec<&str> = old.names.iter().map(String::as_str).collect();
-            let is_listed_anew = match old.kind {
-                Kind::Service => services.contains(&folded(old.owner())),
-                Kind::RegistryValue => {
-                    registries.contains(&folded(old.owner()))
-                        && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
-                }
-                // Each node shows its own part of these.
-                Kind::File | Kind::Account | Kind::Volume => false,
-                kind => self.complete.contains(&kind),
-            };
-            if !is_listed_anew || self.get(old.kind, &names).is_some() {
+            let is_given_copy = old.kind == Kind::File && !old.has("Exists");
+            if is_given_copy || !coverage.includes(old.kind, &names) || self.get(old.kind, &names).is_some() {
                 let facts = &mut self.entry(old.kind, &names, &old.at).facts;
                 for (key, fact) in &old.facts {
                     facts.entry(key.clone()).or_insert_with(|| fact.clone());
@@ -186,6 +193,37 @@ impl Inventory {
     }
 }
 
+/// The parts of a cluster that some files show in full: what they lack there is gone.
+pub(super) struct Coverage {
+    complete: BTreeSet<Kind>,
+    /// Folded names of nodes.
+    services: BTreeSet<String>,
+    registries: BTreeSet<String>,
+    files: BTreeSet<String>,
+    /// Folded names of the disks whose volumes a node has seen.
+    disks: BTreeSet<String>,
+}
+
+impl Coverage {
+    pub(super) fn includes(&self, kind: Kind, names: &[&str]) -> bool {
+        let is_of =
+            |owners: &BTreeSet<String>| names.first().is_some_and(|owner| owners.contains(&folded(owner)));
+        match kind {
+            Kind::Service => is_of(&self.services),
+            Kind::RegistryValue => {
+                is_of(&self.registries) && names.iter().any(|name| name.ends_with("ServiceConfigFile"))
+            }
+            Kind::File => self.complete.contains(&kind) && (is_of(&self.registries) || is_of(&self.files)),
+            Kind::Volume => self.complete.contains(&kind) && is_of(&self.disks),
+            // Each node shows those that its services use.
+            Kind::Account => false,
+            _ => self.complete.contains(&kind),
+        }
+    }
+}
+
+/// Of a node: when `collect.ps1` last ran there, in seconds since 1970.
+pub(super) const COLLECTED: &str = "Collected";
 /// Of a node: its services are all known.
 pub(super) const ALL_SERVICES: &str = "AllServices";
 /// Of a node: its registry entries for SSIS are all known.

@@ -217,7 +217,8 @@ pub(super) fn read(
         _ => return Err(Unreadable),
     };
     if text.is_empty() || text == "{}" {
-        return Ok((matches!(form, TextOrNone) || key == "QuorumResource").then_some(Setting::LeftOut));
+        return Ok((matches!(form, TextOrNone) || ["QuorumResource", "ParentName"].contains(&key))
+            .then_some(Setting::LeftOut));
     }
     let code = |words: Words| {
         let word = plain(text).replace("partially", "partial");

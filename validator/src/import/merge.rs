@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::inventory::{ALL_ENTRIES, ALL_SERVICES, DEFAULTS, Fact, Inventory, Setting};
+use super::inventory::{ALL_ENTRIES, ALL_SERVICES, COLLECTED, Coverage, DEFAULTS, Fact, Inventory, Setting};
 use super::keys;
 use super::names::Names;
 use super::notes::Notes;
@@ -43,8 +43,10 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
             .iter()
             .for_each(|(line, text)| notes.skip(&format!("{}:{line}", export.name), text.clone()));
         if export.more_skipped > 0 {
-            notes.skip(&export.name, format!("{} more lines", export.more_skipped));
+            notes.skip(&export.name, format!("further lines: {}", export.more_skipped));
         }
+        // Exports that tell their time come first, the newest before the others.
+        let newer = export.time.map(|_| inventory.coverage());
         inventory.complete.extend(&export.complete);
         inventory.listed.extend(&export.complete);
         let node = names.node_of_file(&export.name).or(node);
@@ -59,6 +61,7 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
             names,
             node,
             sure,
+            newer,
             inventory: &mut inventory,
             notes,
             said: BTreeSet::new(),
@@ -66,6 +69,7 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
             cut: BTreeSet::new(),
         };
         export.records.iter().for_each(|record| merging.take(record));
+        export.lost_rows.iter().for_each(|line| merging.lose_row(*line));
         let whole = &merging.listed - &merging.cut;
         inventory.listed.extend(whole);
     }
@@ -79,12 +83,14 @@ struct Merging<'a> {
     node: Option<&'a str>,
     /// By line, the lists of owners whose name only a role has, or only a resource.
     sure: BTreeMap<usize, Kind>,
+    /// What newer files show in full.
+    newer: Option<Coverage>,
     inventory: &'a mut Inventory,
     notes: &'a mut Notes,
     /// What is said once for a file.
     said: BTreeSet<String>,
     listed: BTreeSet<Kind>,
-    /// The kinds of which it has lost a name.
+    /// The kinds of which it has lost a name or a row.
     cut: BTreeSet<Kind>,
 }
 
@@ -100,6 +106,31 @@ impl Merging<'_> {
     fn find_once(&mut self, line: usize, text: String) {
         if self.said.insert(text.clone()) {
             self.notes.find(&self.at(line), text);
+        }
+    }
+
+    /// Whether a newer file would have it, if it were still there.
+    fn is_gone(&self, kind: Kind, names: &[&str]) -> bool {
+        self.newer.as_ref().is_some_and(|newer| newer.includes(kind, names))
+            && self.inventory.get(kind, names).is_none()
+    }
+
+    /// That something exists, because a record of another names it.
+    fn mention(&mut self, kind: Kind, name: &str, line: usize) {
+        if !self.is_gone(kind, &[name]) {
+            self.inventory.entry(kind, &[name], &self.at(line));
+        }
+    }
+
+    /// A row that was not read is of the kind of its nearest neighbor.
+    fn lose_row(&mut self, line: usize) {
+        let records = &self.export.records;
+        let next = records.partition_point(|record| record.line < line);
+        let neighbors = records.iter().skip(next.saturating_sub(1)).take(2);
+        let kind = neighbors.min_by_key(|record| record.line.abs_diff(line)).and_then(Record::recognized);
+        if self.cut.insert(kind.unwrap_or(Kind::Other)) {
+            let text = "a row was not read, so the estate may lack what it names; export this list as CSV";
+            self.notes.doubt(&self.at(line), text.to_owned());
         }
     }
 
@@ -119,6 +150,13 @@ impl Merging<'_> {
         };
         let Some((kind, names)) = self.subject(written, record) else { return self.explain(written, record) };
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        if self.is_gone(kind, &names) {
+            let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
+            if self.said.insert(text.clone()) {
+                self.notes.doubt(&self.at(record.line), text);
+            }
+            return;
+        }
         if names.iter().any(|name| name.contains('?') && !name.contains('\\')) {
             self.find_once(
                 record.line,
@@ -168,10 +206,13 @@ impl Merging<'_> {
         if let Some(cluster) = record.cluster() {
             self.state(Kind::Cluster, &[], "name", Setting::text(cluster), record.line);
         }
-        let at = self.at(record.line);
+        if let (Kind::Computer, Some(time)) = (written, self.export.time) {
+            let fact = Fact { value: Setting::Number(time.as_second()), at: self.at(record.line) };
+            self.inventory.entry(kind, names, &fact.at).facts.entry(COLLECTED.to_owned()).or_insert(fact);
+        }
         if let (Kind::Interface, [node, network]) = (kind, names) {
-            self.inventory.entry(Kind::Node, &[node], &at);
-            self.inventory.entry(Kind::Network, &[network], &at);
+            self.mention(Kind::Node, node, record.line);
+            self.mention(Kind::Network, network, record.line);
         }
         if let (Kind::Node, Some(networks)) = (kind, record.get("networks").and_then(Value::items)) {
             for network in &networks {
@@ -255,6 +296,9 @@ impl Merging<'_> {
                 "a setting of an unknown node"
             }
             Kind::Owners => "owners that may be a role's or a resource's; keep the command above them",
+            Kind::Account if record.text("distinguishedname").is_some() => {
+                "an object of the directory that is no account"
+            }
             Kind::Checkpoint => "a checkpoint that is not of the registry",
             _ => "an object without its name",
         };
@@ -269,7 +313,9 @@ impl Merging<'_> {
     ) {
         let Some((key, form)) = keys::of(kind, column) else {
             let text = format!("`{name}`, which has no key in an estate (here and further down)");
+            let is_nested_list = kind == Kind::Cluster && name.ends_with('s') && Kind::named(name).is_some();
             if !IDENTITY.contains(&column.as_str())
+                && !is_nested_list
                 && value.items() != Some(Vec::new())
                 && self.said.insert(format!("{kind:?} {name}"))
             {
@@ -286,7 +332,7 @@ impl Merging<'_> {
                     _ => (kind, &[][..]),
                 };
                 for other in mentioned {
-                    self.inventory.entry(of, &[other], &self.at(*line));
+                    self.mention(of, other, *line);
                 }
                 self.state(kind, names, key, setting, *line);
             }
@@ -298,6 +344,9 @@ impl Merging<'_> {
     }
 
     fn state(&mut self, kind: Kind, names: &[&str], key: &str, value: Setting, line: usize) {
+        if self.is_gone(kind, names) {
+            return;
+        }
         let at = self.at(line);
         let facts = &mut self.inventory.entry(kind, names, &at).facts;
         match facts.get(key) {

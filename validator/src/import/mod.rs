@@ -120,7 +120,7 @@ pub fn import(
             .facts
             .insert("Release".to_owned(), Fact { value: Setting::text(windows.name()), at });
     }
-    last.add_to(&mut inventory);
+    last.add_to(&mut inventory, &mut notes);
     let cluster = inventory.cluster().and_then(|cluster| cluster.text("name")).map(str::to_owned);
     if let Some((new, old)) =
         cluster.as_ref().zip(last.cluster(present)).filter(|(new, old)| !same_name(new, old))
@@ -142,7 +142,8 @@ pub fn import(
         || inventory
             .cluster()
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
-        || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind));
+        || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind))
+        || counts[0] > 0 && exports.iter().any(|export| !export.lost_rows.is_empty());
     if describes_cluster || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
         last.update(&mut files, &inventory, known, present, &mut notes).map_err(ImportError::Refused)?;
     } else {

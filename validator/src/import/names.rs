@@ -64,13 +64,12 @@ impl Names {
 
     /// The name that a text stands for.
     pub(super) fn of(&self, kind: Kind, text: &str) -> String {
-        self.known(kind, text)
-            .unwrap_or_else(|| match kind {
-                Kind::Node => computer(text),
-                Kind::Account => common_name(text).unwrap_or(text),
-                _ => text,
-            })
-            .to_owned()
+        match (self.known(kind, text), kind) {
+            (Some(known), _) => known.to_owned(),
+            (None, Kind::Node) => computer(text).to_owned(),
+            (None, Kind::Account) => common_name(text).unwrap_or_else(|| text.to_owned()),
+            (None, _) => text.to_owned(),
+        }
     }
 
     /// Whether a name is only that of a role, or only that of a resource.
@@ -85,7 +84,7 @@ impl Names {
     /// The account of a record that has only its distinguished name. A computer has the SPN `HOST/` of its own name.
     pub(super) fn account(&self, record: &Record) -> Option<String> {
         let written = record.text("distinguishedname")?;
-        let name = common_name(written)?;
+        let name = &common_name(written)?;
         let has = |column, item: &str| {
             record
                 .get(column)
@@ -109,13 +108,14 @@ impl Names {
     }
 }
 
-fn common_name(distinguished: &str) -> Option<&str> {
+fn common_name(distinguished: &str) -> Option<String> {
     let rest = after(distinguished, "CN=")?;
     Some(
         rest.match_indices(',')
             .map(|(end, _)| &rest[..end])
             .find(|name| !name.ends_with('\\'))
-            .unwrap_or(rest),
+            .unwrap_or(rest)
+            .replace("\\,", ","),
     )
 }
 

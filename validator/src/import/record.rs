@@ -323,6 +323,11 @@ pub(super) fn is_state(word: &str) -> bool {
     ["up", "down", "paused", "online", "offline", "failed", "partialonline"].contains(&plain(word).as_str())
 }
 
+/// Whether a line has one, as rows do, and headings and remarks don't.
+pub(super) fn has_state(line: &str) -> bool {
+    line.split([' ', '\t', ',', ';', '|']).any(is_state)
+}
+
 /// What one file holds.
 #[derive(Debug, Default)]
 pub(super) struct Export {
@@ -343,6 +348,8 @@ pub(super) struct Export {
     pub(super) skipped: Vec<(usize, String)>,
     /// How many more there are.
     pub(super) more_skipped: usize,
+    /// The lines of rows that were not read, whose listings are not whole.
+    pub(super) lost_rows: Vec<usize>,
 }
 
 impl Export {
@@ -352,6 +359,12 @@ impl Export {
         } else {
             self.more_skipped += 1;
         }
+    }
+
+    /// A line of a listing that can't be read: a row, or a remark below the rows.
+    pub(super) fn skip_row(&mut self, line: usize, is_row: bool, what: &str) {
+        self.lost_rows.extend(is_row.then_some(line));
+        self.skip(line, what);
     }
 }
 

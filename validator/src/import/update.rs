@@ -47,11 +47,20 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
                 .map(|item| item.and_then(|item| item.clone().into_table().ok()).unwrap_or_default());
             merge(&was, &mut table, &will, &format!("[{key}]"), disagreements);
             item = if table.is_empty() { Item::None } else { Item::Table(table) };
-        } else if sample.is_array_of_tables() {
+        } else if [was, Some(&item), will].into_iter().flatten().any(Item::is_array_of_tables) {
+            // `file = []` says that there is none, until somebody writes one.
+            let empty = will.filter(|will| will.is_value()).cloned().unwrap_or_default();
             let [was, list, will] = [was, Some(&item), will].map(|item| {
                 item.and_then(|item| item.clone().into_array_of_tables().ok()).unwrap_or_default()
             });
-            item = Item::ArrayOfTables(merge_list(&was, list, &will, key, disagreements));
+            let merged = merge_list(&was, list, &will, key, disagreements);
+            // A key is spaced in one way before `=`, and in another in a heading.
+            if item.is_value() != merged.is_empty()
+                && let Some(mut key) = theirs.key_mut(key)
+            {
+                key.leaf_decor_mut().clear();
+            }
+            item = if merged.is_empty() { empty } else { Item::ArrayOfTables(merged) };
         } else if key == "unknown" {
             // What people took out of the list is known to them; so is all of a table that they wrote themselves.
             let [was, mut open, will] = [was, Some(&item), will].map(|item| -> BTreeSet<String> {

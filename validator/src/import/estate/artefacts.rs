@@ -1,5 +1,6 @@
 //! The files beside the estate: a registry export for each node, and the configuration files with their folders.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::registry::is_at_or_below;
@@ -7,7 +8,7 @@ use callboard_sim::model::registry::is_at_or_below;
 use super::Draft;
 use super::roles::paths_of;
 use super::section::Section;
-use crate::import::inventory::{ALL_ENTRIES, Setting, Thing};
+use crate::import::inventory::{ALL_ENTRIES, COLLECTED, Fact, Setting, Thing};
 use crate::import::record::Kind;
 use crate::source::text::{Encoding, encode};
 use crate::words::names::{after, folded, same_name};
@@ -92,8 +93,13 @@ impl<'a> Draft<'a> {
     }
 
     pub(super) fn place_files(&mut self) -> Contents {
-        let (mut contents, mut placed) = (Contents::default(), BTreeSet::new());
-        for file in self.inventory.all(Kind::File) {
+        let (mut contents, mut placed) = (Contents::default(), BTreeMap::<_, &Thing>::new());
+        let inventory = self.inventory;
+        let mut files = inventory.all(Kind::File);
+        // Each node that has owned a disk has a copy of its files. One that was given by itself counts first, then the newest.
+        let collected = |file: &Thing| inventory.get(Kind::Node, &[file.owner()])?.number(COLLECTED);
+        files.sort_by_key(|file| (file.has("Exists"), Reverse(collected(file))));
+        for file in files {
             let path = if file.has("Exists") { Some(file.name()) } else { self.path_of_copy(file) };
             let Some((path, (holder, is_in_sight))) =
                 path.and_then(|path| Some((path, self.holder(path, file.owner())?)))
@@ -101,11 +107,24 @@ impl<'a> Draft<'a> {
                 self.notes.find(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
                 continue;
             };
+            let place = (holder.clone(), folded(path));
             if file.number("Exists") == Some(0) {
                 if is_in_sight {
+                    // It outweighs an older copy only if the node owned the disk when it looked.
+                    if matches!(&holder, Holder::Disk(disk) if self.owner_of(disk).is_some_and(|owner| is_same_file(&owner.at, &file.at)))
+                    {
+                        placed.entry(place).or_insert(file);
+                    }
                     contents.lacking.insert(holder);
                 }
-            } else if placed.insert((holder.clone(), folded(path))) {
+            } else if let Some(first) = placed.get(&place) {
+                if first.text("Content") != file.text("Content") {
+                    let text =
+                        format!("`{path}` is not the same here as at {}, which the estate follows", first.at);
+                    self.notes.doubt(&file.at, text);
+                }
+            } else {
+                placed.insert(place, file);
                 let tables = self.tables(file, path, &holder);
                 contents.tables.entry(holder).or_default().extend(tables);
             }
@@ -128,6 +147,15 @@ impl<'a> Draft<'a> {
         paths.next().filter(|first| paths.all(|other| same_name(first, other)))
     }
 
+    /// The node on which a disk is online.
+    fn owner_of(&self, disk: &str) -> Option<&'a Fact> {
+        let disk = self
+            .inventory
+            .get(Kind::Resource, &[disk])
+            .filter(|disk| disk.text("State") == Some("Online"))?;
+        self.inventory.get(Kind::Group, &[disk.text("group")?])?.facts.get("owner-node")
+    }
+
     /// What holds a path, and whether the node could have seen it there.
     fn holder(&self, path: &str, node: &str) -> Option<(Holder, bool)> {
         let inventory = self.inventory;
@@ -143,11 +171,9 @@ impl<'a> Draft<'a> {
         if let Some((_, disk)) =
             volumes.filter(|(root, _)| is_at_or_below(path, root)).max_by_key(|(root, _)| root.len())
         {
-            let owner = inventory
-                .get(Kind::Resource, &[disk])
-                .filter(|disk| disk.text("State") == Some("Online"))
-                .and_then(|disk| inventory.get(Kind::Group, &[disk.text("group")?])?.text("owner-node"));
-            return Some((Holder::Disk(folded(disk)), owner.is_some_and(|owner| same_name(owner, node))));
+            let is_owner =
+                self.owner_of(disk).is_some_and(|owner| owner.value.agrees_with(&Setting::text(node)));
+            return Some((Holder::Disk(folded(disk)), is_owner));
         }
         let has_volumes = |one: &&Thing| {
             one.text("type").is_some_and(|kind| kind != "Physical Disk")
@@ -198,6 +224,11 @@ impl<'a> Draft<'a> {
             self.sections.extend([share].into_iter().chain(tables));
         }
     }
+}
+
+/// Of two places, each `file:line`.
+fn is_same_file(one: &str, other: &str) -> bool {
+    one.rsplit_once(':').map(|(file, _)| file) == other.rsplit_once(':').map(|(file, _)| file)
 }
 
 /// From lines such as `Allow ALMA\Operators: Write, ReadAndExecute`. An estate can't deny.

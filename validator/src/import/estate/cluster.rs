@@ -105,9 +105,7 @@ impl Draft<'_> {
             }
         }
         // The level alone names no release: it stays behind after an upgrade.
-        let level = cluster
-            .and_then(|cluster| cluster.number("ClusterFunctionalLevel"))
-            .filter(|_| !found.is_empty());
+        let level = cluster.and_then(|cluster| cluster.number("ClusterFunctionalLevel"));
         let behind = FUNCTIONAL_LEVELS
             .iter()
             .find(|(known, release)| Some(*known) == level && Some(release) < found.first());

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::console::{Line, begins_block};
 use super::table::is_rule;
-use crate::import::record::{Export, Kind, Record, plain};
+use crate::import::record::{Export, Kind, Record, has_state, plain};
 
 const NAME_WIDTH: usize = 20;
 /// Longer than a row with the longest names.
@@ -38,7 +38,8 @@ fn listing<'a, 'l>(lines: &'l [Line<'a>]) -> Option<(Listing, &'l [Line<'a>])> {
         (words, _) => Listing::Properties(Kind::named(words.strip_prefix('t')?.strip_suffix("namevalue")?)?),
     };
     let length = (0..rows.len())
-        .take_while(|at| (1..LONGEST_ROW).contains(&rows[*at].text.len()) && !begins_block(&rows[*at..]))
+        .take_while(|at| (1..LONGEST_ROW).contains(&rows[*at].text.len()))
+        .take_while(|at| !is_rule(rows[*at].text) && !begins_block(&rows[*at..]))
         .count();
     Some((listing, &rows[..length]))
 }
@@ -70,13 +71,17 @@ pub(super) fn read(lines: &[Line<'_>], groups: &BTreeSet<&str>, export: &mut Exp
     let subject = title.and_then(|title| Some(title.split_once('\'')?.1.rsplit_once('\'')?.0));
     export.format = "cluster.exe";
     if let Listing::Owners(kind) = listing {
-        let owners = rows.iter().map(|row| row.text.trim().to_owned()).collect();
+        // A remark can follow without an empty line.
+        let is_node = |name: &&str| name.chars().all(|c| c.is_alphanumeric() || "-_".contains(c));
+        let owners: Vec<String> =
+            rows.iter().map(|row| row.text.trim()).take_while(is_node).map(str::to_owned).collect();
+        let length = heading + 2 + owners.len();
         export.records.push(
             Record::new(kind, lines[0].number)
                 .with("Object", subject.unwrap_or_default())
                 .with_list("OwnerNodes", owners),
         );
-        return Some(heading + 2 + rows.len());
+        return Some(length);
     }
     if title.is_some_and(|title| title.contains("dependenc")) {
         export.skip(lines[0].number, "dependencies without their `and` and `or`");
@@ -84,8 +89,9 @@ pub(super) fn read(lines: &[Line<'_>], groups: &BTreeSet<&str>, export: &mut Exp
     for row in rows {
         match record(listing, row, subject, groups) {
             Some(record) => export.records.push(Record { is_nested: subject.is_some(), ..record }),
-            None => export.skip(
+            None => export.skip_row(
                 row.number,
+                has_state(row.text),
                 "a row whose cells cannot be told apart; add the output of `cluster group`",
             ),
         }

@@ -116,7 +116,12 @@ fn dcom_access(applications: &[Record]) -> Option<Vec<String>> {
         let mut sids = allowed("launchpermission", REMOTE | REMOTE_ACTIVATION)?;
         if application.text("accesspermission").is_some() {
             let users = allowed("accesspermission", REMOTE)?;
-            sids.retain(|sid| users.iter().any(|user| user == sid || security::is_everybody(user)));
+            let has_everybody = |sids: &[String]| sids.iter().any(|sid| security::is_everybody(sid));
+            match (has_everybody(&sids), has_everybody(&users)) {
+                (_, true) => {}
+                (true, false) => sids = users,
+                (false, false) => sids.retain(|sid| users.contains(sid)),
+            }
         }
         Some(sids.iter().map(|sid| security::name(sid).to_owned()).collect::<Vec<_>>())
     };

@@ -52,7 +52,7 @@ pub(super) fn read(text: &str, export: &mut Export) {
             if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
                 .iter()
                 .any(|all| all.eq_ignore_ascii_case(typed))
-                && export.records.len() > first
+                && export.records[first..].iter().any(|record| record.recognized() == Some(Kind::Checkpoint))
             {
                 export.complete.insert(Kind::Checkpoint);
             }
@@ -61,12 +61,17 @@ pub(super) fn read(text: &str, export: &mut Export) {
 }
 
 fn tidy(text: &str) -> Vec<Line<'_>> {
-    let mut lines: Vec<Line<'_>> = text
-        .lines()
-        .zip(1..)
-        .map(|(text, number)| {
-            let unquoted = if text.starts_with("#TYPE") { text } else { text.trim_start_matches(['#', '>']) };
-            Line { number, text: unquoted.trim_end_matches([' ', '\r']) }
+    let written: Vec<&str> = text.lines().collect();
+    let is_marked = |at: usize| written.get(at).is_some_and(|text| text.starts_with(['#', '>']));
+    let mut lines: Vec<Line<'_>> = (written.iter().enumerate())
+        .map(|(at, text)| {
+            // Alone among other rows, as in `#1 Shop`, the mark is part of a name.
+            let is_name = text.strip_prefix('#').is_some_and(|rest| rest.starts_with(char::is_numeric))
+                && !is_marked(at + 1)
+                && !at.checked_sub(1).is_some_and(is_marked);
+            let unquoted =
+                if is_name || text.starts_with("#TYPE") { text } else { text.trim_start_matches(['#', '>']) };
+            Line { number: at + 1, text: unquoted.trim_end_matches([' ', '\r']) }
         })
         .collect();
     // Web pages put an empty line after every line.
@@ -120,8 +125,8 @@ fn hint(typed: &str) -> Option<Kind> {
 
 /// Whether a table, a list or another listing begins with these lines.
 pub(super) fn begins_block(lines: &[Line<'_>]) -> bool {
-    let [first, rest @ ..] = lines else { return true };
-    rest.first().is_some_and(|next| table::is_rule(next.text))
+    let [first, ..] = lines else { return true };
+    table::is_underlined(lines)
         || first.text.starts_with("Listing ")
         || property(first.text).is_some_and(|(name, _)| name.len() > 1)
         || first.text.split_whitespace().nth(1).is_some()

@@ -1,8 +1,8 @@
 //! `Export-Csv`, also as a spreadsheet saves it again, and the rows of a query.
 
 use super::console::Line;
-use super::table::is_rule;
-use crate::import::record::{Export, Record, Value, is_heading};
+use super::table::is_underlined;
+use crate::import::record::{Export, Record, Value, column, is_heading, is_state};
 
 /// A longer heading is none.
 const LONGEST_NAME: usize = 128;
@@ -10,19 +10,14 @@ const LONGEST_NAME: usize = 128;
 fn separator(line: &str) -> Option<u8> {
     [b',', b';', b'\t', b'|'].into_iter().find(|separator| {
         let cells: Vec<&str> = line.split(char::from(*separator)).collect();
-        cells.len() > 1
-            && !line.contains(" : ")
-            && cells.iter().all(|cell| cell.len() <= LONGEST_NAME)
-            && is_heading(&cells)
+        !line.contains(" : ") && cells.iter().all(|cell| cell.len() <= LONGEST_NAME) && is_heading(&cells)
     })
 }
 
 /// One heading with its rows. Gives the number of their lines.
 pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let delimiter = separator(lines.first()?.text)?;
-    let is_row = |at: &usize| {
-        separator(lines[*at].text).is_none() && !lines.get(at + 1).is_some_and(|next| is_rule(next.text))
-    };
+    let is_row = |at: &usize| separator(lines[*at].text).is_none() && !is_underlined(&lines[*at..]);
     let length = 1 + (1..lines.len()).take_while(is_row).count();
     let lines: Vec<&Line<'_>> = lines[..length].iter().filter(|line| !line.text.is_empty()).collect();
     let text = lines.iter().map(|line| line.text.trim_start_matches(' ')).collect::<Vec<_>>().join("\n");
@@ -35,6 +30,7 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
         .filter(|(_, name)| !name.trim().is_empty())
         .last()
         .map_or(0, |(at, _)| at + 1);
+    let has_states = names.iter().any(|name| column(name) == "state");
     for row in reader.records().map_while(Result::ok) {
         let line =
             row.position().and_then(|at| lines.get(at.line() as usize - 1)).unwrap_or(&lines[0]).number;
@@ -42,7 +38,8 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
             continue;
         }
         if row.len() < named || row.iter().skip(names.len()).any(|cell| !cell.trim().is_empty()) {
-            export.skip(line, "a row with another number of cells than its heading");
+            let is_row = row.iter().any(is_state) || !has_states && row.len() > 1;
+            export.skip_row(line, is_row, "a row with another number of cells than its heading");
             continue;
         }
         let mut record = Record { line, ..Record::default() };

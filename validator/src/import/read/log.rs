@@ -114,7 +114,11 @@ pub(super) fn read(text: &mut dyn BufRead, export: &mut Export, history: &mut Hi
     }
     log.end_section();
     if let Some((first, last, count)) = log.others {
-        log.export.skip(first, format!("{count} lines up to line {last} that tell no start, stop or move"));
+        let lines = match count {
+            1 => "a line that tells".to_owned(),
+            _ => format!("{count} lines up to line {last} that tell"),
+        };
+        log.export.skip(first, format!("{lines} no start, stop or move"));
     }
     log.history.moves.extend(log.moves);
     export.format = "cluster.log";
@@ -151,8 +155,8 @@ impl Log<'_> {
     }
 
     fn other(&mut self, number: usize) {
-        let (_, last, count) = self.others.get_or_insert((number, number, 0));
-        (*last, *count) = (number, *count + 1);
+        let (first, last, count) = self.others.unwrap_or((number, number, 0));
+        self.others = Some((first.min(number), last.max(number), count + 1));
     }
 
     fn end_section(&mut self) {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use unicode_width::UnicodeWidthChar;
 
 use super::console::{Line, begins_block};
-use crate::import::record::{Export, Record, Value, column, is_heading, is_state};
+use crate::import::record::{Export, Record, Value, column, has_state, is_heading, is_state};
 use crate::words::resource_types::ResourceType;
 
 /// Wider than any console, and than `Out-String -Width 4096`.
@@ -20,6 +20,17 @@ const SECOND_HALF: char = '\0';
 /// Whether a line is the dashes below a heading. Word processors make long ones of them.
 pub(super) fn is_rule(line: &str) -> bool {
     line.trim().len() > 1 && line.chars().all(|c| " \t-\u{2013}\u{2014}".contains(c))
+}
+
+/// Whether a heading and its dashes begin here, rather than a last row above a closing line or a signature.
+pub(super) fn is_underlined(lines: &[Line<'_>]) -> bool {
+    let [first, rule, below @ ..] = lines else { return false };
+    if !is_rule(rule.text) || has_state(first.text) {
+        return false;
+    }
+    let words: Vec<&str> = first.text.split_whitespace().collect();
+    let is_one_for_each = rule.text.trim().contains(' ') || words.len() == 1;
+    is_heading(&words) || is_one_for_each && below.first().is_some_and(|row| !row.text.is_empty())
 }
 
 /// One table. Gives the number of its lines.
@@ -51,19 +62,21 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
         "" => body
             .get(at + 1)
             .is_some_and(|next| next.text.contains("  ") && next.text.split_whitespace().any(is_state)),
-        _ => !begins_block(&body[at..]),
+        text => !is_rule(text) && !begins_block(&body[at..]),
     };
     let length = (0..body.len()).take_while(|at| goes_on(*at)).count();
     let rows: Vec<&Line<'_>> = body[..length].iter().filter(|line| !line.text.trim().is_empty()).collect();
     let screen: Vec<Vec<char>> = rows.iter().map(|row| on_screen(row.text)).collect();
     let borders = borders(&columns, &screen);
     let state = names.iter().position(|name| column(name) == "state");
+    let columns_of_words: Vec<bool> =
+        names.iter().map(|name| ["ownernode", "node", "id"].contains(&column(name).as_str())).collect();
     let mut table: Vec<(usize, Vec<String>)> = Vec::new();
     let mut follows_row = false;
     for (row, shown) in rows.iter().zip(&screen) {
         let may_continue = std::mem::replace(&mut follows_row, true);
 
-        match cells(row.text, shown, &borders, state) {
+        match cells(row.text, shown, &borders, &columns_of_words, state) {
             // The end of a key that the console has wrapped.
             Some(cells) if cells[0].ends_with('=') => export.skip(row.number, DOES_NOT_FIT),
             Some(cells) if !cells[0].is_empty() && state.is_none_or(|state| !cells[state].is_empty()) => {
@@ -73,7 +86,7 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
                 if may_continue
                     && table.last_mut().is_some_and(|(_, above)| continues(above, &cells, &borders)) => {}
             _ => {
-                export.skip(row.number, DOES_NOT_FIT);
+                export.skip_row(row.number, has_state(row.text), DOES_NOT_FIT);
                 follows_row = false;
             }
         }
@@ -126,8 +139,14 @@ fn borders(columns: &[Range<usize>], rows: &[Vec<char>]) -> Vec<usize> {
         .collect()
 }
 
-/// By position; where pasting has moved them, by wide gaps, or by words.
-fn cells(text: &str, row: &[char], borders: &[usize], state: Option<usize>) -> Option<Vec<String>> {
+/// By position; where pasting has moved them, by wide gaps, or by words. `is_word` marks the columns without blanks.
+fn cells(
+    text: &str,
+    row: &[char],
+    borders: &[usize],
+    is_word: &[bool],
+    state: Option<usize>,
+) -> Option<Vec<String>> {
     let count = borders.len() + 1;
     let by_gaps: Vec<String> = text
         .split('\t')
@@ -141,16 +160,19 @@ fn cells(text: &str, row: &[char], borders: &[usize], state: Option<usize>) -> O
     }
     if !text.contains('\t') && borders.iter().all(|at| row.get(*at).is_none_or(|c| *c == ' ')) {
         let ends = borders.iter().copied().chain([row.len().max(borders.last().copied().unwrap_or(0))]);
-        return Some(
-            [0].iter().chain(borders).zip(ends).map(|(start, end)| cell(row, *start..end)).collect(),
-        );
+        let cells: Vec<String> =
+            [0].iter().chain(borders).zip(ends).map(|(start, end)| cell(row, *start..end)).collect();
+        // Collapsed blanks can fall on the borders by chance.
+        if !cells.iter().zip(is_word).any(|(cell, is_word)| *is_word && cell.contains(' ')) {
+            return Some(cells);
+        }
     }
     let words: Vec<&str> = text.split_whitespace().collect();
     if let Some(cells) = of_resource(&words).filter(|_| (count, state) == (4, Some(1))) {
         return Some(cells);
     }
-    // With the state at the end, only the name can have blanks.
-    let extra = words.len().checked_sub(count).filter(|extra| *extra == 0 || state == Some(count - 1))?;
+    let only_name_has_blanks = state == Some(count - 1) && (1..count - 1).all(|at| is_word[at]);
+    let extra = words.len().checked_sub(count).filter(|extra| *extra == 0 || only_name_has_blanks)?;
     is_state(words[state? + extra]).then(|| {
         [words[..=extra].join(" ")]
             .into_iter()
@@ -177,9 +199,10 @@ fn of_resource(words: &[&str]) -> Option<Vec<String>> {
 fn continues(above: &mut [String], cells: &[String], borders: &[usize]) -> bool {
     let width =
         |at: usize| Some(borders.get(at)? - at.checked_sub(1).map_or(0, |before| borders[before] + 1));
+    let length = |text: &str| on_screen(text).len();
     let had_room = |at: usize| {
         width(at)
-            .is_some_and(|width| above[at].len() + cells[at].split(' ').next().map_or(0, str::len) < width)
+            .is_some_and(|width| length(&above[at]) + cells[at].split(' ').next().map_or(0, length) < width)
     };
     let filled: Vec<usize> = (0..cells.len()).filter(|at| !cells[*at].is_empty()).collect();
     // A line of prose has only a first cell too, and must not become part of a name.
@@ -189,7 +212,7 @@ fn continues(above: &mut [String], cells: &[String], borders: &[usize]) -> bool 
         return false;
     }
     for at in filled {
-        if width(at) != Some(above[at].len()) || above[at].contains(' ') {
+        if width(at) != Some(length(&above[at])) || above[at].contains(' ') {
             above[at].push(' ');
         }
         above[at].push_str(&cells[at]);
