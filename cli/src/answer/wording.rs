@@ -35,9 +35,17 @@ pub(super) fn store(store: StoreName) -> &'static str {
 
 /// A text with states such as `Online@N1`.
 pub(crate) fn states(text: &str) -> String {
-    ["Online", "Offline", "Failed", "Pending"]
-        .iter()
-        .fold(text.to_owned(), |text, state| text.replace(&format!("{state}@"), &format!("{state} on ")))
+    let mut said = String::with_capacity(text.len() + " on ".len());
+    for part in text.split_inclusive('@') {
+        let is_state = |before: &&str| {
+            ["Online", "Offline", "Failed", "Pending"].iter().any(|state| before.ends_with(state))
+        };
+        match part.strip_suffix('@').filter(is_state) {
+            Some(before) => said.extend([before, " on "]),
+            None => said.push_str(part),
+        }
+    }
+    said
 }
 
 /// Why a client is refused, from its verdict.

@@ -44,7 +44,7 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
         )?;
     }
     for group in estate.groups.ids() {
-        let name = printable(&estate.groups[group].name).into_owned();
+        let name = printable(&estate.groups[group].name);
         let state = states(&printable(&state_text(estate, world, Subject::Group(group))));
         writeln!(out, "  role    {name} {state}{}", printable(&not_online(estate, world, group)))?;
     }

@@ -49,10 +49,11 @@ fn line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
     let rules = in_brackets(record.rules());
-    let first = telling::describe(estate, record).object;
-    let others = facts[1..].iter().map(|fact| telling::describe(estate, fact).object);
-    let objects = std::iter::once(first.clone()).chain(others).collect::<Vec<_>>().join(", ");
-    let sentence = telling::sentence(estate, record).replacen(&first, &objects, 1);
+    let mut sentence = telling::sentence(estate, record);
+    if facts.len() > 1 {
+        let objects: Vec<_> = facts.iter().map(|fact| telling::describe(estate, fact).object).collect();
+        sentence = sentence.replacen(&*objects[0], &objects.join(", "), 1);
+    }
     let (node, sentence) = (printable(node), printable(&sentence));
     writeln!(out, "  {:>8}  {node:4} {sentence}{rules}{}", record.at.spoken(), events(estate, record))
 }

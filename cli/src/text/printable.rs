@@ -37,6 +37,9 @@ pub(crate) fn begins_command(text: &str, at: usize) -> bool {
 }
 
 fn shown(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
+    if text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b':')) {
+        return Cow::Borrowed(text);
+    }
     let (mut shown, mut done) = (String::new(), 0);
     for (at, c) in text.char_indices().filter(|(at, c)| hidden(*c) || begins_command(text, *at)) {
         shown.push_str(&text[done..at]);

@@ -89,20 +89,27 @@ pub(crate) fn conclude(cx: &mut StepContext<'_>) {
 }
 
 /// Higher layers act on the news from lower ones.
+#[inline]
 fn hear(cx: &mut StepContext<'_>) {
     while let Some(news) = cx.next_news() {
-        match news {
-            News::GroupDown(group) => moves::on_group_down(cx, group),
-            // The same failure may have stopped the cluster, which forgets it.
-            News::RestartsUsedUp(resource)
-                if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
-            News::RestartsUsedUp(resource) => failover::fail_over(cx, resource),
-            News::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
-            News::PeersFellSilent => heartbeats::await_the_silent(cx),
-            News::WitnessFailed => votes::on_witness_failed(cx),
-            News::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
-            News::NodeEmpty(node) => nodes::leave(cx, node),
-        }
+        deliver(cx, news);
+    }
+}
+
+/// Apart from [`hear`], because most steps have no news.
+#[inline(never)]
+fn deliver(cx: &mut StepContext<'_>, news: News) {
+    match news {
+        News::GroupDown(group) => moves::on_group_down(cx, group),
+        // The same failure may have stopped the cluster, which forgets it.
+        News::RestartsUsedUp(resource)
+            if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
+        News::RestartsUsedUp(resource) => failover::fail_over(cx, resource),
+        News::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
+        News::PeersFellSilent => heartbeats::await_the_silent(cx),
+        News::WitnessFailed => votes::on_witness_failed(cx),
+        News::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
+        News::NodeEmpty(node) => nodes::leave(cx, node),
     }
 }
 

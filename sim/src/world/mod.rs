@@ -487,16 +487,18 @@ impl World {
         let node = &self.nodes[group.owner];
         let member = matches!(node.cluster, ClusterService::Member | ClusterService::Stopping(_));
         let unmonitored = group.unmonitored && node.machine == Machine::On && !group.stopped_unseen;
+        let is_address = matches!(estate.resources[resource].kind, ResourceKind::IpAddress { .. });
         self.resources[resource].state == ResourceState::Online
             && !self.resources[resource].broken
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)
-            && !self.lacks_interface(estate, resource)
+            && !(is_address && self.lacks_interface(estate, resource))
             && self.resources[resource].maintenance < MaintenanceMode::OfflineInside
             && (member && !node.cut_off || unmonitored)
     }
 
     /// Whether the process behind a resource runs without answering (`wsfc:W-GS-03`, `W-SQL-01`).
+    #[inline]
     pub fn is_hung(&self, estate: &Estate, resource: ResourceId) -> bool {
         match estate.service_of(resource, self.owner_of(estate, resource)) {
             Some(service) => self.services[service].is_some_and(|running| running.hung),

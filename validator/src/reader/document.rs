@@ -37,9 +37,14 @@ impl Reader<'_> {
                 Tree { place: *place, node: Node::Array(keys.iter().filter(is_open).cloned().collect()) };
             tree.put(Located::new("unknown".to_owned(), open.place), open);
         }
+        let mut descend = |inner: &mut Tree| {
+            if matches!(inner.node, Node::Table(_) | Node::Array(_)) {
+                self.note_what_is_stated(inner);
+            }
+        };
         match &mut tree.node {
-            Node::Table(entries) => entries.iter_mut().for_each(|(_, value)| self.note_what_is_stated(value)),
-            Node::Array(items) => items.iter_mut().for_each(|item| self.note_what_is_stated(item)),
+            Node::Table(entries) => entries.iter_mut().for_each(|(_, value)| descend(value)),
+            Node::Array(items) => items.iter_mut().for_each(descend),
             _ => {}
         }
     }

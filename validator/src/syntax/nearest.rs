@@ -16,7 +16,7 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     let mut rows = Rows::default();
     let (mut best, mut part_of) = (None, None);
     for candidate in candidates.filter(|candidate| candidate.len() <= 4 * LONGEST) {
-        if !candidate.is_ascii() || candidate.len().abs_diff(letters.len()) <= limit {
+        if !candidate.is_ascii() || may_be_near(&letters, candidate, limit) {
             let distance = rows.distance(&letters, &candidate.to_lowercase());
             if distance <= limit && best.is_none_or(|(least, _)| distance < least) {
                 best = Some((distance, candidate));
@@ -27,6 +27,14 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
         }
     }
     best.map(|(_, candidate)| candidate).or(part_of)
+}
+
+/// Each letter that an ASCII candidate lacks costs an edit, and so does each by which their lengths differ.
+fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
+    let present = || candidate.bytes().fold(0_u128, |present, byte| present | 1 << byte.to_ascii_lowercase());
+    let lacking =
+        |present: u128| letters.iter().filter(|c| !c.is_ascii() || present >> **c as u8 & 1 == 0).count();
+    candidate.len().abs_diff(letters.len()) <= limit && lacking(present()) <= limit
 }
 
 /// Whether a candidate contains a word in lower case, ignoring case.

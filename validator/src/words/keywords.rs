@@ -22,7 +22,10 @@ pub type Synonyms = &'static [&'static [&'static str]];
 
 /// The plain word for what is written.
 pub fn plain(written: &str, synonyms: Synonyms) -> Option<&'static str> {
-    synonyms.iter().find(|row| one_of(written, row).is_some()).map(|row| row[0])
+    let mut plain_words = synonyms.iter().map(|row| row[0]);
+    // Nearly everything is written plainly.
+    let as_written = plain_words.find(|word| *word == written);
+    as_written.or_else(|| synonyms.iter().find(|row| one_of(written, row).is_some()).map(|row| row[0]))
 }
 
 /// A yes or a no.

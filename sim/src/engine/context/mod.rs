@@ -83,7 +83,11 @@ impl<'a> StepContext<'a> {
     }
 
     /// Groups that settled are recorded.
+    #[inline]
     pub(crate) fn note_settled(&mut self) {
+        if self.step.touched.is_empty() {
+            return;
+        }
         let mut touched = std::mem::take(&mut self.step.touched);
         for (group, from) in touched.drain(..) {
             self.note(group, from);
