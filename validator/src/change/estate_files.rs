@@ -20,6 +20,8 @@ pub const ESTATE_FILE: &str = "estate.toml";
 struct Writer {
     toml: String,
     files: MemoryFiles,
+    /// The name of each kept file, and its path on the cluster.
+    paths: Vec<(String, String)>,
     /// Where each part lies that may refer to something that is gone, or not there yet.
     optional: Vec<std::ops::Range<usize>>,
     left_out: BTreeSet<usize>,
@@ -42,7 +44,7 @@ impl Description {
             let mut writer = Writer { left_out, ..Writer::default() };
             writer.estate(self);
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
-            let report = check(&writer.files, ESTATE_FILE);
+            let mut report = check(&writer.files, ESTATE_FILE);
             let errors = report
                 .findings
                 .iter()
@@ -56,6 +58,13 @@ impl Description {
                 })
                 .collect();
             if dangling.is_empty() {
+                // Nobody has seen the names of these files.
+                for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/"))
+                {
+                    for (name, path) in &writer.paths {
+                        finding.message = finding.message.replace(name, path);
+                    }
+                }
                 return (writer.files, report);
             }
             left_out = writer.left_out;
@@ -184,6 +193,9 @@ impl Writer {
             }
             Json::Object(_) => {
                 let from = value["Text"].as_str().map(|text| self.keep_text(text, value["Utf16"] == true));
+                self.paths.extend(
+                    from.as_ref().map(|name| (text(name).to_owned(), text(&value["path"]).to_owned())),
+                );
                 let all = keys(value).chain(from.as_ref().map(|name| ("from", name)));
                 format!(
                     "{{ {} }}",

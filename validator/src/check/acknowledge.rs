@@ -102,7 +102,8 @@ pub(crate) fn unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
             ),
             Some(_)
                 if reader_findings.iter().any(|finding| {
-                    finding.code == code.value.trim() && finding.severity == Severity::Error
+                    finding.code.eq_ignore_ascii_case(code.value.trim())
+                        && finding.severity == Severity::Error
                 }) =>
             {
                 (

@@ -102,7 +102,10 @@ impl Ledger {
         self.settle();
         let more = self.counts.into_values().filter(|count| count.more > 0).filter_map(|count| {
             let first = count.first?;
-            let message = format!("{} more findings of this rule in this file are not listed", count.more);
+            let message = match count.more {
+                1 => "1 more finding of this rule in this file is not listed".to_owned(),
+                more => format!("{more} more findings of this rule in this file are not listed"),
+            };
             Some(Finding { message, help: None, related: Vec::new(), ..first })
         });
         self.kept.extend(more);

@@ -115,11 +115,12 @@ impl RatesLowering<'_, '_> {
                 let message = format!("`{}` needs no repair, because it ends immediately", verb.info().name);
                 self.reader.report("SYN002", &name, place, message).help("remove `mttr`");
             }
-            (false, None) => self.incomplete(&name, written.place),
+            (false, None) if document.mttf.0.is_some() => self.incomplete(&name, written.place),
             _ => {}
         }
         if document.mttf.0.is_none() {
-            self.incomplete(&name, written.place);
+            let message = format!("the failure `{name}` has no `mttf`");
+            self.reader.report("SYN005", &name, written.place, message).help("set its mean time to failure");
         }
         let mttr = mttr.filter(|_| !mends.is_empty());
         (mends.is_empty() || mttr.is_some()).then_some(Failure {
@@ -135,6 +136,12 @@ impl RatesLowering<'_, '_> {
     /// The same verb on each target, read as lines of a script are.
     fn strikes(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
+        if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
+            let message = "a failure takes `target` or `targets`, not both".to_owned();
+            self.reader
+                .report("SYN002", target.value, target.place, message)
+                .help("put every name into `targets`");
+        }
         let named = document.targets.iter().map(|target| Field::of(target.clone()));
         let targets: Vec<Field<String>> = match document.targets.is_empty() {
             true => vec![document.target.clone()],

@@ -9,9 +9,9 @@ use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::storage::FilePath;
 
 use super::{LARGEST_TABLE, Lowering, in_id_order, intern};
-use crate::survey::Survey;
 use crate::survey::registry::{RegistryValue, RegistryValues};
 use crate::survey::script::{Script, Step};
+use crate::survey::{Survey, keys};
 
 /// The registry of an estate.
 #[derive(Default)]
@@ -112,8 +112,7 @@ impl Lowering<'_, '_> {
     fn note_entries(&self, registry: &mut Registry, script: &Script, checkpointed: &[(usize, String, bool)]) {
         let copies =
             self.survey.checkpoints.iter().filter_map(|checkpoint| checkpoint.copy.as_ref()).flatten();
-        let roots: HashSet<String> =
-            checkpointed.iter().map(|(_, key, _)| key.to_ascii_lowercase()).collect();
+        let roots: HashSet<String> = checkpointed.iter().map(|(_, key, _)| keys::root_of(key)).collect();
         let covered = |value: &&RegistryValue| is_below_any(&value.key, &roots);
         for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
             registry.entry(&value.key, &value.name);
@@ -174,7 +173,7 @@ fn is_below_any(key: &str, roots: &HashSet<String>) -> bool {
 
 /// The entries at or below a key, given all of them by key in lower case.
 fn covered_by(key: &str, by_key: &[(String, EntryId)]) -> Vec<EntryId> {
-    let key = key.to_ascii_lowercase();
+    let key = keys::root_of(key);
     let from = by_key.partition_point(|(other, _)| *other < key);
     let begins_so = by_key[from..].iter().take_while(|(other, _)| other.starts_with(&key));
     let mut covers: Vec<EntryId> =

@@ -249,7 +249,11 @@ impl Lowering<'_, '_> {
                 Located::Shared(self.storage.folder(self.volume(at), path, exists, clients))
             }
             PathKind::Unc | PathKind::ClusterStorage => {
-                Located::Shared(self.storage.folder(Volume::Share, path, false, clients))
+                let exists = self
+                    .survey
+                    .share_of(path)
+                    .is_some_and(|share| share.folder.is_empty() && share.file.is_empty());
+                Located::Shared(self.storage.folder(Volume::Share, path, exists, clients))
             }
             PathKind::Local => {
                 let path = expand(path);

@@ -3,8 +3,8 @@
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::paths::canonical;
-use crate::survey::script::{Line, Script, Step};
-use crate::survey::{Survey, same_name};
+use crate::survey::script::{Line, Script, Step, Whereabouts};
+use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS025",
@@ -21,11 +21,11 @@ pub(super) static RULE: Rule = Rule {
 fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
+        let mut at = Whereabouts::of(survey, ssis);
         for (position, line) in script.lines.iter().enumerate() {
-            let Some(what) = changes(survey, ssis, &line.step) else { continue };
-            if was_online(survey, ssis, &script.lines[..position])
-                && !restarted(survey, ssis, &script.lines[position + 1..])
-            {
+            at.follow(survey, &line.step);
+            let Some(what) = changes(survey, ssis, at.owner, &line.step) else { continue };
+            if at.is_online && !restarted(survey, ssis, &script.lines[position + 1..]) {
                 let message = format!(
                     "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
                 );
@@ -38,42 +38,18 @@ fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
 }
 
 /// The configuration file or registry entry that a step changes for this resource.
-fn changes(survey: &Survey, ssis: usize, step: &Step) -> Option<String> {
+fn changes(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
     match step {
         Step::FileEdit { path, .. } => {
             let edited = canonical(path);
             let used = survey.configured_paths(ssis).iter().any(|(_, path)| canonical(path) == edited);
             used.then(|| path.clone())
         }
-        Step::RegistryEdit { node, key, .. } => {
-            let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
-            if owner.is_some_and(|owner| owner != *node) {
-                return None;
-            }
-            let version = survey.intended_version(ssis)?;
-            let entries = Survey::configuration_entries(version);
-            entries.iter().any(|(entry, _)| entry.eq_ignore_ascii_case(key)).then(|| key.clone())
+        Step::RegistryEdit { node, key, value_name, .. } if owner.is_none_or(|owner| owner == *node) => {
+            keys::is_entry(survey.intended_version(ssis)?, key, value_name).then(|| key.clone())
         }
         _ => None,
     }
-}
-
-fn was_online(survey: &Survey, ssis: usize, before: &[Line]) -> bool {
-    let stated = survey.document.resource[ssis].value.state.text();
-    let mut online = !stated.is_some_and(|state| same_name(state, "Offline"));
-    let group = survey.resources[ssis].group;
-    for line in before {
-        match line.step {
-            Step::OnlineResource(resource) if resource == ssis => online = true,
-            Step::OfflineResource(resource) if resource == ssis || survey.requires(ssis, resource) => {
-                online = false;
-            }
-            Step::OnlineGroup(of) if Some(of) == group => online = true,
-            Step::OfflineGroup(of) if Some(of) == group => online = false,
-            _ => {}
-        }
-    }
-    online
 }
 
 /// An operator's restart, offline or move; a fault does not count, it is what the warning is about.

@@ -86,6 +86,9 @@ fn is_fault(step: &Step) -> bool {
             | Step::NodeStart { .. }
             | Step::NodeReboot(_)
             | Step::NetworkCut(_)
+            | Step::OneWayCut(_)
+            | Step::Interruption { .. }
+            | Step::ClusterServiceKill(_)
             | Step::WitnessLoss
             | Step::ServiceKill(_)
             | Step::Fault { .. }

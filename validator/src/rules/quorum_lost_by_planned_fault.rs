@@ -7,11 +7,9 @@ use callboard_sim::quorum::{VoteResult, WitnessStanding};
 use callboard_sim::record::RecordKind;
 use callboard_sim::world::{Partition, Votes};
 
-use crate::document::estate::ShareDocument;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rehearsed, Rule, VotesAtStart};
-use crate::source::{Located, Place};
-use crate::survey::paths::canonical;
+use crate::source::Place;
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -195,8 +193,5 @@ struct FaultDomain {
 fn witness_site(survey: &Survey) -> Option<&str> {
     let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
     let path = survey.document.resource[witness].value.share_path.text()?;
-    let holds = |share: &&Located<ShareDocument>| {
-        share.value.path.text().is_some_and(|of| canonical(path).starts_with(&canonical(of)))
-    };
-    survey.document.share.iter().find(holds)?.value.site.text()
+    survey.share_of(path)?.site.text()
 }

@@ -41,18 +41,27 @@ type Settings<'a> = BTreeMap<(String, String), BTreeMap<usize, &'a RegistryValue
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let settings = settings(survey);
+    let has_provider: Vec<Option<bool>> = survey
+        .nodes
+        .iter()
+        .map(|node| node.registry.has_key(PROVIDER).filter(|_| node.registry_known))
+        .collect();
+    if settings.is_empty() && !has_provider.contains(&Some(true)) {
+        return;
+    }
     for (resource, facts) in survey.resources.iter().enumerate() {
         let Some(role) = facts.group else { continue };
         let hosts = survey.hosts_of(role);
         let is_replicated = |key: &str| {
             survey.checkpoints.iter().any(|checkpoint| {
                 checkpoint.resource.is_some_and(|of| survey.shares_group(of, resource))
-                    && is_at_or_below(key, &keys::undoubled(&checkpoint.key.value))
+                    && is_at_or_below(key, &keys::root_of(&checkpoint.key.value))
             })
         };
         for read_by in readers(survey, resource) {
-            let of_key =
-                (read_by == ReadBy::EveryInstance).then(|| missing_provider(survey, hosts)).flatten();
+            let of_key = (read_by == ReadBy::EveryInstance)
+                .then(|| missing_provider(survey, hosts, &has_provider))
+                .flatten();
             let of_values = settings
                 .get(&read_by)
                 .into_iter()
@@ -83,13 +92,13 @@ struct Difference<'a> {
     text: String,
 }
 
-fn missing_provider(survey: &Survey, hosts: &[usize]) -> Option<Difference<'static>> {
-    let first = |has| {
-        hosts
-            .iter()
-            .map(|node| &survey.nodes[*node])
-            .find(|node| node.registry_known && node.registry.has_key(PROVIDER) == Some(has))
-    };
+fn missing_provider(
+    survey: &Survey,
+    hosts: &[usize],
+    has_provider: &[Option<bool>],
+) -> Option<Difference<'static>> {
+    let first =
+        |has| hosts.iter().find(|node| has_provider[**node] == Some(has)).map(|node| &survey.nodes[*node]);
     let (with, without) = (&first(true)?.name, &first(false)?.name);
     let text = format!(
         "the registry key of the encryption provider is on `{}` but not on `{}`",

@@ -20,16 +20,18 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
+/// Where the estate names no release.
 const RESTART_PERIOD: u64 = 900_000;
 const RETRY_PERIOD: u64 = 3_600_000;
 /// RetryPeriodOnFailure of a resource that is not tried again.
 const NEVER: u64 = u32::MAX as u64;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    let restart_period = survey.windows.map_or(RESTART_PERIOD, |windows| windows.restart_period().0);
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let (retry, restart) = (&document.value.retry_period_on_failure, &document.value.restart_period);
         let Some(place) = retry.place().or(restart.place()) else { continue };
-        let (retry, restart) = (milliseconds(retry, RETRY_PERIOD), milliseconds(restart, RESTART_PERIOD));
+        let (retry, restart) = (milliseconds(retry, RETRY_PERIOD), milliseconds(restart, restart_period));
         if retry > 0 && (retry >= restart || retry == NEVER) {
             continue;
         }

@@ -7,7 +7,7 @@ use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::{Located, Place};
 use crate::survey::files::FileLocation;
 use crate::survey::paths::{canonical, unc_host};
-use crate::survey::server_names::Host;
+use crate::survey::server_names::{Host, split_server_name};
 use crate::survey::{ResourceFacts, ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -124,7 +124,7 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
         let fact = format!("has the SharePath `{}`, which is not a network path", path.value);
         return report(survey, witness, path.place, &fact, r"write `\\server\share`", findings);
     };
-    let host = host.split('.').next().unwrap_or_default();
+    let host = &split_server_name(&host).0;
     let of_node = match survey.host(host) {
         Host::Node(node) => Some(survey.nodes[node].name.value.as_str()),
         Host::Here => Some("localhost"),
@@ -157,13 +157,7 @@ fn check_site(survey: &Survey, witness: usize, path: &str, place: Place, finding
         .iter()
         .filter_map(|node| Some(node.value.site.text()?.trim().to_lowercase()))
         .collect();
-    let share = survey
-        .document
-        .share
-        .iter()
-        .map(|share| &share.value)
-        .find(|share| share.path.text().is_some_and(|of| canonical(path).starts_with(&canonical(of))));
-    let Some(site) = share.and_then(|share| share.site.text()) else { return };
+    let Some(site) = survey.share_of(path).and_then(|share| share.site.text()) else { return };
     if sites.len() == 2 && sites.contains(&site.trim().to_lowercase()) {
         let fact = format!("is in site `{site}`, so it fails together with the nodes there");
         report(survey, witness, place, &fact, "move the witness to a third site", findings);

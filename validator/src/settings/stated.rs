@@ -107,11 +107,16 @@ fn is_spread(table: &Tree) -> bool {
 /// Only where SSIS looks for its files: other values may be secrets.
 fn of_registry(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, Value)> {
     let values = reader.registry_values(name, Some(place)).unwrap_or_default();
-    let of_ssis = values.iter().filter(|value| value.name.is_empty() && keys::is_attempt(&value.key));
+    // The entry has two forms. That of a key comes last, because it wins, as it does for the service.
+    let named = values.iter().filter(|value| value.name.eq_ignore_ascii_case("ServiceConfigFile"));
+    let of_ssis = named.chain(values.iter().filter(|value| value.name.is_empty()));
     of_ssis
+        .filter(|value| keys::is_attempt(&value.key))
         .map(|value| {
-            let key =
-                folded(&value.key).replace(r"software\microsoft\", "").replace(r"microsoft sql server\", "");
+            let path = format!(r"{}\{}", value.key, value.name);
+            let key = folded(path.trim_end_matches('\\'))
+                .replace(r"software\microsoft\", "")
+                .replace(r"microsoft sql server\", "");
             (
                 format!("registry key {key}"),
                 Value { written: value.data.clone(), meaning: paths::canonical(&value.data) },

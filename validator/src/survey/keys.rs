@@ -28,6 +28,14 @@ pub(crate) fn covers(key: &str, expected: &str) -> bool {
     matches!(judge(key, expected), Judgement::Right | Judgement::Doubled)
 }
 
+/// Whether a value is one that locates the configuration file of a release.
+pub(crate) fn is_entry(version: SqlVersion, key: &str, value_name: &str) -> bool {
+    let entries = super::Survey::configuration_entries(version);
+    entries
+        .iter()
+        .any(|(entry, name)| entry.eq_ignore_ascii_case(key) && name.eq_ignore_ascii_case(value_name))
+}
+
 /// Whether a key is meant to locate the configuration file.
 pub(crate) fn is_attempt(key: &str) -> bool {
     key.to_lowercase()
@@ -77,6 +85,11 @@ pub(crate) fn judge(key: &str, expected: &str) -> Judgement {
         return Judgement::LocatesNothing;
     }
     Judgement::Unrelated
+}
+
+/// The key of a checkpoint as it is read, in lower case.
+pub(crate) fn root_of(key: &str) -> String {
+    undoubled(key.trim().trim_end_matches('\\')).to_ascii_lowercase()
 }
 
 /// The key with single backslashes.

@@ -1,9 +1,12 @@
 //! The package folders that the configuration of SSIS names, and what lies on the disks that carry them.
 
+use callboard_sim::model::registry::is_at_or_below;
+
 use super::files::{FileFacts, FileLocation, FolderFacts};
 use super::paths::{PathKind, canonical, file_name, unc_host};
 use super::{ResourceType, Survey};
 use crate::artefact::service_configuration::FolderKind;
+use crate::document::estate::ShareDocument;
 use crate::source::Place;
 
 /// A `StorePath` on a disk of the SSIS resource's group.
@@ -49,11 +52,18 @@ impl Survey {
     /// The listed folder that is a path, or holds it: the longest.
     fn folder_around(&self, disk: usize, path: &str) -> Option<&FolderFacts> {
         let path = canonical(path);
-        let is_or_holds = |folder: &&FolderFacts| {
-            let folder = canonical(&folder.path.value);
-            path.strip_prefix(&folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
-        };
+        let is_or_holds = |folder: &&FolderFacts| is_at_or_below(&path, &canonical(&folder.path.value));
         self.folders_on(disk).filter(is_or_holds).max_by_key(|folder| folder.path.value.len())
+    }
+
+    /// The listed share that holds a path.
+    pub(crate) fn share_of(&self, path: &str) -> Option<&ShareDocument> {
+        let holds = |share: &str| is_at_or_below(&canonical(path), &canonical(share));
+        self.document
+            .share
+            .iter()
+            .map(|share| &share.value)
+            .find(|share| share.path.text().is_some_and(holds))
     }
 
     /// The folders that the estate lists on a disk.

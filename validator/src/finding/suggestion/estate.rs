@@ -101,6 +101,12 @@ fn nth(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
 
 const DEPENDS_ON: &str = "depends-on";
 
+/// Whether `or` follows the first name. Names may have parentheses of their own.
+fn is_bare_or_list(expression: &str) -> bool {
+    let after_first = expression.strip_prefix('[').and_then(|rest| rest.split_once(']'));
+    after_first.is_some_and(|(_, rest)| rest.trim_start().to_lowercase().starts_with("or"))
+}
+
 fn depend(table: &mut dyn TableLike, on: &str) {
     match table.get_mut(DEPENDS_ON).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
@@ -116,7 +122,7 @@ fn depend(table: &mut dyn TableLike, on: &str) {
                     format!("[{}] and [{on}]", lists::items(names).join("] and ["))
                 }
                 // A bare OR list needs parentheses as soon as something follows it.
-                only if !only.contains('(') && only.to_lowercase().contains("] or [") => {
+                only if is_bare_or_list(only) => {
                     format!("({only}) and [{on}]")
                 }
                 more => format!("{more} and [{on}]"),

@@ -2,13 +2,15 @@
 
 use super::asked::{RequestedAction, plainly};
 use crate::survey::Survey;
+use crate::syntax::nearest::nearest;
 use crate::words::keywords::{one_of, same_word};
 
 /// Words that mean another verb: for a node, and for anything else.
-const VERBS: [(&[&str], &[&str], Option<&str>); 6] = [
-    (&["reboot", "restart"], &["node-reboot"], None),
+const VERBS: [(&[&str], &[&str], Option<&str>); 7] = [
+    (&["reboot"], &["node-reboot"], Some("node-reboot")),
+    (&["restart"], &["node-reboot"], None),
     (&["lose", "crash", "fail"], &["node-power-off"], Some("fail")),
-    (&["shutdown"], &["node-stop", "how=shutdown"], None),
+    (&["shutdown"], &["node-stop", "how=shutdown"], Some("node-stop")),
     (&["stop"], &["node-stop"], Some("offline")),
     (&["start"], &["node-start"], Some("online")),
     (&["failover"], &["drain"], Some("move")),
@@ -33,8 +35,11 @@ fn expand_one(asked: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> 
     if same_word(verb, "patch") {
         return patch(rest, plain.at.clone(), survey);
     }
-    let is_node =
-        rest.first().is_some_and(|name| survey.node(name).is_some() && survey.resource(name).is_none());
+    let is_node = rest.first().is_some_and(|name| {
+        let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
+        let is_mistyped = || survey.group(name).is_none() && nearest(name, nodes).is_some();
+        survey.resource(name).is_none() && (survey.node(name).is_some() || is_mistyped())
+    });
     let meant = VERBS
         .iter()
         .find(|(words, ..)| one_of(verb, words).is_some())

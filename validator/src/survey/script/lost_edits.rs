@@ -2,10 +2,10 @@
 
 use callboard_sim::model::version::SqlVersion;
 
-use super::{Line, Script, Step};
+use super::{Line, Script, Step, Whereabouts};
 use crate::source::Place;
 use crate::survey::paths::canonical;
-use crate::survey::{Survey, keys, same_name};
+use crate::survey::{Survey, keys};
 
 /// Where the script edits the entry of an SSIS resource without effect: below a registered key while the resource is
 /// offline, so that coming online writes the checkpoint over it (`wsfc:W-CHK-03`).
@@ -20,8 +20,7 @@ struct Order<'a> {
     survey: Survey,
     ssis: usize,
     version: SqlVersion,
-    online: bool,
-    owner: Option<usize>,
+    at: Whereabouts,
     /// The saved value of the entry, while a checkpoint covers it.
     copy: Option<Option<String>>,
     /// Edits not saved so far.
@@ -31,18 +30,13 @@ struct Order<'a> {
 
 impl<'a> Order<'a> {
     fn new(survey: &'a Survey, ssis: usize, version: SqlVersion) -> Self {
-        let starts_offline = survey.document.resource[ssis]
-            .value
-            .state
-            .text()
-            .is_some_and(|state| same_name(state, "Offline"));
-        let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner).or(Some(0));
+        let mut at = Whereabouts::of(survey, ssis);
+        at.owner = at.owner.or(Some(0));
         let mut order = Order {
             survey: survey.clone(),
             ssis,
             version,
-            online: !starts_offline,
-            owner,
+            at,
             copy: None,
             unsaved: Vec::new(),
             original: survey,
@@ -60,7 +54,7 @@ impl<'a> Order<'a> {
     }
 
     fn owners_value(&self) -> Option<String> {
-        let owner = self.owner?;
+        let owner = self.at.owner?;
         self.survey
             .configuration_values(self.ssis, self.version)
             .into_iter()
@@ -71,7 +65,9 @@ impl<'a> Order<'a> {
     /// Simulates a line; the place of an edit that it turns out to lose.
     fn play(&mut self, line: &Line) -> Option<Place> {
         self.survey.apply(&line.step);
-        let group = self.original.resources[self.ssis].group;
+        if self.at.follow(self.original, &line.step) {
+            return self.comes_online();
+        }
         match &line.step {
             Step::CheckpointAdd { resource, .. }
                 if *resource == self.ssis && self.is_registered() && self.copy.is_none() =>
@@ -81,36 +77,22 @@ impl<'a> Order<'a> {
             Step::CheckpointRemove { resource, .. } if *resource == self.ssis && !self.is_registered() => {
                 self.copy = None;
             }
-            Step::RegistryEdit { node, key, data, .. } if self.is_entry(key) => {
+            Step::RegistryEdit { node, key, value_name, data, .. }
+                if keys::is_entry(self.version, key, value_name) =>
+            {
                 let data = data.as_ref().map(|data| data.value.clone());
                 match &mut self.copy {
-                    Some(copy) if self.online && Some(*node) == self.owner => *copy = data,
-                    Some(_) if Some(*node) == self.owner => self.unsaved.push((line.place, data)),
+                    Some(copy) if self.at.is_online && Some(*node) == self.at.owner => *copy = data,
+                    Some(_) if Some(*node) == self.at.owner => self.unsaved.push((line.place, data)),
                     _ => {}
                 }
             }
-            Step::OnlineResource(resource) | Step::Restart(resource) if *resource == self.ssis => {
-                return self.comes_online();
-            }
-            Step::OnlineGroup(of) if Some(*of) == group => return self.comes_online(),
-            Step::OfflineResource(resource) if self.goes_down_with(*resource) => self.online = false,
-            Step::OfflineGroup(of) if Some(*of) == group => self.online = false,
-            Step::Move { group: of, to } if Some(*of) == group => self.owner = (*to).or(self.owner),
             _ => {}
         }
         None
     }
 
-    fn goes_down_with(&self, resource: usize) -> bool {
-        resource == self.ssis || self.original.requires(self.ssis, resource)
-    }
-
-    fn is_entry(&self, key: &str) -> bool {
-        Survey::configuration_entries(self.version).iter().any(|(entry, _)| entry.eq_ignore_ascii_case(key))
-    }
-
     fn comes_online(&mut self) -> Option<Place> {
-        self.online = true;
         let copy = self.copy.as_ref()?;
         let lost = self
             .unsaved

@@ -8,6 +8,7 @@ mod lost_edits;
 pub mod network;
 mod nodes;
 pub mod setting;
+mod whereabouts;
 mod words;
 pub mod written;
 
@@ -32,6 +33,7 @@ use network::Cut;
 use words::{LineReader, Spelling};
 
 pub(crate) use lost_edits::lost_edits;
+pub(crate) use whereabouts::Whereabouts;
 
 /// The lines, in the order in which they are simulated.
 #[derive(Debug, Clone, Default)]

@@ -51,7 +51,7 @@ impl LineReader<'_, '_> {
         self.interruption(step)
     }
 
-    /// A line that heals; without a target everything.
+    /// A line that heals; without a target or a network, everything.
     pub(super) fn network_heal(&mut self) -> Option<Step> {
         self.cut().map(Step::NetworkHeal)
     }
@@ -64,7 +64,7 @@ impl LineReader<'_, '_> {
         let target = self.line.value.target.located();
         let Some(between) = self.line.value.between.located() else {
             return match target {
-                None => Some(Cut::Everything),
+                None => Some(on.map_or(Cut::Everything, Cut::Network)),
                 Some(target) => self.network_or_node(target, on),
             };
         };
@@ -73,7 +73,10 @@ impl LineReader<'_, '_> {
             None => on,
         };
         let [these, those] = between.value.as_slice() else {
-            let message = format!("`between` names {} sides", between.value.len());
+            let message = match between.value.len() {
+                1 => "`between` names only one side".to_owned(),
+                count => format!("`between` names {count} sides"),
+            };
             let help = self.spelling.two_sides();
             self.wrong(between.place, message).help(help);
             return None;

@@ -84,8 +84,10 @@ impl LineReader<'_, '_> {
     }
 
     pub(super) fn missing(&mut self, key: &str, help: &str) {
-        let verb = self.line.value.verb.text().unwrap_or("a step");
-        let message = self.spelling.needs(verb, key);
+        let (verb, message) = match self.line.value.verb.text() {
+            Some(verb) => (verb, self.spelling.needs(verb, key)),
+            None => ("a step", format!("a step needs the key `{key}`")),
+        };
         self.reader.report("SYN005", verb, self.line.place, message).help(help);
     }
 

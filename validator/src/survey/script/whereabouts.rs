@@ -1,0 +1,50 @@
+//! Whether and where a resource runs after each order of a script, found without a simulation.
+
+use super::Step;
+use crate::survey::{Survey, same_name};
+
+pub(crate) struct Whereabouts {
+    resource: usize,
+    pub(crate) is_online: bool,
+    /// Nothing where the estate or the script leaves it open.
+    pub(crate) owner: Option<usize>,
+    /// The dependency that took it offline, and that it comes back with.
+    waits_for: Option<usize>,
+}
+
+impl Whereabouts {
+    /// Before the first step.
+    pub(crate) fn of(survey: &Survey, resource: usize) -> Whereabouts {
+        let state = survey.document.resource[resource].value.state.text();
+        Whereabouts {
+            resource,
+            is_online: !state.is_some_and(|state| same_name(state, "Offline")),
+            owner: survey.resources[resource].group.and_then(|group| survey.groups[group].owner),
+            waits_for: None,
+        }
+    }
+
+    /// Follows a step. Tells whether that starts the resource.
+    pub(crate) fn follow(&mut self, survey: &Survey, step: &Step) -> bool {
+        let group = survey.resources[self.resource].group;
+        let is_online = match *step {
+            Step::OnlineResource(one) | Step::Restart(one) if one == self.resource => true,
+            Step::OnlineResource(one) if Some(one) == self.waits_for => true,
+            Step::OnlineGroup(of) if Some(of) == group => true,
+            Step::OfflineResource(one) if one == self.resource => false,
+            Step::OfflineGroup(of) if Some(of) == group => false,
+            Step::OfflineResource(one) if self.is_online && survey.requires(self.resource, one) => {
+                (self.is_online, self.waits_for) = (false, Some(one));
+                return false;
+            }
+            Step::Move { group: of, to } if Some(of) == group => {
+                let mut others = survey.hosts_of(of).iter().copied().filter(|node| Some(*node) != self.owner);
+                self.owner = to.or_else(|| others.next().filter(|_| others.next().is_none()));
+                return false;
+            }
+            _ => return false,
+        };
+        (self.is_online, self.waits_for) = (is_online, None);
+        is_online
+    }
+}
