@@ -135,6 +135,9 @@ impl Error {
         let finding = about_it("SYN007").or_else(|| about_it("SYN008")).or_else(|| about_it("SYN004"))?;
         let prefix = format!("`{name}` cannot be read: ");
         let mut why = finding.message.strip_prefix(&prefix).unwrap_or(&finding.message).to_owned();
+        if let Some(rest) = why.strip_prefix(&format!("`{name}` is ")) {
+            why = format!("it is {rest}");
+        }
         if let ("SYN004", Some(help)) = (finding.code, &finding.help) {
             why = format!("{why}; {help}");
         }

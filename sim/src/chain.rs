@@ -146,7 +146,7 @@ fn not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(), Ove
 /// that of a script in which these lines have always stood.
 fn schedule(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
     let after = |line: &u16| Millis(chain.scenario.script[usize::from(*line)].at.0);
-    let others = world.queue.find(|event| !matches!(event, Event::ScriptStepDue(_)));
+    let others = world.queue.find(|_| true);
     let is_free = |start: &SimTime| {
         let moments = turn.lines.iter().map(|line| *start + after(line));
         moments.into_iter().all(|moment| others.iter().all(|(due, _)| *due != moment))

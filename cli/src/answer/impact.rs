@@ -101,7 +101,7 @@ impl Simulated<'_> {
         if !unknown::lacks_votes(self.estate()) {
             draft.effects.extend(membership::coin_toss(self, &mut draft.answer, &mut draft.harm));
         } else if self.run.last.working_members().is_empty() {
-            draft.harm.is_open = true;
+            (draft.harm.is_open, draft.harm.unknown) = (true, true);
             draft.effects.push("it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states".to_owned());
         }
         draft.add_lost_roles();

@@ -65,26 +65,36 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
 
 pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
     let mut answer = estimate(&rare.of, &rare.unavailability, rare.complete, &rare.path);
-    answer.sentences.push(format!(
-        "With {} % confidence it is between {} and {}.",
-        rare.unavailability.confidence * 100.0,
-        a_year(rare.unavailability.low),
-        a_year(rare.unavailability.high)
-    ));
+    answer.sentences.push(match rare.hits {
+        0 => format!(
+            "There was no outage in {} cycles, so there is no upper bound. Raise --runs.",
+            rare.cycles
+        ),
+        _ => format!(
+            "With {} % confidence it is between {} and {}.",
+            rare.unavailability.confidence * 100.0,
+            a_year(rare.unavailability.low),
+            a_year(rare.unavailability.high)
+        ),
+    });
     if rare.given_up > 0 {
         answer
             .sentences
             .insert(0, format!("Do not use these figures: {} cycles did not finish.", rare.given_up));
+        answer.to_do.push(
+            "Sample without --rare, which needs failures with an `mttr` and times in which all is repaired."
+                .to_owned(),
+        );
     }
     answer
 }
 
-pub(crate) fn of_run(run: &LifeV1) -> AnswerV1 {
+pub(crate) fn of_run(run: &LifeV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
     let mut answer = AnswerV1::new(format!(
         "{mark}Simulated run {} has {} of downtime in {}, over {}.",
         run.run,
-        duration(Millis(run.down_ms)),
+        duration(Millis(run.down_ms / u64::from(parts))),
         plural(run.outages.len(), "outage"),
         duration(Millis(run.length_ms))
     ));

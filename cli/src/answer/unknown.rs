@@ -95,8 +95,12 @@ pub(super) fn add_needed(of: &Simulated<'_>, roles: &[RoleImpact], answer: &mut 
     let owners: BTreeMap<_, Vec<_>> =
         roles.iter().map(|hit| (hit.role, of.new_owners(hit.role).collect())).collect();
     let targets = || of.steps.iter().map(|(_, action)| action.target().0);
-    let is_about_members =
-        targets().any(|target| matches!(target, Object::Cluster | Object::Node(_) | Object::Network(_)));
+    let is_about_members = harm.is_open
+        || targets().any(|target| match target {
+            Object::Cluster | Object::Node(_) | Object::Network(_) => true,
+            Object::Resource(one) => estate.cluster.witness.is_some_and(|witness| witness.resource == one),
+            _ => false,
+        });
     let weigh = |fact: &UnknownFact| {
         let decides = match (fact.role(estate), fact.of) {
             (Some(_), _) if fact.key == "owner-node" && is_about_members => true,

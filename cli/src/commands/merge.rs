@@ -17,7 +17,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::output::sample::SampleV1;
-use crate::output::shard::{ShardV1, StudyV1};
+use crate::output::shard::{SCHEMA, ShardV1, StudyV1};
 use crate::render;
 
 /// Combine the parts of a sample that ran on several computers
@@ -77,6 +77,12 @@ fn read(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
                 return Err(wrong(format!("entry {number} is not what `sample --shard` writes: {why}")));
             }
         };
+        if shard.schema != SCHEMA {
+            return Err(wrong(format!(
+                "entry {number} is `{}`, and this version reads `{SCHEMA}`",
+                shard.schema
+            )));
+        }
         let tally = shard
             .tally()
             .ok_or_else(|| wrong(format!("entry {number}: its figures contradict each other")))?;

@@ -137,6 +137,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
 
     if args.rare {
+        if args.runs < 2 {
+            return Err(Error::Usage { what: "--runs", help: "`--rare` needs 2 or more".to_owned() });
+        }
         let drawn = simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
         let rare = RareV1::of(&described, options.confidence, &drawn.sum, drawn.complete)
             .ok_or_else(|| no_runs(path, io))?;
@@ -192,7 +195,7 @@ fn show_one_run(
         None => lines::write(estate, &trace, io.out)?,
         Some(format) => args.view.write(
             format,
-            &answer::sample::of_run(&result(&[])),
+            &answer::sample::of_run(&result(&[]), described.parts),
             || result(&trace),
             (&["timeline"], &|_, out| render::sample::life(described, number, estate, (&life, &trace), out)),
             io,

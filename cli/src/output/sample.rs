@@ -90,7 +90,8 @@ impl RareV1 {
     /// What sums say. `None` of fewer than two runs.
     pub fn of(study: &StudyV1, confidence: Confidence, tally: &RareTally, complete: bool) -> Option<RareV1> {
         let (mean, error) = tally.share(study.parts)?;
-        let half = confidence.normal() * error;
+        // Cycles without an outage do not show that there is none.
+        let half = if tally.hits == 0 { 1.0 } else { confidence.student(tally.runs as f64 - 1.0) * error };
         let down = Interval { mean, low: (mean - half).max(0.0), high: (mean + half).min(1.0) };
         let up = Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low };
         Some(RareV1 {

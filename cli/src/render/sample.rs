@@ -93,7 +93,12 @@ pub fn life(
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
     writeln!(out, "run {number} of seed {}, {}\n", study.seed, duration(Millis(study.length_ms)))?;
     super::trace::render(estate, trace, out)?;
-    writeln!(out, "\ndowntime {} in {}", duration(Millis(life.down)), plural(life.outages.len(), "outage"))?;
+    writeln!(
+        out,
+        "\ndowntime {} in {}",
+        duration(Millis(life.down / u64::from(study.parts))),
+        plural(life.outages.len(), "outage")
+    )?;
     for ([package, through], work) in study.packages.iter().zip(&life.work) {
         writeln!(
             out,

@@ -47,7 +47,7 @@ pub(crate) fn section(
     writeln!(
         out,
         "\n{}: {passed} passed, {} failed{errors}",
-        plural(outcomes.len(), "scenario"),
+        plural(outcomes.len() + unreadable.len(), "scenario"),
         failed.len()
     )
 }

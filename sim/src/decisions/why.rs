@@ -52,6 +52,9 @@ impl Reasons<'_> {
         let (state, is_member) = (&self.world.nodes[node], self.world.view.contains(node));
         let runs = state.machine == Machine::On;
         self.because(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
+        let is_frozen = self.world.links.frozen.contains(node);
+        self.because(runs && is_frozen, "the machine stands still", &[]);
+        self.because(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
         self.because(state.machine == Machine::Booting, "Windows is starting", &[]);
         if let Some(until) = state.quarantined_until.filter(|until| *until > self.world.now) {
             self.because(true, format!("it is quarantined until {}", until.spoken()), &["wsfc:W-NODE-10"]);
@@ -141,12 +144,20 @@ impl Reasons<'_> {
         self.because(lost, format!("its owner node {name} is not a cluster member"), &["wsfc:W-NODE-04"]);
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
         self.because(is_member && !works, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.out_of_reach(owner);
         let paused = is_member && self.world.nodes[owner].paused;
         self.because(
             paused,
             format!("its owner node {name} is paused, so nothing can come online there"),
             &["wsfc:W-NODE-06"],
         );
+    }
+
+    /// An owner node that runs, but serves nobody.
+    fn out_of_reach(&mut self, owner: NodeId) {
+        let how = if self.world.links.frozen.contains(owner) { "stands still" } else { "has no network" };
+        let text = format!("its owner node {} {how}", self.node_name(owner));
+        self.because(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }
 
     fn resource(&mut self, resource: ResourceId) {
@@ -168,6 +179,7 @@ impl Reasons<'_> {
         let gone = !self.world.is_alive(owner);
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
         self.because(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.out_of_reach(owner);
         let broken = self.world.resources[resource].broken;
         self.because(
             broken,

@@ -16,6 +16,7 @@ use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
+use crate::model::verb::Verb;
 use crate::run::{Run, step_limit};
 use crate::world::choices::Stated;
 use crate::world::choices::{Choices, Nominal};
@@ -86,10 +87,12 @@ impl Aftermath {
         scenario.horizon = run.last.now;
         let mut tosses = Tosses::of(choices);
         let mut states = vec![aftermath.replay(scenario, &mut tosses)];
+        let any_returns = scenario.script.iter().any(|step| step.action.verb() == Verb::NodeStart)
+            || !run.last.working_members().is_empty();
         let deciding = tosses
             .otherwise
             .iter()
-            .filter(|(voters, _)| coin_toss::may_decide(*voters, aftermath.lost.len() as usize));
+            .filter(|(voters, _)| coin_toss::may_decide(*voters, aftermath.lost.len() as usize, any_returns));
         states.extend(
             deciding.map(|(_, decisions)| Aftermath::default().replay(scenario, &mut Stated::new(decisions))),
         );

@@ -50,7 +50,7 @@ impl<C: Choices> Choices for Tosses<'_, C> {
 }
 
 /// One vote decides only where half of the voters are lost, one further failure included. A large cluster that has lost
-/// nearly all is beyond that.
-pub(super) fn may_decide(voters: usize, lost: usize) -> bool {
-    voters <= 2 * (lost + 1) && (voters <= MOST_VOTERS || lost < voters)
+/// nearly all is beyond that, unless nodes are started again.
+pub(super) fn may_decide(voters: usize, lost: usize, any_returns: bool) -> bool {
+    voters <= 2 * (lost + 1) && (voters <= MOST_VOTERS || lost < voters || any_returns)
 }

@@ -40,7 +40,7 @@ impl Confidence {
     }
 
     /// The quantile of Student's distribution, by its expansion in powers of the inverse of the degrees of freedom.
-    fn student(self, freedom: f64) -> f64 {
+    pub fn student(self, freedom: f64) -> f64 {
         let z = self.normal();
         let s = z * z;
         let terms = [

@@ -10,6 +10,7 @@ use crate::model::domain::{Known, StatedAccount};
 use crate::model::estate::Estate;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::service::NetworkIdentity;
+use crate::model::service::ServiceKind;
 use crate::model::storage::{StoreKind, Volume};
 
 /// The accounts, and what is assumed of them.
@@ -109,7 +110,15 @@ fn expected(estate: &Estate) -> AllExpected {
     }
     for service in estate.services.iter() {
         if let NetworkIdentity::Account(account) = NetworkIdentity::of(&service.account) {
-            expected.add(account.clone(), kind_of(&account), Vec::new(), None);
+            let node = &estate.cluster.nodes[service.node].name;
+            let spn = match &service.kind {
+                ServiceKind::SqlServer { instance } => Some(names::asked_for(node, instance, None, domain)),
+                _ => None,
+            };
+            let assumed = spn
+                .as_ref()
+                .map(|spn| format!("the SPN of SQL Server on `{node}` is registered for `{account}`: {spn}"));
+            expected.add(account.clone(), kind_of(&account), Vec::from_iter(spn), assumed);
         }
     }
     for client in estate.clients.iter() {

@@ -10,7 +10,7 @@ use super::fault_injection::{FaultSetting, Found, ReachedState, beside, inject_f
 use super::judging::Breach;
 use super::limits::Allowance;
 use super::outcome_cache::{OutcomeCache, Present};
-use super::path::{Path, Point, starts};
+use super::path::{Path, Point, first_starts};
 use super::trail::Trail;
 use super::visited::Visited;
 use super::weak_points::keep_worst;
@@ -75,7 +75,9 @@ impl Search {
             .most_states
             .min(MOST_STARTS)
             .min(1 + sweep.limits.starts / World::unscripted(sweep.scenario).size());
-        (sweep.starts, self.told.restless) = starts(sweep.scenario, sweep.settings.textbook, most);
+        let (starts, restless, are_more) = first_starts(sweep.scenario, sweep.settings.textbook, most);
+        (sweep.starts, self.told.restless) = (starts, restless);
+        self.told.unvisited += u64::from(are_more);
         let numbers = (0..sweep.starts.len()).map(|number| u16::try_from(number).expect("there are few"));
         self.points = numbers.map(Point::start).collect();
         self.points_memory = size_of_val(self.points.as_slice());

@@ -88,10 +88,16 @@ pub struct Start {
 
 /// Every start of an estate, one for each outcome of chance; how many do not come to rest. At most so many.
 pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, u64) {
+    let (starts, restless, _) = first_starts(scenario, textbook, most);
+    (starts, restless)
+}
+
+/// The same, and whether there are more.
+pub(super) fn first_starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, u64, bool) {
     let scenario = Scenario { horizon: scenario.horizon, ..Scenario::of_nothing(scenario.estate.clone()) };
     let (mut starts, mut restless) = (Vec::new(), 0);
     let mut next = Some(Exhaustive::given(textbook, &[]));
-    while let Some(choices) = next.take().filter(|_| starts.len() < most) {
+    while let Some(choices) = next.take_if(|_| starts.len() < most) {
         let mut course = Course::new(&scenario, World::new(&scenario), choices);
         let played = play_start(&mut course);
         next = course.choices.next();
@@ -103,7 +109,7 @@ pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, 
         let chosen = chosen.map(|(number, decision)| Chosen { number: *number, decision: *decision });
         starts.push(Start { chosen: chosen.collect(), calls: course.choices.calls(), world: course.world });
     }
-    (starts, restless + u64::from(next.is_some()))
+    (starts, restless, next.is_some())
 }
 
 /// Simulates the start of an estate until it is at rest and the first fault may happen.

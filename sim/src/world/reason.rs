@@ -297,6 +297,7 @@ reasons! {
     OtherSideHasQuorum ("the other side has quorum without it") &["wsfc:W-Q-14", "wsfc:W-Q-15"];
     NoAnswerInRegroup ("no answer in the regroup") &["wsfc:W-NODE-04", "observed:O-001"];
     LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"];
+    DiskIsOffline ("no node has the disk online") &[];
 }
 
 /// What a resource needed to come online, and how long a disk's reservation kept it.

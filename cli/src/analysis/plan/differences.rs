@@ -242,6 +242,16 @@ impl<'a> Differences<'a> {
             Setting::Node(node) if !old.has(Kind::Node, node) => format!(
                 "Before you start, set up {node} as the desired estate has it, and run Test-Cluster with it."
             ),
+            Setting::ServiceAccount { node, service }
+                if old.has(Kind::Node, node)
+                    && self.current.service(node, service).is_err()
+                    && stated(&self.desired, setting) != Value::None =>
+            {
+                format!(
+                    "When you install {service} on {node}, let it log on as {}.",
+                    self.desired.read(setting)
+                )
+            }
             _ => return,
         };
         self.not_included.push(note);

@@ -13,6 +13,7 @@ use crate::error::Error;
 use crate::export::patch;
 use crate::inputs;
 use crate::io::Io;
+use crate::text::phrases::agree;
 use crate::text::{plural, printable};
 
 /// Prints what the suggestions of the reports make of the files, as a patch; with `write` the files are changed.
@@ -66,8 +67,9 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     let with_suggestion = findings().filter(|finding| !finding.suggestion.is_empty()).count();
     writeln!(
         io.err,
-        "{with_suggestion} of {} have an automatic fix, {} to change",
+        "{with_suggestion} of {} {} an automatic fix, {} to change",
         plural(findings().count(), "finding"),
+        agree(with_suggestion, "has", "have"),
         plural(files.len(), "file")
     )?;
     if files.is_empty() && findings().any(|finding| finding.code.starts_with("SYN")) {

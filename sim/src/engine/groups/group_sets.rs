@@ -74,7 +74,8 @@ pub(super) fn start_providers(cx: &mut StepContext<'_>, group: GroupId) -> bool 
             let rests = ownership::has_settled(cx, *provider)
                 && !cx.world.waiting.has(*provider)
                 && cx.world.group_state(cx.estate, *provider) == GroupState::Offline;
-            if rests && ownership::owner_works(cx, *provider) {
+            // One whose owner is lost waits for its next owner.
+            if rests {
                 for resource in &cx.estate.groups[*provider].resources {
                     cx.world.resources[*resource].wanted = true;
                 }

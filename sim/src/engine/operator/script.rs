@@ -13,6 +13,7 @@ use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::ids::*;
 use crate::model::scenario::{Action, StopKind};
+use crate::model::storage::Volume;
 use crate::model::verb::Verb;
 use crate::second_hop::follow;
 use crate::world::Machine;
@@ -149,7 +150,8 @@ fn edit_file(cx: &mut StepContext<'_>, file: FileId, content: Option<ContentId>)
         }
         None => {
             let what = RecordKind::Refused { verb: Verb::FileEdit, object: Object::File(file) };
-            cx.record(None, what, Reason::MachineIsOff);
+            let is_on_disk = matches!(volume, Volume::Disk(_));
+            cx.record(None, what, if is_on_disk { Reason::DiskIsOffline } else { Reason::MachineIsOff });
         }
     }
 }

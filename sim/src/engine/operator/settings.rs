@@ -30,6 +30,7 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
         false => Reason::TakesEffectAtOnce,
     };
     cx.record(member, RecordKind::PropertySet { object, property, value }, reason);
+    restore_remembered(cx, setting);
     on_changed(cx, before);
     // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they run, and don't start
     // it again (github.com/dataplat/dbatools/issues/7885).
@@ -99,6 +100,22 @@ pub(crate) fn voting(cluster: &Cluster) -> impl PartialEq {
     let witness = cluster.witness.map(|witness| witness.resource);
     let breaker = (cluster.lower_quorum_priority_node, cluster.preferred_site.as_deref());
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)
+}
+
+/// Orders change these properties in the world alone, so a value that the estate has all along is a change too.
+fn restore_remembered(cx: &mut StepContext<'_>, setting: &Setting) {
+    match (setting.of, setting.property.as_str()) {
+        (Settable::Group(group), "persistent-state") => {
+            cx.world.groups[group].persistent = cx.estate.groups[group].persistent_state;
+        }
+        (Settable::Group(group), "default-owner") => {
+            cx.world.groups[group].default_owner = cx.estate.groups[group].default_owner;
+        }
+        (Settable::Resource(resource), "persistent-state") => {
+            cx.world.resources[resource].wanted = cx.estate.resources[resource].persistent_state;
+        }
+        _ => {}
+    }
 }
 
 /// Properties that the cluster itself changes take the value that was set.

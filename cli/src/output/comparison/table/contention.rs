@@ -21,7 +21,10 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     });
     let figures = if is_assumed(estate) { assumed() } else { stated(measured) };
     CellV1 {
-        value: ValueV1::Number(measured.contention[0].worst()),
+        value: match lacks_capacity(&measured.contention[0]) {
+            true => ValueV1::Word("unknown".into()),
+            false => ValueV1::Number(measured.contention[0].worst()),
+        },
         unit: "% beyond capacity",
         assumed: figures.iter().any(|figure| figure.assumed),
         detail: detail(measured),
@@ -63,8 +66,17 @@ fn detail(measured: &Measured) -> String {
         )
     });
     let over: Vec<String> = over.collect();
-    let room = if over.is_empty() { "no node is overloaded".to_owned() } else { over.join("; ") };
+    let room = match (over.is_empty(), lacks_capacity(contention)) {
+        (true, true) => "the estate states no capacity for this load".to_owned(),
+        (true, false) => "no node is overloaded".to_owned(),
+        (false, _) => over.join("; "),
+    };
     format!("{}: {room}", together(measured, contention, 0))
+}
+
+/// Whether no load is too much only because there is nothing to compare it with.
+fn lacks_capacity(contention: &Contention) -> bool {
+    !contention.wanted.is_empty() && contention.wanted.iter().all(|wanted| wanted.capacity.is_none())
 }
 
 fn together(measured: &Measured, contention: &Contention, course: usize) -> String {
