@@ -12,19 +12,20 @@ use std::sync::Mutex;
 use callboard::disk::files_below;
 use callboard_tests::{program, workspace};
 
+/// What all cases begin with. A folder may add its own `prelude.sh`.
 const PRELUDE: &str = include_str!("transcripts/prelude.sh");
 const PRINTED: &str = "#>";
 /// Printed in place of each block of `#>` lines, to tell whose output is whose.
 const MARK: &str = "<end of block>\n";
 
 /// A case with what its commands print today. What follows the last block makes a further one.
-fn replayed(case: &[&str]) -> String {
+fn replayed(prelude: &str, case: &[&str]) -> String {
     let is_printed = |line: &str| line.starts_with(PRINTED);
     let blocks = || case.chunk_by(|one, next| is_printed(one) == is_printed(next));
     let script: String = blocks()
         .map(|block| if is_printed(block[0]) { format!("printf '{MARK}'\n") } else { block.concat() })
         .collect();
-    let output = output_of(&script);
+    let output = output_of(&format!("{prelude}{script}"));
     let mut outputs = output.split(MARK);
     let quoted = |output: &str| -> String {
         output.lines().map(|line| format!("{PRINTED} {line}").trim_end().to_owned() + "\n").collect()
@@ -58,9 +59,11 @@ fn output_of(script: &str) -> String {
 /// How the cases of a file differ from what it says. `UPDATE=1` writes them down instead.
 fn differences(path: &Path) -> Vec<String> {
     let text = std::fs::read_to_string(path).unwrap();
+    let prelude = std::fs::read_to_string(path.with_file_name("prelude.sh")).unwrap_or_default();
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let cases = lines.chunk_by(|_, next| !next.starts_with("## "));
-    let (written, today): (Vec<_>, Vec<_>) = cases.map(|case| (case.concat(), replayed(case))).unzip();
+    let (written, today): (Vec<_>, Vec<_>) =
+        cases.map(|case| (case.concat(), replayed(&prelude, case))).unzip();
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(path, today.concat()).unwrap();
         return Vec::new();
@@ -107,7 +110,7 @@ fn output_is_written_below_its_command_and_never_lost() {
         "callboard --nonsense | tail -1\n",
     ];
     assert_eq!(
-        replayed(&case),
+        replayed("", &case),
         "echo a; echo\n#> a\n#>\ntrue\n#>\ncallboard --nonsense | tail -1\n#> [exit 2]\n"
     );
 }

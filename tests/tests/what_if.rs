@@ -334,7 +334,7 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
         ),
         ("service-hang SSIS lasts=3", "`3` is not a duration; for example \"10min\""),
         ("drain N1 force=maybe", "expected a boolean, found the text \"maybe\""),
-        ("network-cut between=N1", "`between` names 1 sides; name two sides: `'between=N1,N2+N3'`"),
+        ("network-cut between=N1", "`between` names only one side; name two sides: `'between=N1,N2+N3'`"),
         ("move SQLG to=N1 to=N2", "`to=...` is given twice; give it once"),
         ("move SQLG target=SSIS", "`target=...` is given twice; give it once"),
         ("move SQLG --at noon", "`noon` is not a duration; for example \"60s\", \"1.5s\", \"15min\""),

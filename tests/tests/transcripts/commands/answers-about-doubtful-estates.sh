@@ -173,3 +173,27 @@ plan 's/node-weight = 1/node-weight = 0/'
 #> Unknown: the SPNs and delegation settings of some accounts; import the file that collect.ps1 writes
 callboard hop shipped:k2d | grep -c '^Unknown'
 #> 0
+
+## An unknown verdict fails a build that asks for it
+cat > estate.toml <<'END'
+windows-server = '2019'
+cluster.dynamic-quorum = 0
+quorum.quorum-resource = 'Witness'
+node = [{ name = 'N1' }, { name = 'N2', state = 'Down', unknown = ['node-weight'] }]
+group = [{ name = 'Cluster Group', owner-node = 'N1' }, { name = 'G', owner-node = 'N1' }]
+resource = [{ name = 'Witness', type = 'Physical Disk', group = 'Cluster Group', restart-action = 0 },
+            { name = 'D', type = 'Physical Disk', group = 'G' }]
+END
+ask() { callboard what-if estate.toml "$@" --fail-on unknown --format brief | grep -e '^[a-z-]*:' -e '^Unknown' -e '^.exit'; }
+ask witness-loss
+ask offline Witness
+ask fail Witness
+#> unknown: If the witness fails, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]
+#> unknown: If you take "Witness" offline, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]
+#> unknown: If "Witness" fails, role "G" ("D") is offline for 12.9 s and then runs on N1.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]

@@ -101,3 +101,10 @@ brief 1848
 #> 2000 characters, 0 cut
 brief 1849
 #> 1644 characters, 1 cut
+
+## The last line of a suite counts every scenario
+printf "title = 'Up'\nestate = 'shipped:m3'\n" > up.toml
+printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.toml
+callboard run up.toml typo.toml --show expectations | grep 'not simulated'
+#> FAIL  2 scenarios: 1 passed, 0 failed, 1 not simulated
+#> 2 scenarios: 1 passed, 0 failed, 1 not simulated

@@ -83,7 +83,7 @@ callboard apply plan.json --current half.toml --format json | grep '"outcome"'
 callboard sample shipped:k2d-rates --runs 2 --years 1 --threads 1 --shard 0/1 -o shard.json
 merge() { sed -E "$1" shard.json > edited.json; callboard merge edited.json | cut -d: -f1-3; }
 merge 's|shard/1|shard/2|'
-#> callboard: cannot read `edited.json`: entry 1
+#> callboard: cannot read `edited.json`: entry 1 is `shard/2`, and this version reads `shard/1`
 #> [exit 2]
 merge 's/"causes":\[/&[0,"0"],/'
 #> callboard: cannot read `edited.json`: entry 1

@@ -78,3 +78,22 @@ callboard diff a.toml b.toml --show differences
 #> b  b.toml
 #>
 #> no difference in 20 of 20 cases
+
+## `diff` shows a changed entry of SSIS also where it is a named value
+take scenarios/estates/k2.toml scenarios/estates/k2
+for side in old new; do
+  sed "s|k2/n2.reg|$side.reg|" k2.toml > $side.toml
+  cat > $side.reg <<END
+REGEDIT4
+[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS]
+"ServiceConfigFile"="S:/SSIS/$side.ini.xml"
+END
+done
+callboard diff old.toml new.toml --show settings
+#> new.toml has other settings than old.toml, and the same results in 40 simulated cases.
+#> 1 setting differs:
+#> - node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
+#>
+#> Simulated from both files; your cluster was not touched.
+#>
+#> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml

@@ -108,3 +108,20 @@ script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'msdb' }]
 END
 callboard run scenario.toml --show timeline | grep 'C1' | tail -1
 #>        0 s  N1   C1 lists msdb (.): allowed, because SSIS and SQL Server count as one server (no double hop) [seed:014 ssis:S-22]
+
+## A package folder on a share whose content is not listed exists
+take scenarios/estates/k2/shipped-default.ini.xml
+sed 's|\.\.\\Packages|\\\\FS1\\ssis|' shipped-default.ini.xml > share.xml
+cat > estate.toml <<'END'
+windows-server = '2019'
+sql-server = '2016'
+share = [{ path = '\\FS1\ssis' }]
+client = [{ name = 'Remote', connects-to = 'N1' }, { name = 'Local', computer = 'N1', connects-to = 'N1' }]
+[[node]]
+name = 'N1'
+service = [{ name = 'MsDtsServer130' }]
+file = [{ path = '%ProgramFiles%\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml', from = 'share.xml' }]
+END
+callboard what-if estate.toml client-list Remote Local store=file-system --format lines | grep client=
+#> t=0 client=Remote node=N1 action=client-answered to=denied-double-hop rule=seed:038,ssis:S-21
+#> t=0 client=Local node=N1 action=client-answered to=allowed rule=ssis:S-14,ssis:S-16

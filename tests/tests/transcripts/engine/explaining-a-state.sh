@@ -10,7 +10,8 @@ why --then lose N3 --at 5s
 why --then lose N3
 #> At 20.6 s, node "N3" would be Down: the machine is off.
 why --then node-hang N3
-#> At 20.6 s, node "N3" would be Down: it was removed from cluster membership.
+#> At 20.6 s, node "N3" would be Down: the machine stands still.
+#> Also: it was removed from cluster membership.
 why --then set cluster property=quarantine-threshold value=1 --then service-kill ClusSvc node=N3
 #> At 16.9 s, node "N3" would be Down (Quarantined): it is quarantined until 2 h 1.6 s.
 #> Also: its Cluster service is not running.
@@ -34,3 +35,17 @@ callboard explain placement shipped:m5 G --then set App property=possible-owners
 #> N4    skipped  it is not a possible owner of App
 #> N5    skipped  it is not a possible owner of App
 #> N1    skipped  it owns the role already
+
+## A node that stands still or is cut off is named as the reason
+callboard explain state shipped:k2 N1 --then node-hang N1 --at 2s --format brief
+callboard explain state shipped:k2 'SQL Server' --then node-hang N1 --at 2s --format brief
+callboard explain state shipped:m2w App --then network-cut N1 --at 100ms --format brief
+#> At 2 s, node "N1" would be Up: the machine stands still.
+#> Next, at 5 s: N1 reaches the threshold of missed heartbeats.
+#> 0 s  node-hang N1
+#> 2 s  no heartbeat from N1: 2 missed in a row, and the threshold is 5
+#> Simulated from shipped:estates/k2.toml; your cluster was not touched.
+#> At 2 s, resource "SQL Server" would be Online on N1: its owner node N1 stands still.
+#> Simulated from shipped:estates/k2.toml; your cluster was not touched.
+#> At 0.1 s, resource "App" would be Online on N1: its owner node N1 has no network.
+#> Simulated from shipped:estates/m2w.toml; your cluster was not touched.

@@ -265,3 +265,27 @@ END
 callboard what-if estate.toml start N2 --format lines | grep -v votes
 #> t=0 node=N2 action=node-start
 #> t=60900 node=N2 action=up rule=wsfc:W-NODE-03,wsfc:W-RG-06
+
+## A provider whose owner is lost is started once it has a new owner
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+group = [{ name = 'Data', owner-node = 'N3' }, { name = 'Web' }]
+resource = [
+    { name = 'DB', type = 'Generic Application', group = 'Data', state = 'Offline' },
+    { name = 'Site', type = 'Generic Application', group = 'Web', state = 'Offline' },
+]
+group-set = [{ name = 'First', groups = ['Data'] }, { name = 'Then', groups = ['Web'], depends-on = ['First'] }]
+END
+callboard what-if estate.toml lose N3 then online Web at=1s --format lines | grep -E 'group=|resource='
+#> t=1000 group=Web node=N1 action=online
+#> t=1000 group=Web node=N1 action=start-waits rule=wsfc:W-START-09,wsfc:W-START-10
+#> t=20600 group=Data node=N1 action=group-moved from=N3 to=N1 rule=wsfc:W-FO-01,wsfc:W-FO-03
+#> t=20600 group=Data node=N1 action=online-attempted rule=wsfc:W-GRP-04
+#> t=20600 resource=DB node=N1 action=online-pending rule=wsfc:W-DEP-03
+#> t=21600 resource=DB node=N1 action=online rule=wsfc:W-RES-02
+#> t=21600 group=Data node=N1 action=online rule=wsfc:W-GRP-01
+#> t=40600 group=Web node=N1 action=online-attempted rule=wsfc:W-GRP-04
+#> t=40600 resource=Site node=N1 action=online-pending rule=wsfc:W-DEP-03
+#> t=41600 resource=Site node=N1 action=online rule=wsfc:W-RES-02
+#> t=41600 group=Web node=N1 action=online rule=wsfc:W-GRP-01

@@ -191,3 +191,10 @@ END
 callboard run scenario.toml --show timeline | grep -E 'quorum votes|N2 unreachable'
 #>        0 s  N1   quorum votes: 1 of 1 vote (N1), 1 needed [wsfc:W-Q-01]
 #>     14.5 s  N1   N2 unreachable: 5 heartbeats missed, one every 1 s [wsfc:W-HB-01 wsfc:W-HB-02]
+
+## A coin toss decides whether half of ten nodes can form the cluster
+{ echo "windows-server = '2019'"; for n in $(seq 10); do printf "[[node]]\nname = 'N$n'\n"; done; } > ten.toml
+callboard what-if ten.toml lose $(seq -f N%g 10) then start N6 N7 N8 N9 N10 --format brief | head -1
+callboard what-if ten.toml lose $(seq -f N%g 10) then start N1 N2 N3 N4 N5 --format brief | head -1
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
+#> no: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the unlucky case.

@@ -237,3 +237,13 @@ callboard what-if estate.toml pause N1 then dll-hang A --format lines | grep -E 
 #> t=360000 group=G node=N2 action=online-attempted rule=wsfc:W-GRP-04
 #> t=360000 resource=A node=N2 action=online-pending rule=wsfc:W-DEP-03
 #> t=360000 resource=B node=N2 action=online-pending rule=wsfc:W-DEP-03
+
+## Setting PersistentState back to 1 after a role was taken offline makes it start with the cluster
+callboard what-if shipped:n3 offline A then set A property=persistent-state value=1 then set a1 property=persistent-state value=1 \
+    then lose N1 N2 N3 then start N1 N2 N3 --format lines | grep group=A
+#> t=0 group=A node=N1 action=offline
+#> t=0 group=A node=N1 action=offline-attempted rule=wsfc:W-GRP-04
+#> t=2000 group=A node=N1 action=offline rule=wsfc:W-GRP-01
+#> t=3000 group=A node=N1 action=property-set to="persistent-state = 1"
+#> t=71900 group=A node=N1 action=online-attempted rule=wsfc:W-GRP-04
+#> t=81900 group=A node=N1 action=online rule=wsfc:W-GRP-01

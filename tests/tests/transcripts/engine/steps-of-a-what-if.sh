@@ -74,3 +74,12 @@ estate "unknown = ['depends-on']"
 #> unknown: If you take "IP West" offline, no role is interrupted.
 estate "depends-on = ['IP East']"
 #> no: If you take "IP West" offline, "IP West" in "Web" stays offline until somebody acts.
+
+## A file on a disk that is offline is refused for that reason
+callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' --format brief | grep refuses
+#> The cluster refuses `file-edit`, because no node has the disk online.
+
+## A step with a time does not overtake the step before it that begins at the same second
+callboard what-if shipped:n3 move A to=N2 then pause N2 then resume N2 at=13s --format brief
+#> callboard: at 13s the cluster is still recovering from the step before `resume N2 at=13s`; remove its `--at`, or give the step before it an `--at` too
+#> [exit 2]

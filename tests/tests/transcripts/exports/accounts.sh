@@ -1,7 +1,6 @@
 # How `import` reads the accounts of a domain: LDIF, setspn and SharpHound.
 
 ## Comments of LDIF are passed over, folded lines are joined, and text may be in base64
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > accounts.ldf <<'END'
 version: 1
@@ -27,7 +26,6 @@ import nodes.csv accounts.ldf
 #> [[directory.account]]  name = "svc-sql"  service-principal-name = ["MSSQLSvc/sales.contoso.example", "MSSQLSvc/sales.contoso.example:1433"]
 
 ## A change in LDIF is not taken for the state of the directory
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > change.ldf <<'END'
 dn: CN=svc-sql,OU=Services,DC=contoso,DC=example
@@ -47,12 +45,11 @@ import nodes.csv change.ldf
 #>   change.ldf: LDIF
 #> not understood
 #>   change.ldf:1: a change to the directory, which may not have been made
-#>   change.ldf:7: an object without its name
+#>   change.ldf:7: an object of the directory that is no account
 #> [[node]]  name = "N1"  node-weight = 1
 #> [[directory.account]]  name = "svc-web"
 
 ## Each account of setspn -L has the SPNs below it, or none
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > setspn.txt <<'END'
 Registered ServicePrincipalNames for CN=svc-sql,OU=Services,DC=contoso,DC=example:
@@ -70,7 +67,6 @@ import nodes.csv setspn.txt
 #> [[directory.account]]  name = "svc-ssis"  service-principal-name = []
 
 ## The accounts of setspn -Q follow each other, and a name without SPNs says nothing
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > setspn.txt <<'END'
 Checking domain DC=contoso,DC=example
@@ -97,7 +93,6 @@ import nodes.csv setspn.txt
 #> [[directory.account]]  name = "svc-sql"  service-principal-name = ["MSSQLSvc/sales.contoso.example:1433"]
 
 ## A duplicate of setspn -X is a finding with its accounts
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > setspn.txt <<'END'
 Checking domain DC=contoso,DC=example
 Processing entry 0
@@ -111,7 +106,6 @@ notes_of setspn.txt
 #>   setspn.txt:3: the SPN `MSSQLSvc/sales.contoso.example:1433` is registered on 2 accounts, so Kerberos fails for it: CN=svc-sql,OU=Services,DC=contoso,DC=example; CN=N1,OU=Servers,DC=contoso,DC=example
 
 ## An empty delegation list of SharpHound says nothing, unlike its other empty lists
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > computers.json <<'END'
 {"data": [
@@ -138,7 +132,6 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## The groups of SharpHound are not taken for accounts
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 echo '{"data": [{"Properties": {"samaccountname": "Operators"}}], "meta": {"type": "groups"}}' > groups.json
 import nodes.csv groups.json

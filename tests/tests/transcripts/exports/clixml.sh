@@ -1,7 +1,6 @@
 # How `import` reads Export-Clixml.
 
 ## The escapes of XML and of PowerShell are undone, and what only looks like one stays
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.xml <<'END'
 <Objs>
   <Obj RefId="0"><Props>
@@ -17,7 +16,6 @@ import roles.xml
 #> [[group]]  name = "R&D_x64_Büro_xp"  owner-node = "N1"  anti-affinity-class-names = ["Files", "Print"]
 
 ## A hashtable is read like an object
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > node.xml <<'END'
 <Objs>
   <Obj RefId="0"><DCT>
@@ -31,7 +29,6 @@ import node.xml
 #> [[node]]  name = "N1"  node-weight = 0
 
 ## An empty property is unknown, but an empty witness means that there is none
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > cluster.xml <<'END'
 <Objs>
   <Obj RefId="0"><Props><S N="Cluster">EAST</S><Nil N="QuorumResource" /></Props></Obj>
@@ -50,7 +47,6 @@ grep -e '^\[' -e unknown imported/estate.toml
 #> unknown = ["anti-affinity-class-names", "preferred-owners"]
 
 ## A type says what an object is only if it is one of the cluster
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > nodes.xml <<'END'
 <Objs>
   <Obj RefId="0">
@@ -72,7 +68,6 @@ import nodes.xml
 #> [[node]]  name = "N2"
 
 ## A file that is cut off between two objects is refused
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > nodes.xml <<'END'
 <Objs>
   <Obj RefId="0"><Props><S N="Name">N1</S><I32 N="NodeWeight">1</I32></Props></Obj>
@@ -82,7 +77,6 @@ notes_of nodes.xml
 #> [exit 2]
 
 ## Elements may be nested 64 deep
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for depth in 64 65; do echo "$(repeat $depth '<Objs>')$(repeat $depth '<\/Objs>')" > $depth.xml; done
 notes_of 64.xml
 #>   64.xml: no known export
@@ -94,7 +88,6 @@ notes_of 65.xml
 #> [exit 2]
 
 ## A reference stands for a text, a list or a type of at most 2,048 characters
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 role() { echo "<Obj><Props><S N='Name'>$1</S><S N='OwnerNode'>N1</S>$2</Props></Obj>"; }
 for length in 2048 2049; do
     long=$(repeat $length x)

@@ -1,7 +1,6 @@
 # How `import` reads the listings of cluster.exe.
 
 ## Listings follow each other with or without their sentences and empty lines
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Node           Node ID Status
 -------------- ------- ---------------------
@@ -43,7 +42,6 @@ import all.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"  preferred-owners = ["N2", "N1"]
 
 ## A listing in another language is known by the widths of its columns, and a remark above it is no title
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > gruppen.txt <<'END'
 von 'N1' kopiert
 Gruppe               Knoten          Status
@@ -58,7 +56,6 @@ import gruppen.txt
 #> [[group]]  name = "Verkauf"  owner-node = "N1"
 
 ## A heading without its dashes does not swallow the first row
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > owners.txt <<'END'
 Listing preferred owners for resource group 'Sales':
 Preferred Owner Nodes
@@ -77,7 +74,6 @@ notes_of owners.txt
 #> [exit 2]
 
 ## Long names of a resource and its role are told apart by the widths of the columns, or else refused
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resources.txt <<'END'
 Resource             Group                Node            Status
 -------------------- -------------------- --------------- ------
@@ -91,6 +87,8 @@ SQL Network Name (SQLA) SQL Server (MSSQLSERVER) N1              Online
 END
 import resources.txt
 #>   resources.txt: cluster.exe
+#> findings
+#>   resources.txt:9: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   resources.txt:9: a row whose cells cannot be told apart; add the output of `cluster group`
 #> [[node]]  name = "N1"
@@ -108,7 +106,6 @@ import resources.txt
 #> [[resource]]  name = "Cluster Disk 2 (Log)"  group = "SQL Server (REPORTS)"
 
 ## The listing of roles tells where the name of a resource ends
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Group                Node            Status
 -------------------- --------------- ------
@@ -125,7 +122,6 @@ import all.txt
 #> [[resource]]  name = "SQL Network Name (SQLA)"  group = "SQL Server (MSSQLSERVER)"
 
 ## Properties are of the resource that their row names, in whatever case it was typed
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Resource             Group                Node            Status
 -------------------- -------------------- --------------- ------
@@ -148,7 +144,6 @@ import all.txt
 #> [[resource]]  name = "SQL Network Name (SALES)"  type = "Network Name"  group = "Sales"  restart-threshold = 3
 
 ## A listing of dependencies gives resources, but not what depends on them
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > providers.txt <<'END'
 Listing resource dependencies for 'SQL Server':
 
@@ -167,7 +162,6 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A line of 2,048 characters is neither a title nor a row
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 listing() { printf '%s\n' "$1" 'Group Node Status' '----- ---- ------' "$2" ''; }
 {
     listing "$(repeat 2046 x):" "$(printf '%-2037s N1 Online' Sales)"
@@ -180,3 +174,24 @@ import long.txt
 #>   long.txt:6: an object of no kind that an estate has; if it is one, keep its command above it
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+
+## A remark below /listowners names no nodes
+cat > mail.txt <<'END'
+Resource             Group                Node            Status
+-------------------- -------------------- --------------- ------
+Disk 1               Sales                N1              Online
+Listing possible owners for resource 'Disk 1':
+Possible Owner Nodes
+--------------------
+N1
+N2
+Any ideas?
+END
+import mail.txt
+#>   mail.txt: cluster.exe
+#> not understood
+#>   mail.txt:9: a line outside any table or list
+#> [[node]]  name = "N1"
+#> [[node]]  name = "N2"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+#> [[resource]]  name = "Disk 1"  group = "Sales"  possible-owners = ["N1", "N2"]

@@ -1,7 +1,6 @@
 # How `import` reads cluster.log: its lists of objects, the times of resources, and the moves of roles.
 
 ## The sections above the log give the release, the node and the objects, but not the volumes
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > cluster.log <<'END'
 [=== Cluster ===]
 Build Number 20348
@@ -24,7 +23,6 @@ import cluster.log
 #> [[node]]  name = "N1"  node-id = 1
 
 ## A line of the log is read also where the heading above it was cut away
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data > cluster.csv
 {
     printf '%s\n' '[=== Networks ===]' Name,State Public,Up
@@ -41,7 +39,6 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = "2000ms" # measured: cluster.log:5
 
 ## Several starts of a resource give the shortest and the longest time
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data > cluster.csv
 log > cluster.log <<'END'
 09:00:00.000 [RCM] Issuing Online(Data) to RHS.
@@ -62,7 +59,6 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = { uniform = ["2000ms", "9000ms"] } # measured: cluster.log:4
 
 ## A call gives no time if it failed, ended the other way, or seems to take more than an hour
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Failed Reversed Slow Lost > cluster.csv
 log > cluster.log <<'END'
 09:00:00.000 [RCM] TransitionToState(Failed) Online-->OfflineCallIssued.
@@ -87,7 +83,6 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Slow"  type = "Physical Disk"  group = "Sales"  online-time = "3600000ms" # measured: cluster.log:10
 
 ## What a search has put before the lines does no harm, up to 63 bytes before the date
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data Logs > cluster.csv
 start() {
     printf '%s\n' "09:00:00.000 [RCM] Issuing Online($1) to RHS." "09:00:02.000 [RHS] Resource $1 has come online." |
@@ -104,7 +99,6 @@ import cluster.csv found.txt
 #> [[resource]]  name = "Logs"  type = "Physical Disk"  group = "Sales"
 
 ## Lines that only resemble those of a start tell no time
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data > cluster.csv
 {
     echo 'Größe/Datum der Datei: siehe unten, 2 MB'
@@ -125,7 +119,6 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = "4000ms" # measured: cluster.log:6
 
 ## Zero bytes in a line are passed over, and so is the rest of a line of more than 64 KiB
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data > cluster.csv
 {
     echo '09:00:00.000 [RCM] Issuing Online(Data) to RHS.' | log
@@ -143,7 +136,6 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = "2000ms" # measured: cluster.log:4
 
 ## The name of a resource has at most 512 characters
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for name in "$(repeat 512 x)" "$(repeat 513 y)"; do
     printf '%s\n' "09:00:00.000 [RCM] Issuing Online($name) to RHS." "09:00:02.000 [RHS] Resource $name has come online."
 done | log > cluster.log
@@ -154,7 +146,6 @@ notes_of cluster.log | sed 's/xxx*/xxx/'
 #>   cluster.log:2: `online-time = "2000ms"` of `xxx`, which no file lists as a resource
 
 ## A scenario is made of the last move of a role that succeeded, with the starts of the next ten minutes
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 { nodes && disks Early Data Stopped Logs Late; } > cluster.csv
 log > N2_cluster.log <<'END'
 08:00:00.000 [RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed, failoverCount=0
@@ -183,7 +174,6 @@ grep -e title -e object imported/failover-*
 #>     { object = "Logs", state = "Online@N2", at = "602000ms", tolerance = "120200ms" },
 
 ## The last moves of 20 roles are kept
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 seq 21 | sed 's/.*/09:00:00.000 [RCM] move of group R& from N1(1) to N2(2) of type MoveType::Manual is about to succeed/' |
     log > cluster.log
 notes_of cluster.log | grep 'the move of' | sed -n '1p; $p; $='
@@ -192,7 +182,6 @@ notes_of cluster.log | grep 'the move of' | sed -n '1p; $p; $='
 #> 20
 
 ## A move keeps its first 1,000 starts
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 { nodes && disks Data Logs; } > cluster.csv
 {
     echo '09:00:00.000 [RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Manual is about to succeed'
@@ -204,7 +193,6 @@ grep object imported/failover-*
 #>     { object = "Data", state = "Online@N2", at = "2000ms", tolerance = "1000ms" },
 
 ## Of the lists of objects, 4 MiB are read
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks Data > cluster.csv
 filler=$(printf '%065535d' 0)
 # With its line end, the last line takes 19 bytes.
@@ -219,7 +207,6 @@ done
 #> unknown = ["checkpoint", "directory", "network", "node", "windows-server"]
 
 ## At most 30,000 calls are waited for at a time
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 disks R30000 R30001 > cluster.csv
 {
     seq -f '2026/03/14-09:00:00.000 [RCM] Issuing Online(R%g) to RHS.' 30001

@@ -1,7 +1,6 @@
 # How `import` reads the file of collect.ps1.
 
 ## A part that could not be read is a finding, and what it would hold stays unknown
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 collected() {
     cat > N1.json <<END
 {"schema": "collected/1",
@@ -28,7 +27,6 @@ collected null '{"Part": "checkpoints", "Reason": "Access is denied"},
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## A part that was read only in part is not taken for whole, but the other parts are
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 collected() {
     cat > N1.json <<END
 {"schema": "collected/1",
@@ -52,7 +50,6 @@ collected ssis_registry
 #> unknown = ["directory", "network", "windows-server"]
 
 ## The newer of two files wins, whichever is named first
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 collected() {
     echo '{"schema": "collected/1", "computer": [{"Name": "N1", "Time": "'$1'T10:00:00.0000000+01:00"}],
            "groups": [{"Name": "Sales", "Priority": "'$2'"}]}'
@@ -68,14 +65,12 @@ import old.json new.json
 #> [[group]]  name = "Sales"  priority = 3000
 
 ## A file of a later version of the script is refused
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo '{"schema": "collected/2", "nodes": []}' > N1.json
 notes_of N1.json
 #> callboard: cannot read `N1.json`: a later version of collect.ps1 wrote it
 #> [exit 2]
 
 ## A part that somebody has added is listed, and so is an adapter without its node
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > N1.json <<'END'
 {"schema": "collected/1",
  "computer": [{"Name": "N1"}],
@@ -91,7 +86,6 @@ import N1.json
 #> [[node]]  name = "N1"
 
 ## The entry of SSIS in the registry is copied, and its configuration file to the last byte
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > N1.json <<'END'
 {"schema": "collected/1",
  "computer": [{"Name": "N1"}],
@@ -113,8 +107,6 @@ cat -A imported/files/of-n1.ini.xml
 #>  <DtsServiceConfiguration />^M$
 
 ## SSIS may be used from other computers by those who may launch and activate it remotely
-. "$PROJECT/tests/tests/transcripts/exports/functions"
-. "$PROJECT/tests/tests/transcripts/exports/descriptors"
 # 1 alone is the old form of all rights; 11 is local only; 5 lacks the activation.
 dcom "$(application "$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 1 $DCOM_USERS)" "$(allow 21 $OPERATORS)" \
     "$(allow 11 $EVERYONE)" "$(allow 5 $AUTHENTICATED_USERS)")")"
@@ -122,8 +114,6 @@ dcom "$(application "$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 1 $DCOM
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators', 'BUILTIN\Distributed COM Users', "S-1-5-21-1-2-3-1105"]
 
 ## Who may launch SSIS must also have remote access, by name or as everybody
-. "$PROJECT/tests/tests/transcripts/exports/functions"
-. "$PROJECT/tests/tests/transcripts/exports/descriptors"
 launch=$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 31 $OPERATORS)")
 dcom "$(application "$launch" "$(descriptor "$(allow 7 $ADMINISTRATORS)" "$(allow 7 $DCOM_USERS)" "$(allow 3 $OPERATORS)")")"
 #>   N1.json: collect.ps1
@@ -133,8 +123,6 @@ dcom "$(application "$launch" "$(descriptor "$(allow 7 $AUTHENTICATED_USERS)")")
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators', "S-1-5-21-1-2-3-1105"]
 
 ## DCOM permissions that an estate cannot state are listed: a denial, no list of entries, or two releases that differ
-. "$PROJECT/tests/tests/transcripts/exports/functions"
-. "$PROJECT/tests/tests/transcripts/exports/descriptors"
 dcom "$(application "$(descriptor "$(deny 31 $OPERATORS)" "$(allow 31 $EVERYONE)")")"
 #>   N1.json: collect.ps1
 #> not understood
@@ -152,15 +140,11 @@ dcom "$(application "$(descriptor "$(allow 31 $EVERYONE)")"), $(application "$(d
 #> [[node]]  name = "N1"
 
 ## A node without SSIS has no DCOM permissions to list
-. "$PROJECT/tests/tests/transcripts/exports/functions"
-. "$PROJECT/tests/tests/transcripts/exports/descriptors"
 dcom ''
 #>   N1.json: collect.ps1
 #> [[node]]  name = "N1"
 
 ## Who may delegate to an account is read from its descriptor, and named where a file has the SID
-. "$PROJECT/tests/tests/transcripts/exports/functions"
-. "$PROJECT/tests/tests/transcripts/exports/descriptors"
 cat > N1.json <<END
 {"schema": "collected/1",
  "nodes": [{"Name": "N1"}],
@@ -174,3 +158,8 @@ import N1.json
 #> [[node]]  name = "N1"
 #> [[directory.account]]  name = "svc-sql"  ms-ds-allowed-to-act-on-behalf-of-other-identity = ["S-1-5-32-562", "svc-web"]
 #> [[directory.account]]  name = "svc-web"
+
+## If everybody may launch SSIS, those with access may use it
+dcom "$(application "$(descriptor "$(allow 31 $EVERYONE)")" "$(descriptor "$(allow 7 $ADMINISTRATORS)")")"
+#>   N1.json: collect.ps1
+#> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators']

@@ -1,7 +1,6 @@
 # How `import` reads what people copy from a console: prompts, commands and the output of Format-List.
 
 ## The command tells what a table of bare names lists, behind any kind of prompt or none
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS C:\Users\anna> Get-ClusterNode | ft Name
 Name
@@ -33,7 +32,6 @@ import session.txt
 #> [[group]]  name = "Sales"
 
 ## A remark with an arrow is no prompt, so the command above it still counts
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS> Get-ClusterNode | ft Name
 [ticket 12] old -> new
@@ -51,7 +49,6 @@ import session.txt
 #> [[node]]  name = "N1"
 
 ## Output that a mail or a script has quoted is read
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > mail.txt <<'END'
 > Name  OwnerNode State
 > ----  --------- -----
@@ -69,7 +66,6 @@ import mail.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Output with an empty line after every line is read, and the lines keep their numbers
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 sed G > page.txt <<'END'
 Name       : N1
 NodeWeight : 1
@@ -86,7 +82,6 @@ import page.txt
 #> [[node]]  name = "N2"  node-weight = 0  state = "Paused"
 
 ## A command that failed is a finding
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS> Get-ClusterGroup | ft Name
 Name
@@ -101,7 +96,6 @@ notes_of session.txt
 #>   session.txt:6: a command failed here, so its output is missing
 
 ## -Cluster says which cluster the output is of, unless it is this computer or a variable
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS> Get-ClusterGroup -cluster  'EAST' | ft Name
 Name
@@ -130,7 +124,6 @@ import session.txt --cluster west
 #> [[group]]  name = "Orders"
 
 ## The command tells the owners of a role from those of a resource with the same name
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 Name  State  OwnerGroup ResourceType
 ----  -----  ---------- ------------
@@ -153,7 +146,6 @@ import session.txt
 #> [[resource]]  name = "Sales"  type = "Network Name"  group = "Sales"  possible-owners = ["N1", "N2", "N3"]
 
 ## The checkpoints are known only from a command that lists all of them, and with its output
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 session() {
     printf '%s\n' 'Name State  OwnerGroup' 'SSIS Online Sales' "PS> $1" "$2" "$3" > session.txt
     notes_of session.txt > /dev/null
@@ -167,7 +159,6 @@ session Get-ClusterCheckpoint
 #> unknown = ["checkpoint", "directory", "network", "node", "windows-server"]
 
 ## A wrapped value of a list is joined: with a blank between words, and without one inside a word
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > lists.txt <<'END'
 Name       : SQL Network Name
              (SALES)
@@ -186,7 +177,6 @@ import lists.txt
 #> [[resource]]  name = "SQL Network Name (SALES)"  group = "Reporting-Services"
 
 ## A list that was typed by hand may be indented unevenly
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > lists.txt <<'END'
 Name: Sales
     OwnerNode: N1
@@ -204,7 +194,6 @@ import lists.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"  priority = 3000
 
 ## Without empty lines, an object of a list ends where its first property comes again
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > lists.txt <<'END'
 Name       : N1
 NodeWeight : 1
@@ -222,7 +211,6 @@ import lists.txt
 #> [[node]]  name = "N2"  node-weight = 0
 
 ## A remark with a colon is no property of the list above it
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for remark in '2019: upgraded' 'Note to self: ask Anna' 'https://wiki.example/cluster'; do
     printf '%s\n' 'Name       : N1' 'NodeWeight : 1' "$remark" ''
 done > lists.txt
@@ -232,3 +220,14 @@ notes_of lists.txt
 #>   lists.txt:3: a line outside any table or list
 #>   lists.txt:7: a line outside any table or list
 #>   lists.txt:11: a line outside any table or list
+
+## An error text below Get-ClusterCheckpoint does not mean that there are no checkpoints
+printf '%s\n' 'Name  OwnerNode' 'Sales N1' 'PS> Get-ClusterCheckpoint' 'WARNING: Access is denied.' > x.txt
+import x.txt
+unknown
+#>   x.txt: console output
+#> not understood
+#>   x.txt:4: an object without its name; export it with `| Format-List *`
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Sales"  owner-node = "N1"
+#> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]

@@ -1,7 +1,6 @@
 # How `import` reads CSV, also as a spreadsheet or a wiki has saved it.
 
 ## The line #TYPE says what the rows are
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > both.csv <<'END'
 #TYPE Microsoft.FailoverClusters.PowerShell.ClusterNode
 "Name","State"
@@ -16,7 +15,6 @@ import both.csv
 #> [[node]]  name = "N1"
 
 ## The separator line, empty rows and empty columns of a spreadsheet are passed over
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.csv <<'END'
 sep=;
 ;;;;
@@ -33,7 +31,6 @@ import roles.csv
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A row with too few or too many cells is listed with its line, and the others are read
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.csv <<'END'
 Name,OwnerNode,State
 Sales,N1,Online
@@ -46,6 +43,7 @@ import roles.csv
 #>   roles.csv: CSV
 #> findings
 #>   roles.csv:6: role `Orders` is Failed
+#>   roles.csv:5: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   roles.csv:4: a row with another number of cells than its heading
 #>   roles.csv:5: a row with another number of cells than its heading
@@ -55,7 +53,6 @@ import roles.csv
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Blanks after the commas and quotes around the cells are no part of a name
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.csv <<'END'
 Name, OwnerNode, State
 Sales, "N1", "Online"
@@ -69,7 +66,6 @@ import roles.csv
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Cells that are copied from a spreadsheet have tabs between them
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name\tOwnerNode\tPriority\nSales West\tN1\t3,000\nOrders\t\t1000\n' > roles.txt
 import roles.txt
 #>   roles.txt: CSV
@@ -78,7 +74,6 @@ import roles.txt
 #> [[group]]  name = "Sales West"  owner-node = "N1"  priority = 3000
 
 ## A table of a wiki is read
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > wiki.md <<'END'
 | Name  | OwnerNode |
 |:------|----------:|
@@ -90,7 +85,6 @@ import wiki.md
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## The rows end at the next heading, whether of CSV or of a table
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Name,NodeWeight
 N1,1
@@ -107,7 +101,6 @@ import all.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A property whose value lists words of headings is no heading
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.txt <<'END'
 AntiAffinityClassNames : Files;Domain;Network
 Name                   : Sales
@@ -119,7 +112,6 @@ import roles.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"  anti-affinity-class-names = ["Domain", "Files", "Network"]
 
 ## A heading has no cell of more than 128 characters
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for length in 128 129; do printf 'Name,OwnerNode,%s\nSales,N1,\n' "$(repeat $length x)" > $length.csv; done
 notes_of 128.csv 129.csv
 #>   128.csv: CSV
@@ -129,3 +121,24 @@ notes_of 128.csv 129.csv
 #> not understood
 #>   129.csv:1: a line outside any table or list
 #>   129.csv:2: a line outside any table or list
+
+## A list with a refused row is not taken for whole
+mkdir exports
+printf '%s\n' Name,Id,State,NodeWeight,BuildNumber N1,1,Up,1,17763 N2,2,Up,1,17763 N3,3,Up > exports/nodes.csv
+import exports
+unknown
+callboard validate exports
+#>   exports/nodes.csv: CSV
+#> findings
+#>   exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
+#> not understood
+#>   exports/nodes.csv:4: a row with another number of cells than its heading
+#>   windows-server = "2019"
+#> [[node]]  name = "N1"  node-id = 1  node-weight = 1
+#> [[node]]  name = "N2"  node-id = 2  node-weight = 1
+#> unknown = ["checkpoint", "directory", "network", "node", "resource"]
+#> warning: exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
+#> No errors. 0 warnings, 0 notes in exports/as-imported.
+#>
+#> Unknown: `quorum-resource` was not read (needed by CLU007)
+#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.

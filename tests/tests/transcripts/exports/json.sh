@@ -1,7 +1,6 @@
 # How `import` reads ConvertTo-Json, and what scripts make of it.
 
 ## JSON may stand between prompts, and all lines keep their numbers
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS> Get-ClusterGroup Sales | ConvertTo-Json
 {
@@ -25,7 +24,6 @@ import session.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Damaged JSON is refused with the line of the damage
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > session.txt <<'END'
 PS> Get-ClusterGroup Sales | ConvertTo-Json
 {
@@ -38,7 +36,6 @@ notes_of session.txt
 #> [exit 2]
 
 ## Each line may hold a value, but not two
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf '%s\n' '{"Name":"N1","NodeWeight":1}' '{"Name":"N2","NodeWeight":0}' > lines.json
 import lines.json
 #>   lines.json: JSON
@@ -50,7 +47,6 @@ notes_of joined.json
 #> [exit 2]
 
 ## The keys of a script say what its lists hold, also where PowerShell 5.1 has wrapped them
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > report.json <<'END'
 {
   "schema": "contoso/2",
@@ -74,7 +70,6 @@ import report.json
 #> [[resource]]  name = "Sales"  type = "IP Address"  group = "Sales"  network = "Public"  possible-owners = ["N1"]
 
 ## An object inside another tells about itself if it has a name, and not about the others of its kind
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resource.json <<'END'
 {
   "Name": "Disk 1",
@@ -94,7 +89,6 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "node", "windows-server"]
 
 ## Only a list in the cluster's own object holds all of a kind
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo '{"Name": "EAST", "SameSubnetDelay": 1000, "Nodes": [{"Name": "N1"}], "Network": {"Name": "Public"},
        "Tags": ["prod"], "Watched": [{"Name": "Disk 1", "OwnerGroup": "Sales"}]}' > cluster.json
 notes_of cluster.json | grep -v '`Nodes`' && tables
@@ -116,7 +110,6 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## The private properties that WMI puts into a resource are read
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resource.json <<'END'
 {"Name": "Sales IP", "OwnerGroup": "Sales", "Type": "IP Address",
  "PrivateProperties": {"Address": "192.0.2.40", "ProbePort": 59999}}

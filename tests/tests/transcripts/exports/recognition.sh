@@ -1,7 +1,6 @@
 # How the format and the encoding of a file are told from its content.
 
 ## A file that holds no settings is called what it is
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo '<html><title>Failover Cluster Validation Report</title></html>' > report.htm
 echo '<Events><Event xmlns="http://schemas.microsoft.com/win/2004/08/events/event"/></Events>' > events.xml
 echo '<<<mscluster>>>' > agent.txt
@@ -27,7 +26,6 @@ notes_of report.htm events.xml agent.txt empty.txt mail.txt
 #> [exit 2]
 
 ## Another file in a folder of exports is no finding
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 mkdir exports
 printf 'Name,NodeWeight\nN1,1\n' > exports/nodes.csv
 echo 'Dear Anna' > exports/mail.txt
@@ -38,7 +36,6 @@ notes_of exports
 #>   exports/mail.txt:1: a line outside any table or list
 
 ## A file that holds only a failed command is an export
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo 'Get-ClusterNode : The cluster service is not running.' > nodes.txt
 notes_of nodes.txt
 #>   nodes.txt: console output
@@ -46,7 +43,6 @@ notes_of nodes.txt
 #>   nodes.txt:1: a command failed here, so its output is missing
 
 ## A file that is not Unicode is read as Windows-1252, with a finding
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,OwnerNode\nB\374ro,N1\n' > roles.csv
 import roles.csv
 #>   roles.csv: CSV
@@ -56,7 +52,6 @@ import roles.csv
 #> [[group]]  name = "Büro"  owner-node = "N1"
 
 ## UTF-16 is no code page
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,OwnerNode\nBüro,N1\n' | as_powershell_saves > roles.csv
 import roles.csv
 #>   roles.csv: CSV
@@ -64,7 +59,6 @@ import roles.csv
 #> [[group]]  name = "Büro"  owner-node = "N1"
 
 ## The colors of PowerShell 7 are taken out, and no letter with them
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'msDS-AllowedToDelegateTo : {cifs/files}\n\033[32;1mSamAccountName           : \033[0msvc-sql\n' > account.txt
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 import account.txt nodes.csv
@@ -74,7 +68,6 @@ import account.txt nodes.csv
 #> [[directory.account]]  name = "svc-sql"  ms-ds-allowed-to-delegate-to = ["cifs/files"]
 
 ## Lines may end in a carriage return alone, and the file in the end mark of `copy`
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,OwnerNode\rSales,N1\r\032' > roles.csv
 import roles.csv
 #>   roles.csv: CSV
@@ -82,7 +75,6 @@ import roles.csv
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A configuration file of SSIS is copied byte by byte to where the registry says that it lies
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > N1.reg <<'END'
 Windows Registry Editor Version 5.00
@@ -105,7 +97,6 @@ notes_of nodes.csv N1.ini.xml
 #>   N1.ini.xml:1: no file says on which node or disk `N1.ini.xml` lies; run collect.ps1 on the node that owns SSIS
 
 ## Other commands take JSON for an export by its properties, unless it has the schema of a result
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo '[{"Name": "N1", "NodeWeight": 1}]' > nodes.json
 callboard validate nodes.json | head -1
 #> callboard: cannot read `nodes.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
@@ -119,7 +110,6 @@ callboard validate collected.json | head -1
 #> callboard: cannot read `collected.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 
 ## Other commands take text for an export if any part of it is one
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Color : blue\n\nName       : N1\nNodeWeight : 1\n' > nodes.txt
 callboard validate nodes.txt | head -1
 #> callboard: cannot read `nodes.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
@@ -128,7 +118,6 @@ callboard validate cluster.log | head -1
 #> callboard: cannot read `cluster.log`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
 
 ## An estate that quotes a table in a comment is no export, whatever its file is called
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }
 quoted "windows-server = '2019'" "node = [{ name = 'N1' }]" > inline.txt
 callboard validate inline.txt | head -1
@@ -138,7 +127,6 @@ callboard validate tables.txt | head -1
 #> No errors. 1 warning, 0 notes in tables.txt.
 
 ## JSON that quotes a line of the log is no log
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 echo '{"Description": "2026/03/14-09:15:02.957 moved", "Name": "Sales", "OwnerNode": "N1"}' > role.json
 import role.json
 #>   role.json: JSON
@@ -148,7 +136,6 @@ import role.json
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## The format is told from the first 64 KiB
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for length in 65530 65531; do { repeat $length x && printf '\n[=== Cluster ===]\n'; } > $length.log; done
 notes_of 65530.log 65531.log | head -2
 #>   65530.log: cluster.log

@@ -1,7 +1,6 @@
 # How `import` reads `reg export`: of HKLM\Cluster, and of the keys of a node.
 
 ## A hive that was loaded under another name is known by the name of its cluster
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > hive.reg <<'END'
 Windows Registry Editor Version 5.00
 
@@ -25,7 +24,6 @@ import hive.reg
 #> [[node]]  name = "N1"  node-id = 1
 
 ## A part of the cluster's hive is read, without deleted keys and lines of other origin
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > nodes.reg <<'END'
 Windows Registry Editor Version 5.00
 
@@ -46,7 +44,6 @@ import nodes.reg
 #> [[node]]  name = "N1"  node-id = 1
 
 ## A resource has its role, its checkpoints and the settings of its type, which goes by the name of its key
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > cluster.reg <<'END'
 Windows Registry Editor Version 5.00
 
@@ -74,7 +71,6 @@ notes_of cluster.reg | head -1 && tables
 #> [[checkpoint]]  resource = "SSIS"  key = 'SOFTWARE\Microsoft\MSDTS'
 
 ## The cluster name that SQL Server keeps does not make the export of a node that of a cluster
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > N1.reg <<'END'
 Windows Registry Editor Version 5.00
@@ -88,7 +84,6 @@ import nodes.csv N1.reg
 #> [[node]]  name = "N1"  node-weight = 1  registry = "files/of-n1.reg"
 
 ## Of a node, only keys that rules read are copied, and no text that could be a secret
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > N1.reg <<'END'
 Windows Registry Editor Version 5.00

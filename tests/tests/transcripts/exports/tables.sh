@@ -1,7 +1,6 @@
 # How `import` reads the output of Format-Table, also after a mail or a web page has changed it.
 
 ## A heading needs no dashes, but a sentence with the words of a heading is none
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > mail.txt <<'END'
 Hello Anna
 Name and State follow
@@ -25,7 +24,6 @@ import mail.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Dashes tell a heading of two words from two headings, unless they are one long line
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.txt <<'END'
 Name   Owner Node
 ----   ----------
@@ -43,7 +41,6 @@ import roles.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Two dashes make a heading, and one does not
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > nodes.txt <<'END'
 PS> Get-ClusterNode | Format-Table Id
 Id
@@ -64,7 +61,6 @@ notes_of nodes.txt
 #> [exit 2]
 
 ## A table goes on after an empty line only if a row with a state follows
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > roles.txt <<'END'
 Name    OwnerNode  State
 ----    ---------  -----
@@ -96,7 +92,6 @@ import roles.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A table ends where another table, a list or a listing of cluster.exe begins
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Name   OwnerNode State
 ----   --------- -----
@@ -129,7 +124,6 @@ import all.txt
 #> [[group]]  name = "Web"  owner-node = "N1"  priority = 3000
 
 ## A name that begins with a drive letter, or is a word of headings, does not end a table
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 PS> Get-ClusterGroup | Format-Table Name
 Name
@@ -148,7 +142,6 @@ import all.txt
 #> [[resource]]  name = "S: Data"  type = "Physical Disk"  group = "Sales"
 
 ## Values that are set to the right may begin before their heading
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Name     State  OwnerGroup ResourceType
 ----     -----  ---------- ------------
@@ -165,7 +158,6 @@ import all.txt
 #> [[resource]]  name = "Sales IP"  type = "IP Address"  group = "Sales"  probe-port = 59999  subnet-mask = "255.255.255.0"
 
 ## A Chinese character fills two columns of the screen
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resources.txt <<'END'
 Name         State  OwnerGroup ResourceType
 ----         -----  ---------- ------------
@@ -177,7 +169,6 @@ import resources.txt
 #> [[resource]]  name = "叢集 IP 位址"  type = "Contoso 位址"  group = "銷售 群組"
 
 ## Rows whose cells have moved are read by their wide gaps or their tabs
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf '%b\n' \
     'Name      State  OwnerGroup ResourceType' \
     '----      -----  ---------- ------------' \
@@ -193,7 +184,6 @@ import resources.txt
 #> [[resource]]  name = "Disk 1"  type = "Physical Disk"  group = "Sales West"
 
 ## Where a web page has left one blank between cells, the state shows where the name ends
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > page.txt <<'END'
 Name OwnerNode State
 ---- --------- -----
@@ -210,6 +200,7 @@ import page.txt
 #>   page.txt: console output
 #> findings
 #>   page.txt:9: node `SQLNODE001` is Paused
+#>   page.txt:10: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   page.txt:5: a row that does not fit the columns of its table
 #>   page.txt:10: a row that does not fit the columns of its table
@@ -220,7 +211,6 @@ import page.txt
 #> [[group]]  name = "SQL Server (SALES)"  owner-node = "NODE1"
 
 ## A resource with one blank between its cells is read only if one word is a state and its type is known
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > page.txt <<'END'
 Name State OwnerGroup ResourceType
 ---- ----- ---------- ------------
@@ -235,6 +225,8 @@ Cluster Disk 1 N1 Online Sales West Physical Disk
 END
 import page.txt
 #>   page.txt: console output
+#> findings
+#>   page.txt:4: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   page.txt:4: a row that does not fit the columns of its table
 #>   page.txt:5: a row that does not fit the columns of its table
@@ -244,7 +236,6 @@ import page.txt
 #> [[resource]]  name = "SQL Server Agent"  type = "SQL Server Agent"  group = "SQL Server (SALES)"
 
 ## Cells that -Wrap has broken are joined: with a blank between words, and without one inside a word
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resources.txt <<'END'
 Name                 State   OwnerGroup ResourceType
 ----                 -----   ---------- ------------
@@ -281,7 +272,6 @@ import resources.txt
 #> [[resource]]  name = "Disk 2"  type = "Physical Disk"  group = "Sales North"
 
 ## A line is no wrapped cell if its first word had room above
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resources.txt <<'END'
 Name                 State   OwnerGroup ResourceType
 ----                 -----   ---------- ------------
@@ -304,7 +294,6 @@ import resources.txt
 #> [[resource]]  name = "SQL Network Name"  type = "Network Name"  group = "Sales"
 
 ## A remark below a table does not become part of the last name
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > resources.txt <<'END'
 Name                 State   OwnerGroup ResourceType
 ----                 -----   ---------- ------------
@@ -328,7 +317,6 @@ import resources.txt
 #> [[resource]]  name = "Cluster Virtual Disk"  type = "Physical Disk"  group = "Sales"
 
 ## A wrapped dependency keeps all of its parts
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 cat > all.txt <<'END'
 Name     State  OwnerGroup ResourceType
 ----     -----  ---------- ------------
@@ -349,7 +337,6 @@ import all.txt
 #> [[resource]]  name = "Listener"  type = "Network Name"  group = "Sales"  depends-on = "([IP East] or [IP West])"
 
 ## A table has at most 128 columns and 8,192 characters in a line
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 for more in 126 127; do
     printf '%s\n' "Name OwnerNode$(repeat $more ' X')" "---- ---------$(repeat $more ' -')" "C$more N1" ''
 done > wide.txt
@@ -371,7 +358,6 @@ import wide.txt
 #> [[group]]  name = "W179"  owner-node = "N1"
 
 ## A page break above a line of dashes is no heading
-. "$PROJECT/tests/tests/transcripts/exports/functions"
 printf '\f\n--------\nName  OwnerNode\nSales N1\n' > printed.txt
 import printed.txt
 #>   printed.txt: console output
@@ -380,3 +366,57 @@ import printed.txt
 #>   printed.txt:2: a line outside any table or list
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+
+## A line of dashes below a table does not take its last row
+cat > nodes.txt <<'END'
+Name ID State
+---- -- -----
+N1   1  Up
+N2   2  Up
+N3   3  Up
+-------------
+END
+import nodes.txt
+#>   nodes.txt: console output
+#> not understood
+#>   nodes.txt:6: a line outside any table or list
+#> [[node]]  name = "N1"  node-id = 1
+#> [[node]]  name = "N2"  node-id = 2
+#> [[node]]  name = "N3"  node-id = 3
+
+## A table whose blanks were collapsed gives no invented names
+cat > page.txt <<'END'
+Name OwnerNode State
+---- --------- -----
+Mail Server N1 Online
+Name OwnerGroup State
+---- ---------- -----
+Cluster Disk 1 Sales West Online
+END
+import page.txt
+#>   page.txt: console output
+#> findings
+#>   page.txt:6: a row was not read, so the estate may lack what it names; export this list as CSV
+#> not understood
+#>   page.txt:6: a row that does not fit the columns of its table
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Mail Server"  owner-node = "N1"
+
+## A wrapped name with an umlaut is joined without a blank
+cat > x.txt <<'END'
+Name                 State   OwnerGroup ResourceType
+----                 -----   ---------- ------------
+Aufträge_Listener_19 Online  Sales      IP Address
+8.51.100.40
+END
+import x.txt
+#>   x.txt: console output
+#> [[group]]  name = "Sales"
+#> [[resource]]  name = "Aufträge_Listener_198.51.100.40"  type = "IP Address"  group = "Sales"
+
+## A name that begins with # keeps it
+printf '%s\n' 'Name    OwnerNode State' '----    --------- -----' '#1 Shop N1        Online' > x.txt
+import x.txt
+#>   x.txt: console output
+#> [[node]]  name = "N1"
+#> [[group]]  name = "#1 Shop"  owner-node = "N1"

@@ -48,7 +48,7 @@ callboard validate estate.toml --only SYN002 | grep SYN002
 # Zeros follow the comment, so a file that is read turns out to be no text.
 yes '#' | head -600 > estate.toml
 for size in 33554432 33554433; do truncate -s $size estate.toml; callboard validate estate.toml | grep -m1 estate; done
-#> callboard: cannot read `estate.toml`: `estate.toml` is not text at byte 1200: a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does; save it as UTF-8, or export it again
+#> callboard: cannot read `estate.toml`: it is not text at byte 1200: a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does; save it as UTF-8, or export it again
 #> callboard: cannot read `estate.toml`: it is larger than 32 MiB, the limit for TOML
 
 ## The files of one estate may together be four times as large as one

@@ -155,3 +155,19 @@ printf "[[directory.account]]\nname = 'ISV1\$'\nservice-principal-name = []\n" >
 callboard hop k2d.toml --client C1 --target msdb --as-stated --mode samba-4.22 --show exchanges | grep -E 'client-tgs \(|TRUSTED_FOR'
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
 #>     - set TRUSTED_FOR_DELEGATION on `ISV1$`
+
+## The SPNs of a stand-alone instance are taken to be registered for its account
+cat > estate.toml <<'END'
+windows-server = '2019'
+sql-server = '2016'
+client = [{ name = 'C1', connects-to = 'N1' }]
+node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }] }, { name = 'N2', service = [{ name = 'MSSQLSERVER', account = 'CONTOSO\sql' }] }]
+END
+callboard hop estate.toml --client C1 --target msdb -v | grep -A2 'credentials (\|assumed about the domain'
+#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service (delegation:D-20, delegation:D-22, delegation:D-27)
+#>     Microsoft: delegation is not supported by Microsoft for this service (delegation:D-71, delegation:D-72)
+#>     1. dcom-permission (DCOM activation): C1 -> SSIS service on N1 as C1, dcom: allowed (delegation:D-54, ssis:S-20)
+#> --
+#> assumed about the domain, because the estate does not state it:
+#>   the SPN of SQL Server on `N2` is registered for `sql`: MSSQLSvc/N2:1433
+#>   no account has delegation rights, which is the default after setup

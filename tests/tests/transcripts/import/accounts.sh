@@ -148,3 +148,10 @@ sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 #> name = "svc-sql"
 #> name = "svc-ssis"
 #> name = "svc-web"
+
+## A group of the directory is no account, and a comma in a name loses its escape
+printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
+printf 'dn: CN=Operators,DC=corp\nobjectClass: group\n\ndn: CN=Doe\\, Jo,DC=corp\nobjectClass: user\n' > accounts.ldf
+callboard import nodes.csv accounts.ldf --show not-understood | grep '^  '; grep Doe imported/estate.toml
+#>   accounts.ldf:1: an object of the directory that is no account
+#> name = "Doe, Jo"

@@ -344,7 +344,7 @@ callboard import notes.txt -o other | grep -e ^No -e ^Finding -e exit
 { printf 'Name : N1\nNodeWeight : 1\n\n'; yes . | head -50002; } > noisy.txt
 callboard import noisy.txt --show not-understood | grep '^  noisy' | tail -2
 #>   noisy.txt:50003: a line outside any table or list
-#>   noisy.txt: 2 more lines
+#>   noisy.txt: further lines: 2
 
 ## In the JSON of a script, the key above an object tells what it is
 cat > inventory.json <<'END'

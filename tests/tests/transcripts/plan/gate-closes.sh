@@ -343,3 +343,13 @@ sed "/^name = \"SSIS\"/a possible-owners = ['N2']" k2d.toml > new.toml
 callboard plan k2d.toml new.toml --show failures | grep -A1 'If you stop here'
 #>      If you stop here: Nothing is interrupted. The cluster has 3 of 3 votes, and needs 2.
 #>        A promise is not kept: C1 can list-file-system once at rest after any-one-loss.
+
+## An error that a plan brings names the file as the user knows it
+echo '<a/>' > a.xml
+printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > current.toml
+cat > new.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', file = [{ path = 'C:\Store\a.xml', from = 'a.xml' }] }]
+END
+callboard plan current.toml new.toml | grep SSIS021
+#> The plan brings the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.

@@ -336,3 +336,12 @@ END
 sed "s/, { name = 'N3' }//; s/, 'N3'//" now.toml > new.toml
 callboard plan now.toml new.toml | grep '^[0-9]'
 #> 1 Evict the node N3  script  -           add it again
+
+## A service that the plan installs gets the account of the desired estate
+printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > current.toml
+cat > new.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', service = [{ name = 'Agent', start-type = 'Manual', account = 'CONTOSO\svc' }] }]
+END
+callboard plan current.toml new.toml --format checklist | grep -F 'CONTOSO'
+#> - [ ] When you install Agent on N1, let it log on as CONTOSO\svc.

@@ -67,6 +67,7 @@ node = [{ name = 'N1' }]
 rates = { failure = [{ do = 'dns-loss', mttf = '5years', mttr = '1h' }] }
 END
 callboard sample estate.toml --rare --runs 300 --precision 10 --threads 1 --show statistics | grep cycles
+#> There was no outage in 4486 cycles, so there is no upper bound. Raise --runs.
 #> 4486 cycles of failure and repair in 300 runs, seed 0; 0 of the accelerated cycles had an outage
 
 ## Figures from cycles that did not finish come with a warning first
@@ -115,3 +116,34 @@ END
 callboard sample estate.toml --rare --runs 2 --threads 1 --of quorum --show statistics | grep 'cycles\|^downtime'
 #> 1254 cycles of failure and repair in 2 runs, seed 0; 1254 of the accelerated cycles had an outage
 #> downtime per year      3 days 15 h
+
+## Cycles without an outage do not prove that there is none
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+[rates]
+failure = [
+  { do = 'dns-loss', mttf = '2h', mttr = '1h' },
+  { name = 'fire', do = 'node-power-off', target = 'N1', mttf = '130years', mttr = '30d' },
+]
+END
+callboard sample estate.toml --rare --runs 4 | head -2
+#> Estimated 0 s of downtime a year for a node: 100 % available.
+#> There was no outage in 4000 cycles, so there is no upper bound. Raise --runs.
+
+## `--rare` warns of its figures where no failure has a repair
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Web' }]
+resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
+rates = { failure = [{ do = 'fail', target = 'Site', mttf = '30d' }] }
+END
+callboard sample estate.toml --rare --runs 4 | head -2
+#> Do not use these figures: 8 cycles did not finish.
+#> Estimated 31.3 s of downtime a year for "Web": 99.999901 % available.
+
+## --rare with one run says that it needs two
+callboard sample shipped:k2d-rates --rare --runs 1
+#> callboard: invalid `--runs`: `--rare` needs 2 or more
+#> [exit 2]

@@ -97,3 +97,9 @@ END
 callboard sample estate.toml --runs 2 --shard 0/1 | sed 's/"length_ms":[0-9]*/"length_ms":0/' > part.json
 callboard merge part.json | tail -1
 #> [exit 2]
+
+## A shard of another version is called that
+callboard sample shipped:k2d-rates --runs 2 --threads 1 --shard 0/1 | sed 's|shard/1|shard/2|' > shard.json
+callboard merge shard.json
+#> callboard: cannot read `shard.json`: entry 1 is `shard/2`, and this version reads `shard/1`
+#> [exit 2]

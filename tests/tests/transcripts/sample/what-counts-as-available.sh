@@ -213,3 +213,15 @@ END
 # 16 years of 4,380 rounds of two hours.
 callboard sample estate.toml --runs 1 --years 16 --show causes | tail -1
 #>   100.0 %  N1: 70080 outages of 11 min on average
+
+## One run of --of nodes has the downtime that the statistics give
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+rates = { mttf = { fixed = '200d' }, mttr = { fixed = '2h' } }
+END
+callboard sample estate.toml --run 0 --of nodes | head -4
+#> Simulated run 0 has 2 h 1 min of downtime in 1 outage, over 365 days.
+#>
+#> CAUSE  OUTAGE
+#> "N2"   2 h 1 min

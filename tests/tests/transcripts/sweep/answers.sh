@@ -202,3 +202,23 @@ printf "[[promise]]\ngroup = 'Web'\nis = 'Offline'\nafter = '%s'\n" any-one-faul
 sweep
 #> callboard: an earlier run was interrupted before it changed `case.toml`
 #> callboard: an earlier run was interrupted before it changed `case-2.toml`
+
+## A sweep that skips a start is incomplete
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+group = [{ name = 'Data' }]
+[[resource]]
+name = 'SQL'
+type = 'SQL Server'
+group = 'Data'
+system-state = 'error'
+restart-action = 1
+restart-threshold = 0
+restart-period = '10s'
+retry-period-on-failure = '50s'
+online-time = { uniform = ['10s', '20s'] }
+END
+callboard sweep estate.toml --only directory --max-states 2 --show search | grep '^  tried\|^  complete'
+#>   tried     8 sequences, 8 runs
+#>   complete  NO; skipped: 1 states or faults beyond the limit

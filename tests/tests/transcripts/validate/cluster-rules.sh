@@ -1,7 +1,6 @@
 # What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
 
 ## A failback window needs hours from 0 to 23, and failback counts however it is allowed
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU006 shipped:bare <<'END' | grep -v '^ *fix'
 change.group = [
     { name = 'G', failback-window-start = 22, failback-window-end = 24 },
@@ -15,7 +14,6 @@ END
 #> warning CLU006   s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:n3 <<'END'
 change.group = [{ name = 'A', preferred-owners = ['N1'], auto-failback-type = 1, failback-window-start = 22, failback-window-end = 24 }]
 script = [{ at = '0s', do = 'node-power-off', target = 'N1', lasts = '1min' }]
@@ -25,7 +23,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## FailureConditionLevel 0 is excused only by a maintenance mode other than 0
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
@@ -34,7 +31,6 @@ done
 #> No errors. 0 warnings, 0 notes
 
 ## A role with one owner gets the advice for availability groups only if the group itself is the limit
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 with_owners() {
     check CLU003 shipped:bare "change.resource = [{ name = 'AG', type = 'SQL Server Availability Group', group = 'G', possible-owners = [$1] }," \
         "{ name = 'IP', type = 'IP Address', group = 'G', possible-owners = ['N1'] }]"
@@ -47,13 +43,11 @@ with_owners "'N1', 'N2'"
 #>         fix      make a second node a possible owner of every resource in the role
 
 ## A role without any owner shows which resource has none
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
 labels CLU002
 #> has no possible owner
 
 ## A cycle is reported at the dependency that closes it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU001 shipped:bare <<'END'
 change.resource = [
     { name = 'Disk', type = 'Physical Disk', group = 'G', depends-on = ['Disk'] },
@@ -70,7 +64,6 @@ END
 #>         fix      remove one dependency of the cycle
 
 ## A role that overloads the only other node that is up is reported once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU008 shipped:n3 <<'END'
 change.nodes.capacity.cpu = 4
 change.node = [{ name = 'N3', state = 'Down' }, { name = 'N2', capacity.cpu = 2 }]
@@ -80,7 +73,6 @@ END
 #>         fix      add capacity to the node, lower the load, or keep a role off this node
 
 ## A network name in the core group is foreign only if the cluster's own name is there too
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 names() {
     scenario shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'Cluster Group' }," \
         "{ name = 'Clustername', type = 'Network Name', dns-name = '$1', group = '$2' }]"
@@ -95,7 +87,6 @@ names bare G
 #> No errors. 0 warnings, 0 notes
 
 ## PendingTimeout is compared with the DeadlockTimeout of the resource's own type
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU013 shipped:bare <<'END'
 change.resource-type = [{ name = 'Physical Disk', deadlock-timeout = '1min' }]
 change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G', pending-timeout = '4min' }]
@@ -104,7 +95,6 @@ END
 #>         fix      raise DeadlockTimeout to the same value, or lower PendingTimeout
 
 ## A retry period of 0 is always too short, and one of "never" is long enough for any restart period
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU014 shipped:k2 <<'END'
 change.resource = [
     { name = 'SSIS', retry-period-on-failure = 0, restart-period = 0 },
@@ -118,7 +108,6 @@ END
 #>         fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
 
 ## A distributed network name serves a transaction coordinator as its name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU016 shipped:bare <<'END'
 change.resource = [
     { name = 'DNN', type = 'Distributed Network Name', group = 'G' },
@@ -129,7 +118,6 @@ END
 #>         fix      add a Physical Disk of the same role to its dependencies
 
 ## An address without a network counts unless it is stated to be offline
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 with_state() {
     check CLU028 shipped:bare "change.network = [{ name = 'Public', nodes = ['N1'] }, { name = 'Private', role = 1 }]" \
         "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G', state = '$1' }]"
@@ -141,12 +129,10 @@ with_state Offline
 #> No errors. 0 warnings, 0 notes
 
 ## An unused disk in the role of SQL Server is not said to stay behind
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
 #> No errors. 0 warnings, 0 notes
 
 ## A service that SQL Server depends on is no side service
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU030 shipped:stand-alone <<'END'
 change.resource = [
     { name = 'Keys', type = 'Generic Application', group = 'SQLG' },
@@ -158,7 +144,6 @@ END
 #>         fix      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
 
 ## Only enabled rules for different nodes keep roles apart, and only roles with resources count, each once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU018 shipped:bare <<'END'
 change.windows-server = '2022'
 change.cluster.cluster-enforced-anti-affinity = 1
@@ -174,7 +159,6 @@ END
 #>         fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
 
 ## A disk witness must be in the core group, have NTFS or ReFS, and hold no files
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU017 shipped:k2 <<'END'
 change.resource = [{ name = 'Witness', group = 'SQLG', file-system = 'FAT32', folder = [{ path = 'Q:\Packages' }] }]
 END
@@ -186,7 +170,6 @@ END
 #>         fix      move the files to a disk of their role
 
 ## The site of a witness is that of its own share, and matters to a cluster of two sites
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 with_sites() {
     check CLU007,CLU017 shipped:m4w <<END
 change.windows-server = '2019'
@@ -205,7 +188,6 @@ with_sites South
 #>         fix      move the witness to a separate site
 
 ## The loss of quorum is reported at the step that causes it, not at a client's request in between
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU007 shipped:k2 <<'END'
 script = [
     { at = '0s', do = 'witness-loss' },
@@ -217,7 +199,6 @@ END
 #>         fix      add a witness, reorder the steps, or leave more time between them
 
 ## Registry settings that differ are shown only if both are numbers, because text may be a secret
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 key='SYSTEM\CurrentControlSet\Services\App\Parameters'
 registry n1.reg "$key" '@="a"' "$key" '"Port"=dword:50' "$key" '"Pin"="1234"' "$key" '"Code"=dword:1' \
     "$key" '"Key"=hex:0a,0b' "$key" '"Host"="web"'
@@ -238,7 +219,6 @@ with_checkpoint_of App
 #> No errors. 0 warnings, 0 notes
 
 ## Of the registry of SQL Server only settings are compared, not what it records
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 key='SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER'
 for node in 1 2; do
     value="\"Value\"=dword:$node"
@@ -254,7 +234,6 @@ callboard explain Double-Hop | head -1
 #> # DEL001 · double-hop
 
 ## An acknowledgment counts in any letter case; one that can't apply or names no rule is reported
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN,CLU003,CLU016 shipped:bare <<'END'
 change.resource = [{ name = 'Files', type = 'Network Name', group = 'G', possible-owners = ['N1'] }]
 change.acknowledge = [
@@ -280,7 +259,6 @@ END
 #>         accepted a test system
 
 ## An address without a network fails a scenario only with a stricter --fail-on, because the run shows it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expect.final = { N1 = 'Up' }" \
     "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G' }]"
 callboard run s.toml | head -1
@@ -288,3 +266,29 @@ callboard run s.toml | head -1
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 #> FAIL  A test: 1 of 2 expectations not met
 #> s.toml expects that `validate` finds no errors beyond those it lists. Found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
+
+## The default RestartPeriod is that of the release
+check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
+#> No errors. 0 warnings, 0 notes
+
+## A witness on an address of the cluster itself is reported
+for host in 192.0.2.10 127.0.0.1; do
+    check CLU017 shipped:k2 "change.quorum = { quorum-type = 'Majority', quorum-resource = 'W' }" \
+        "change.resource = [{ name = 'W', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\\\$host\\w' }]"
+done
+#> warning CLU017   s.toml:4: the witness `W` is a share on `192.0.2.10`, which is online only while this cluster runs
+#>         fix      use a share on a file server outside the cluster
+#> warning CLU017   s.toml:4: the witness `W` is a share on the node `localhost`, so it fails together with that node
+#>         fix      use a share on a file server outside the cluster
+
+## The site of a witness is not that of a share whose name begins alike
+check CLU007,CLU017 shipped:m4w <<'END'
+change.windows-server = '2019'
+change.node = [{ name = 'N1', site = 'East' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'West' }, { name = 'N4', site = 'West' }]
+change.share = [{ path = '\\FS1\witness', site = 'North' }, { path = '\\FS1\witness2', site = 'East' }]
+change.resource = [{ name = 'Witness', share-path = '\\FS1\witness2' }]
+END
+#> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
+#>         fix      move the witness to a third site
+#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#>         fix      move the witness to a separate site

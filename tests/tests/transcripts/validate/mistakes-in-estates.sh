@@ -1,7 +1,6 @@
 # Every mistake in the names and values of an estate is reported at its line, with what to do.
 
 ## Nodes need different NodeIDs, and their services need different names
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN,CLU011,CLU022 shipped:bare <<'END'
 change.resource = [{ name = 'Web', type = 'Generic Service', group = 'G', service-name = 'W3SVC' }]
 [[change.node]]
@@ -22,7 +21,6 @@ END
 #>         fix      set the startup type to Manual on every possible owner
 
 ## Names that refer to nothing get the nearest name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 change.checkpoint = [{ resource = 'SISS', key = 'SOFTWARE\Shop' }]
 change.ssis = { resource = 'SSIS2', group = 'SQLH' }
@@ -59,12 +57,10 @@ END
 #>         fix      did you mean `Generic Application`?
 
 ## Values that Windows shows for "none" are no mistake
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 "change.cluster.lower-quorum-priority-node-id = 0" "change.group = [{ name = 'SQLG', default-owner = -1 }]"
 #> No errors. 0 warnings, 0 notes
 
 ## A file must have a copy, and lie on a volume of the disk that lists it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:bare <<'END'
 change.resource = [
     { name = 'Witness', file = [{ path = 'Q:\a.xml' }] },
@@ -80,7 +76,6 @@ END
 #>         fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
 
 ## A configuration file on a Cluster Shared Volume is read on every node, whoever owns the disk
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=S:\Packages'
 entry n1.reg 'C:\ClusterStorage\V1\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
@@ -99,7 +94,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 2 of 2 expectations met
 
 ## The quorum type must fit the witness, and Majority fits every one
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 quorum() { check SYN shipped:"$1" "change.quorum = { $2 }"; }
 quorum k2 "quorum-type = 'Majority'"
 #> No errors. 0 warnings, 0 notes
@@ -119,7 +113,6 @@ quorum m2w "quorum-resource = 'App'"
 #>         fix      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
 
 ## Keys of a later release are reported and do nothing
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:m2 <<'END'
 change.windows-server = '2008 R2'
 change.cluster = { cluster-group-wait-delay = 5, group-dependency-timeout = 5, hang-recovery-action = 5 }
@@ -138,7 +131,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## Health properties of SQL Server came with 2012, which waits 60 s for a silent server
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 for release in '2008 R2' 2012; do
     check SYN011 shipped:stand-alone "change.sql-server = '$release'" "change.resource = [{ name = 'SQL Server', failure-condition-level = 3 }]"
 done
@@ -151,7 +143,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## Values outside their range are refused, and the limit itself is allowed
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 change.network = [{ name = 'Public', role = 2 }]
 change.node = [{ name = 'N1', state = 'Down' }]
@@ -173,7 +164,6 @@ END
 #>         fix      set `owner-node` to a node that is up
 
 ## Accounts need different names and known flags
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:bare <<'END'
 change.directory.account = [
     { name = ' ' },
@@ -189,7 +179,6 @@ END
 #>         fix      list each account once
 
 ## Group sets need different names and roles, and must not wait for themselves
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2022'
 node = [{ name = 'N1' }]
@@ -223,7 +212,6 @@ findings e.toml --only SYN
 #>         fix      give each a different name
 
 ## A promise must say what holds and after what
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
 change.promise = [
     { resource = 'SSIS', after = 'any-one-loss' },
@@ -239,7 +227,6 @@ END
 #>         fix      did you mean `any-one-loss`?
 
 ## Rates need both times, a crew, and verbs that are faults
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 [change.rates]
 mttf = '1000h'
@@ -255,8 +242,8 @@ END
 #>         fix      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
 #> error   SYN003   s.toml:5: repairs need at least one crew
 #>         fix      set 1 or more, or remove the key so that every repair starts immediately
-#> error   SYN005   s.toml:7: the rates of dns-loss have only one of `mttf` and `mttr`
-#>         fix      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
+#> error   SYN005   s.toml:7: the failure `dns-loss` has no `mttf`
+#>         fix      set its mean time to failure
 #> error   SYN003   s.toml:8: `singly` is not a repair mode
 #>         fix      use "together" to repair all targets at once, or "each" to repair them separately
 #> error   SYN003   s.toml:9: `pause` is not a fault
@@ -268,7 +255,6 @@ check SYN shipped:k2 "change.rates = { mttf = 0, mttr = '1h' }"
 #>         fix      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
 
 ## A recurring package needs a schedule within the limits
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 runs() { check SYN shipped:k2 "change.rates.package-run = [" "$@" "]"; }
 load="target = 'SSIS', package = 'Load'"
 runs "{ $load, lasts = { uniform = ['1d', '31d'] } },"
@@ -283,7 +269,6 @@ runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '
 #>         fix      remove those that matter least
 
 ## A question of a lesson needs 2 to 8 choices, one explanation, and something to simulate
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 # Writes a lesson whose question has the keys $1 and $2 choices.
 lesson() {
     printf "title = 'T'\nabout = 'A'\n[[step]]\nheading = 'H'\n[step.question]\ntext = 'Q'\n$1\nchoice = [\n" > l.toml
@@ -301,3 +286,16 @@ lesson "scenario = 's.toml'\nclient = 'C1'\nat = '1s'" 2 none
 #> error   SYN003   l.toml:5: exactly one choice must have `because`
 lesson "scenario = 's.toml'\nstate-of = 'N1'\nat = 'soon'" 2
 #> error   SYN003   l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
+
+## A timing is checked also if no resource uses it
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+[timings.online]
+'Network Name' = 'nonsense'
+'SQL Server' = { uniform = ['2s', '1s'] }
+END
+callboard validate estate.toml | grep error
+#> 2 errors, 1 warning, 0 notes in estate.toml.
+#> error   SYN003   estate.toml:4: this is not a valid timing
+#> error   SYN003   estate.toml:5: this is not a valid timing

@@ -9,13 +9,11 @@ callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
 #> ::error file=b.toml,line=3,col=10,title=SYN003 wrong-value::`change` must be a table of estate keys, found a string
 
 ## A scenario that says `step` for `script` is still read as a scenario
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
 #> error   SYN002   s.toml:3: unknown key `step`
 #>         fix      allowed here: id, title, uses, sources, estate, horizon, script, choice, expect, lesson
 
 ## An estate is not taken for a scenario, nor a scenario for an estate
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:bare
 echo "windows-server = '2019'" > e.toml
 callboard run e.toml | sed -n '/^error\[/,$p'
@@ -43,7 +41,6 @@ callboard what-if s.toml witness-loss
 #> [exit 2]
 
 ## A step needs a verb, a time and values that the verb knows
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 script = [
     { at = 'soon', do = 'witness-loss', lasts = 'long' },
@@ -75,7 +72,6 @@ check SYN shipped:k2 "script = [{ at = '0s', target = 'N1' }]" | tail -1
 #>         fix      say what happens, for example `do = "node-power-off"`
 
 ## A cut needs a target or two known sides, and only sides can be cut one way
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 script = [
     { at = '0s', do = 'network-cut' },
@@ -103,7 +99,6 @@ END
 #>         fix      known: N1, N2
 
 ## A service is named by its resource, or with a node that has it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 change.node = [{ name = 'N1', service = [{ name = 'Spooler' }] }]
 script = [
@@ -120,7 +115,6 @@ END
 #>         fix      known: MsDtsServer130
 
 ## An edit needs a key without a leading backslash, or a full path with a node only if it is local
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 script = [
     { at = '0s', do = 'registry-edit', target = 'N1', key = '\SOFTWARE\Shop' },
@@ -136,7 +130,6 @@ END
 #>         fix      start with the drive letter
 
 ## A script has at most eight settings
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -148,7 +141,6 @@ check SYN e.toml "$(steps "$@")"
 #>         fix      split the scenario
 
 ## An expected state must be one that its object can have
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END'
 expect.never = [
     { object = 'SSIS' },
@@ -179,7 +171,6 @@ END
 #>         fix      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
 
 ## Other expectations need their keys, and names and words that exist
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
 [expect]
 by = [{ object = 'N1', state = 'Up' }]
@@ -213,7 +204,6 @@ END
 #>         fix      did you mean `N1`?
 
 ## A node may be called Witness, and is then the one that `votes` means
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'Witness' }]
@@ -223,7 +213,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## A choice needs all its keys and a known kind
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number = 1, what = 'placment', takes = 0 }]"
 #> error   SYN005   s.toml:3: a choice needs `number`, `what` and `takes`
 #>         fix      see docs/format.md
@@ -231,7 +220,6 @@ check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number =
 #>         fix      did you mean `placement`?
 
 ## The horizon is a time from the last step up to 100 years
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 for horizon in 1min 59s 100years soon; do
     check SYN shipped:bare "horizon = '$horizon'" "script = [{ at = '1min', do = 'pause', target = 'N1' }]"
 done
@@ -241,3 +229,31 @@ done
 #> No errors. 0 warnings, 0 notes
 #> error   SYN003   s.toml:3: `soon` is not a duration
 #>         fix      for example "10min"
+
+## Healing one network leaves another cut
+printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\nnetwork = [{ name = 'Public' }, { name = 'Private', role = 1 }]\n" > e.toml
+callboard what-if e.toml network-cut Public then network-heal on=Private | head -1
+#> If network "Public" fails and network "Private" is back, no role is interrupted.
+
+## A failure with both `target` and `targets` is refused
+check SYN shipped:k2 "change.rates.failure = [{ do = 'fail', target = 'Nonsense', targets = ['SSIS'], mttf = '1h' }]"
+#> error   SYN002   s.toml:3: a failure takes `target` or `targets`, not both
+#>         fix      put every name into `targets`
+
+## An acknowledgment in small letters is told that it does not apply to an error
+check SYN shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'G' }]" "change.acknowledge = [{ rule = 'clu016', reason = 'x' }]"
+#> note    SYN012   s.toml:4: the acknowledgment of clu016 does not apply to an error
+#>         fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
+
+## A failure without a rate, a step without a verb and a cut with one side are each named for what they lack
+check SYN shipped:k2 <<'END'
+change.rates.failure = [{ do = 'fail', target = 'SSIS' }]
+script = [{ at = 0, target = 'N1' }, { at = 0, do = 'network-cut', between = ['N1'] }]
+expect.by = [{ object = 'N1', state = 'Up', within = 'soon' }]
+END
+#> error   SYN005   s.toml:3: the failure `fail SSIS` has no `mttf`
+#>         fix      set its mean time to failure
+#> error   SYN005   s.toml:4: a step needs the key `do`
+#>         fix      say what happens, for example `do = "node-power-off"`
+#> error   SYN003   s.toml:4: `between` names only one side
+#>         fix      name two sides: `between = ["N1", ["N2", "N3"]]`

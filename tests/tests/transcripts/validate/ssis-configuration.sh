@@ -1,14 +1,12 @@
 # What validate says of the servers and folders that the configuration file of SSIS names, and of who may use them.
 
 ## Only a package folder on another server is a double hop, not one on a node or on the role's own name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=\\N1\ssis' 'store=\\isv1.contoso.example\ssis' 'store=\\SQLV1\ssis'
 check DEL002 shipped:k2d "change.resource = [{ name = 'Disk P', file = [{ path = 'P:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }] }]"
 #> warning DEL002   c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop)
 #>         fix      use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS
 
 ## Outside the cluster, only a remote client of a node with SSIS meets the double hop
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check DEL001 shipped:stand-alone <<'END'
 change.node = [{ name = 'N3' }]
 change.client = [
@@ -21,7 +19,6 @@ END
 #>         fix      run Management Studio on that node, or connect to an SSIS service on the client computer
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v '^ *fix'
 #> error   SSIS015  c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
@@ -29,7 +26,6 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 #> error   SSIS015  c.xml:8: `ServerName` is empty; expected `SQLV1`
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
 #> error   SSIS015  c.xml:4: `ServerName` `192.0.2.11` is not the SQL Server that SSIS serves; expected `SQLV1`
@@ -38,7 +34,6 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', ty
 #>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## UseNetworkName helps a dot only if the name is that of SQL Server
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=.
 check SSIS015 shipped:k2d <<'END'
 change.ssis.intended.server-name = 'SQLV1'
@@ -51,14 +46,12 @@ END
 #>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml 'store=S:\Packages'
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE]"
 #> error   SSIS015  c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
 #>         fix      add a folder whose `ServerName` is `SQLV1`
 
 ## Outside the cluster, a local name is corrected to the clustered instance that it names
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml 'server=.\DWH' 'server=.\TEST'
 check SSIS002,SSIS015 shipped:stand-alone <<'END'
 change.node = [
@@ -80,14 +73,12 @@ findings s.toml --only SSIS002 --show skipped
 #>   SSIS002  unknown          N3: `service` was not read
 
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v '^ *fix'
 #> error   SSIS015  shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no service `MSSQLSERVER`
 #> error   SSIS015  shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no service `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> warning SSIS016  c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
@@ -100,7 +91,6 @@ check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
 
 ## A folder without a store path is reported once, as a damaged file
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
@@ -108,7 +98,6 @@ check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #>         fix      add `<StorePath>`
 
 ## The package folder is found in any letter case, and proposed only if there is just one
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'
 with_folders() {
     check SSIS013,SSIS016 shipped:k2 "[[change.resource]]" "name = 'Disk S'" "file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }]" \
@@ -122,7 +111,6 @@ with_folders "{ path = 'S:\Old\Packages' }"
 #>         fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
 
 ## A package folder is not called missing on a disk that lists no folders
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=T:\Packages'
 check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical Disk', group = 'SQLG', volumes = ['T'] }," \
     "{ name = 'Disk S', file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }], unset = ['folder'] }]"
@@ -134,7 +122,6 @@ findings s.toml --only SSIS007,SSIS016
 #>         fix      add `Disk T` to the dependencies of SSIS
 
 ## With two SSIS services in one role, neither is pointed at the other's file or folder
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=D:\Old'
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
@@ -152,7 +139,6 @@ findings s.toml --only SSIS016 --show skipped | tail -1
 #>   SSIS016  unknown          SSIS 2014: its configuration file is not in the estate
 
 ## Rights on the package folder are judged for each stated user, or else for anybody
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 with_rights() {
     check SSIS014 shipped:k2 "$2" "[[change.resource]]" "name = 'Disk S'" "[[change.resource.folder]]" "path = 'S:\Packages'" \
         "grant = [{ to = 'CONTOSO\OPS', rights = [$1] }, { to = 'NT SERVICE\MsDtsServer130', rights = ['Read'] }]" | grep -v 'service account\|grant both'
@@ -165,7 +151,6 @@ with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = t
 #>         fix      grant List Folders, Read and Write on the folder to a domain group of the users
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration a.ini.xml server=SQLV1
 configuration b.ini.xml server=SQLV1 server=SQLV2
 echo '<DtsServiceConfiguration>' > c.ini.xml
@@ -179,17 +164,14 @@ findings a.ini.xml a.reg --only SYN
 #>         fix      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
 
 ## An instance in the connect box is reported, but not a node written with two backslashes
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\DWH' }, { name = 'C2', connects-to = '\\\\N1' }]" | grep SSIS030
 #> error   SSIS030  s.toml:3: client `C1` cannot connect to SSIS as `SQLV1\DWH`, because SSIS has no instances (0xC00060AB)
 
 ## SSIS in the core group needs no network name of its own
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster Group', depends-on = [] }]"
 #> No errors. 0 warnings, 0 notes
 
 ## RestartAction counts by name as by number
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SSIS028,CLU004 shipped:k2 <<'END'
 change.resource = [
     { name = 'SSIS', depends-on = ['SQL Server Agent'], restart-action = 'restartnotify' },
@@ -202,7 +184,6 @@ END
 #>         fix      set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends
 
 ## Two resources for one SSIS service collide only on a common node, and less badly if neither fails over
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 second() {
     check SSIS023 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = ['N1'] }," \
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
@@ -215,7 +196,6 @@ second "command-line = 'MsDtsSrvr.exe'"
 #> No errors. 0 warnings, 0 notes
 
 ## Dependencies that can't be understood are not judged further
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> error   CLU001   s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
@@ -226,7 +206,6 @@ findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #>   SSIS007  unknown          SSIS: its dependencies are invalid (CLU001)
 
 ## What is intended must be on shared storage and name an instance of the estate
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', store-path = 'C:\Packages', server-name = 'SQLV2' }"
 #> error   SYN003   s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
 #>         fix      use a path on a clustered disk or a share
@@ -236,7 +215,6 @@ check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', 
 #>         fix      did you mean `SQLV1`?
 
 ## Without an SSIS resource only the intended server counts
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Packages', server-name = 'SQLV1' }"
 #> note    SYN003   s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
 #>         fix      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate

@@ -1,7 +1,6 @@
 # What validate says of the order of the steps that configure SSIS.
 
 ## An edit waits for a restart only if SSIS runs at that moment
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 edit="do = 'registry-edit', target = 'N1', key = 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile', data = 'S:\b.xml'"
 after() { check SSIS025 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "$edit")" | head -1; }
 after
@@ -16,7 +15,6 @@ after "do = 'offline', target = 'SSIS'" "do = 'online', target = 'SQL Server Age
 #> No errors. 0 warnings, 0 notes
 
 ## SSIS must be online at the end only if the steps configure it or start it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 # Its disk stays offline in each run, and so does SSIS.
 after() {
     check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "do = 'offline', target = 'Disk S'")" | head -1
@@ -32,7 +30,6 @@ after "do = 'online', target = 'SQLG'"
 #> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
 
 ## An edit while SSIS is offline is lost, unless it writes what the checkpoint holds
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 edit() { printf "do = 'registry-edit', target = 'N1', key = '%s', data = '%s'" "$(printf %s "$ENTRY" | tr A-Z a-z)" "$1"; }
 offline="do = 'offline', target = 'SSIS'" online="do = 'online', target = 'SSIS'"
 lost() { check SSIS018 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@")" | grep 'is offline' || echo kept; }
@@ -47,7 +44,6 @@ lost "$offline" "do = 'checkpoint-remove', target = 'SSIS', key = 'SOFTWARE\Shop
 #> error   SSIS018  s.toml:7: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
 
 ## A file that a script puts in place is checked like a listed one, and leaves the others alone
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=N1 'store=S:\Packages'
 entry n1.reg 'S:\New\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
@@ -65,7 +61,6 @@ check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\M
 #> Unknown: its configuration file is not in the estate (needed by SSIS015)
 
 ## An edit in a run changes the value and the file that it names, and no other
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=N1
 scenario shipped:k2 "expect.final = { SSIS = 'Online@N1 (as-intended)' }" "$(steps \
     "do = 'registry-edit', target = 'N1', key = 'SOFTWARE\Shop', data = 'x'" \
@@ -76,7 +71,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## Removing a checkpoint that the resource doesn't have leaves its own in force
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 # N2 has the default path, so SSIS needs its checkpoint there.
 take scenarios/estates/k2/default.reg
 scenario shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" "expect.final = { SSIS = 'Online@N2 (as-intended)' }" "$(steps \
@@ -94,7 +88,6 @@ callboard what-if shipped:k2 checkpoint-remove SSIS "key=$ENTRY\\Old" then check
 #> t=3000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile" node=N1 action=checkpoint-removed rule=wsfc:W-CHK-09
 
 ## An edit before the checkpoint is added is kept, whatever checkpoints other resources get
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }]" "$(steps \
     "do = 'offline', target = 'SSIS'" \
     "do = 'checkpoint-add', target = 'SQL Server', key = '$ENTRY'" \
@@ -103,3 +96,29 @@ scenario shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', r
     "do = 'online', target = 'SSIS'")"
 findings s.toml --only SSIS018 | grep 'is offline' || echo kept
 #> kept
+
+## A fault that ends is a fault too
+check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = ['N1'] }]" \
+    "$(steps "do = 'restart', target = 'SSIS'" "do = 'node-power-off', target = 'N1', lasts = '1h'")" "horizon = '61min'"
+#> No errors. 0 warnings, 0 notes
+
+## An edit of another value of the key SSIS is no edit of the entry
+edit="do = 'registry-edit', target = 'N1', key = '$SSIS_KEY', value-name = 'Other', data = '1'"
+check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'SSIS'" "$edit" "do = 'online', target = 'SSIS'")"
+check SSIS025 shipped:k2 "$(steps "$edit")"
+#> No errors. 0 warnings, 0 notes
+#> No errors. 0 warnings, 0 notes
+
+## SSIS comes back with its disk, so a later edit is saved and waits for a restart
+edit="do = 'registry-edit', target = 'N1', key = '$ENTRY', data = 'S:\b.xml'"
+check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit" "do = 'restart', target = 'SSIS'")"
+check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit")"
+#> warning SSIS018  shipped:k2/n2.reg: the configuration path on `N2` is `S:\SSIS\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\b.xml`
+#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> warning SSIS025  s.toml:6: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#>         fix      restart the resource right after the change
+
+## An edit on the new owner waits for a restart
+check SSIS025 shipped:k2 "$(steps "do = 'move', target = 'SQLG', to = 'N2'" "do = 'registry-edit', target = 'N2', key = '$ENTRY', data = 'S:\b.xml'")"
+#> warning SSIS025  s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#>         fix      restart the resource right after the change

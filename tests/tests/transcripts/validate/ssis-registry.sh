@@ -1,7 +1,6 @@
 # What validate says of the registry entry that locates the configuration file of SSIS, and of its checkpoint.
 
 ## A configuration file on a file server is a warning; on a node's share it is an error
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg '\\FS1\ssis\MsDtsSrvr.ini.xml'
 entry n2.reg '\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml'
 check SSIS012 shipped:k2 "$OWN_EXPORTS"
@@ -11,7 +10,6 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 #>         fix      copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts
 
 ## Rules that need the release of SQL Server say that they were skipped without it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #> No errors. 0 warnings, 0 notes
@@ -25,7 +23,6 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #>   SSIS022  unknown          SSIS: the SQL Server release is not known
 
 ## A resource counts as SSIS by its checkpoint, its display name or a misspelled service name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-name'] }]"
 #> error   SSIS009  s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
 #>         fix      set `service-name` to `MsDtsServer130`
@@ -39,7 +36,6 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Sp
 #> No errors. 0 warnings, 0 notes
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 with_key() {
     check SSIS010,SSIS011,SSIS022 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }," \
         "{ resource = 'SSIS', key = '$1' }]" | grep -v '^ *fix'
@@ -61,13 +57,11 @@ with_key ''
 #> error   SSIS010  shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 
 ## Further checkpoints beside the right one are no mistake, even with a copy that lacks the entry
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry setup.reg "$SSIS_KEY\\Setup" '"Edition"="Standard"'
 check SSIS011,SSIS018 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$SSIS_KEY\\Setup', copy = 'setup.reg' }]"
 #> No errors. 0 warnings, 0 notes
 
 ## Where the entry is a named value, only the checkpoint of the installed release is said to miss it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry n1.reg "$SSIS_KEY" '"ServiceConfigFile"="S:\\SSIS\\MsDtsSrvr.ini.xml"'
 cp n1.reg n2.reg
 check SSIS011 shipped:k2 "$OWN_EXPORTS" \
@@ -78,7 +72,6 @@ callboard validate s.toml --only SSIS011 --format json | grep '"grade"'
 #>       "grade": "derived",
 
 ## A node whose entry differs from the copy of the checkpoint is told what will overwrite it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg ''
 check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', copy = 'n1.reg' }]"
@@ -86,7 +79,6 @@ check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS
 #>         fix      remove the checkpoint, set the path on every node, and add the checkpoint again
 
 ## When no node has the entry, look-alikes are pointed out in any letter case
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '@="S:\\a.xml"' \
     'software\microsoft\microsoft sql server\120\ssis\serviceconfigfile' '@="S:\\b.xml"'
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
@@ -98,7 +90,6 @@ labels SSIS017
 #> a value with that name, but the entry must be the key's default value
 
 ## An entry that names a listed folder is not a file, although its name has a dot
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
@@ -106,7 +97,6 @@ check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', f
 #>         fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 
 ## A file is called missing only where the estate shows what the volume holds
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\ClusterStorage\Volume1\MsDtsSrvr.ini.xml'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
@@ -117,7 +107,6 @@ check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', 
 #> No errors. 0 warnings, 0 notes
 
 ## A file on a node whose files were not read is not taken to be missing
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'C:\SSIS\MsDtsSrvr.ini.xml'
 scenario shipped:k2 "change.node = [{ name = 'N1', registry = 'n1.reg', unknown = ['file'] }]" "expect.validate = ['SSIS012', 'SSIS018']" \
     "expect.final = { SSIS = 'Online (wrong-file)' }"
@@ -125,7 +114,6 @@ callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 
 ## The default path of another release in the entry is version skew
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'C:\Program Files\Microsoft SQL Server\120\DTS\Binn\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml'
 check SSIS022 shipped:k2 "$OWN_EXPORTS"
@@ -133,21 +121,18 @@ check SSIS022 shipped:k2 "$OWN_EXPORTS"
 #>         fix      set the entry to the configuration file on the shared disk
 
 ## A profile is found in any letter case, and decides the service name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
 #> s.toml is checked against the names and keys of profile sql2014.
 #> error   SSIS009  shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but profile sql2014 expects `MsDtsServer120`
 #>         fix      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
 
 ## An export alone is checked for an entry that is empty, quoted or a folder
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 for path in '' '"S:\SSIS\MsDtsSrvr.ini.xml"' 'S:\SSIS'; do entry n.reg "$path" && findings n.reg | grep SSIS017; done
 #> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is ``: it is empty, so SSIS loads its default file (event 274)
 #> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `"S:\SSIS\MsDtsSrvr.ini.xml"`: it contains quotation marks
 #> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `S:\SSIS`: it names a folder, not a file
 
 ## An export alone is told when it has no entry, or has it only in the 32-bit registry
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 wow='SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 registry none.reg "$SSIS_KEY" '"Version"="13.0"'
 findings none.reg
@@ -166,7 +151,6 @@ findings both.reg
 #> Unknown: whether the file fits its cluster; check the estate that names it
 
 ## Exports side by side are compared by their entries alone
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry n1.reg "$SSIS_KEY" '"Installed"="Monday"' "$ENTRY" '@="S:\\a.xml"'
 registry n2.reg "$SSIS_KEY" '"Installed"="Friday"' "$ENTRY" '@="s:\\A.XML"'
 entry n3.reg 'S:\b.xml'
@@ -176,7 +160,6 @@ findings n1.reg n2.reg n3.reg --only SSIS018
 #> Unknown: whether the file fits its cluster; check the estate that names it
 
 ## Each role's SSIS resource may have left its own entry on the node that it runs on
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 configuration c.xml server=SQLV1
 check SSIS012,SSIS015,SSIS016,SSIS018 shipped:k2d <<END
@@ -195,7 +178,6 @@ END
 #> No errors. 0 warnings, 0 notes
 
 ## A key that SSIS shares with a resource of another kind is reported
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
 #> warning CLU025   s.toml:3: `SSIS` and `SQL Server` both have a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, and can overwrite each other's values
 #>         fix      remove the checkpoint from one of the two resources
@@ -205,7 +187,6 @@ findings s.toml --only CLU025
 #>         fix      remove the checkpoint from one of the two resources
 
 ## Removing a checkpoint in a script removes that one alone, in any letter case
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -v '^ *fix'; }
 remove SSIS 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile'
 #> error   SSIS010  shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
@@ -215,13 +196,11 @@ remove 'SQL Server' "$ENTRY"
 #> No errors. 0 warnings, 0 notes
 
 ## A key that two releases share is reported once, and a named value counts in any letter case
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 registry n.reg 'SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS' '"serviceconfigfile"="S:\\a.xml"'
 findings n.reg | grep SSIS017
 #> note    SSIS017  n.reg:3: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS`) is `S:\a.xml`
 
 ## A checkpoint that is listed twice in different letter case is reported
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -237,3 +216,26 @@ callboard what-if e.toml checkpoint-remove App 'key=SOFTWARE\Shop' then checkpoi
 #> action=votes-counted
 #> action=checkpoint-removed
 #> action=refused
+
+## A checkpoint key that validate accepts is restored in a run
+take scenarios/estates/k2/default.reg
+for key in "$ENTRY\\" " $ENTRY" 'SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile'; do
+    check SSIS010,SSIS011,SSIS018 shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" \
+        "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }, { resource = 'SSIS', key = '$key' }]" \
+        "$(steps "do = 'move', target = 'SQLG'")" "expect.final = { SSIS = 'Online@N2' }"
+    callboard run s.toml | head -2
+done
+#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> PASS  A test: 1 of 1 expectation met
+#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
+#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> PASS  A test: 1 of 1 expectation met
+#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
+#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> note    SSIS011  s.toml:4: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile` has doubled backslashes
+#>         fix      write it as `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
+#> PASS  A test: 1 of 1 expectation met
+#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.

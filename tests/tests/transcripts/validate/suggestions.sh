@@ -1,7 +1,6 @@
 # What `validate --suggest` changes in estates, configuration files and exports, and what it leaves as it is.
 
 ## A missing dependency is added in the form in which the others are written
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2.toml scenarios/estates/k2
 with() {
     sed "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = $1/" k2.toml > e.toml
@@ -21,7 +20,6 @@ with "'([SQL IP] or [SQLV1])'"
 #> +depends-on = "([SQL IP] or [SQLV1]) and [Disk S]"
 
 ## A misspelled dependency is renamed, and its neighbors and their comments stay
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -41,7 +39,6 @@ suggested e.toml --only CLU001
 #> +        "Logs", # second
 
 ## A missing checkpoint is added to the list, however the list is written, or starts one
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 sql-server = '2019'
@@ -62,7 +59,6 @@ suggested e.toml --only SSIS010
 #> +checkpoint = [{ resource = "SSIS", key = 'SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile' }]
 
 ## Several keys of one estate are corrected together, but only those of the chosen rules
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -100,7 +96,6 @@ tail -3 e.toml | sed -n l
 #> deadlock-timeout = 600000$
 
 ## Several values of one configuration file are corrected at once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2.toml scenarios/estates/k2
 configuration k2/MsDtsSrvr.ini.xml server=. 'store=..\Packages' server=N2
 suggested k2.toml --only SSIS015,SSIS016
@@ -113,7 +108,6 @@ suggested k2.toml --only SSIS015,SSIS016
 #> +<Folder xsi:type="SqlServerFolder"><Name>F3</Name><ServerName>SQLV1</ServerName></Folder>
 
 ## Backslashes that a web page put before the tags are taken out
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2/escaped-brackets.ini.xml
 suggested escaped-brackets.ini.xml | grep ^+ | cut -c1-50
 #> +++ ./escaped-brackets.ini.xml
@@ -123,7 +117,6 @@ suggested escaped-brackets.ini.xml | grep ^+ | cut -c1-50
 #> +    <Folder xsi:type="FileSystemFolder">
 
 ## Only the export whose entry is wrong is corrected, not one that spells the right path differently
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's|^resource = "SSIS"|&\ncopy = "k2/n1.reg"|' k2.toml
 entry k2/n1.reg 's:\ssis\msdtssrvr.ini.xml'
@@ -134,7 +127,6 @@ suggested k2.toml
 #> +@="S:\\SSIS\\MsDtsSrvr.ini.xml"
 
 ## Two findings that want the same dependency, or the same key, change it once
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i -e 's/^service-name = .*/service-name = "MsDtsServer120"/' -e 's/^depends-on = \["SQL Server", "Disk S"\]/depends-on = ["Disk S"]/' k2.toml
 suggested k2.toml --only SSIS006,SSIS009,SSIS022
@@ -145,7 +137,6 @@ suggested k2.toml --only SSIS006,SSIS009,SSIS022
 #> +depends-on = ["Disk S", "SQL Server Agent"]
 
 ## A value that two findings correct is replaced once, wherever the other values stand
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 take scenarios/estates/k2-before.toml scenarios/estates/k2
 configuration k2/shipped-default.ini.xml server=localhost 'server=(local)'
 printf '%s\n' '<!-- \<b> stays -->' >> k2/shipped-default.ini.xml
@@ -155,3 +146,17 @@ suggested k2-before.toml
 #> -<Folder xsi:type="SqlServerFolder"><Name>F2</Name><ServerName>(local)</ServerName></Folder>
 #> +<Folder xsi:type="SqlServerFolder"><Name>F1</Name><ServerName>SQLV1</ServerName></Folder>
 #> +<Folder xsi:type="SqlServerFolder"><Name>F2</Name><ServerName>SQLV1</ServerName></Folder>
+
+## One automatic fix is counted in the singular
+printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n[cluster]\nsame-subnet-threshold = 30\ncross-subnet-threshold = 20\n" > estate.toml
+callboard validate estate.toml --only CLU012 --suggest | grep automatic
+#> 1 of 1 finding has an automatic fix, 1 file to change
+
+## An `or` list gets its parentheses also if a name has some
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i -e 's/"SQL IP"/"SQL IP Address 1 (SQLV1)"/' \
+    -e "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = '[SQL IP Address 1 (SQLV1)] or [SQLV1]'/" k2.toml
+suggested k2.toml --only SSIS007
+#> +++ ./k2.toml
+#> -depends-on = '[SQL IP Address 1 (SQLV1)] or [SQLV1]'
+#> +depends-on = "([SQL IP Address 1 (SQLV1)] or [SQLV1]) and [Disk S]"

@@ -1,7 +1,6 @@
 # Values of an estate that mean something else than they seem to, shown by what is simulated.
 
 ## A client reaches the name that its address belongs to, and its own computer as localhost
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:k2d <<'END'
 change.client = [
     { name = 'C1', connects-to = '192.0.2.20' },
@@ -25,7 +24,6 @@ findings s.toml --only SYN
 #> No errors. 0 warnings, 0 notes
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 answer() {
     configuration c.xml "server=$1"
     scenario shipped:k2 "change.node = [{ name = 'N1', service = [{ name = 'mssqlserver' }, { name = 'mssql\$test' }] }]" \
@@ -41,7 +39,6 @@ answer 'SQLV1\TEST' unavailable
 #> PASS  A test: 2 of 2 expectations met
 
 ## A package folder on a node's own disk exists only if the estate lists it
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 configuration c.xml server=SQLV1 'store=D:\Packages'
 scenario shipped:k2 "change.resource = [$OWN_FILE]" "expect.validate = ['SSIS016']" \
     "script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'file-system' }]" \
@@ -50,14 +47,12 @@ callboard run s.toml | head -1
 #> PASS  A test: 2 of 2 expectations met
 
 ## A FailoverThreshold of 4294967295 allows one failover less than there are nodes
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:n3 "change.group = [{ name = 'A', failover-threshold = 4294967295 }]" "expect.final = { A = 'Failed' }" \
     "$(steps "do = 'fail', target = 'a1'" "do = 'fail', target = 'a1'" "do = 'fail', target = 'a1'")"
 callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## A ResiliencyPeriod of 0 is that of the cluster
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:n3 <<'END'
 change.group = [{ name = 'A', resiliency-period = 0 }]
 change.resource = [{ name = 'a1', type = 'Virtual Machine' }]
@@ -69,7 +64,6 @@ callboard run s.toml | head -2
 #> If N1 loses power, role "A" ("a1") is offline for 4 min 16 s and then runs on N2.
 
 ## An empty site is no site, so the heartbeats within a subnet apply
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:n3 "change.node = [{ name = 'N1', site = '' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'East' }]" \
     "script = [{ at = '0s', do = 'node-power-off', target = 'N1' }]" "expect.by = [{ object = 'N1', state = 'Down', at = '5.6s' }]"
 callboard run s.toml | head -1
@@ -86,7 +80,6 @@ assumed 'same-subnet-threshold = 5, cross-subnet-threshold = 5'
 #> 0
 
 ## A service that is stated on a node whose other services were not read is not listed twice
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 check SYN shipped:k2 "change.node = [{ name = 'N1', unknown = ['service'] }]"
 #> No errors. 0 warnings, 0 notes
 
@@ -123,7 +116,6 @@ callboard run c.toml | head -1
 #> FAIL  Promised: G is Online once at rest after any-one-loss: 1 of 2 expectations not met
 
 ## Before Windows Server 2012 a role does not wait the stated time for its preferred owner
-. "$PROJECT/tests/tests/transcripts/validate/functions.inc"
 scenario shipped:m3 <<'END'
 change.windows-server = '2008 R2'
 change.cluster.cluster-group-wait-delay = 3600

@@ -78,3 +78,17 @@ END
 callboard what-if e.toml pause N7 | grep -e ^error -e ^callboard
 #> error[CLU011]: two nodes are named `n1` (Windows ignores case)
 #> callboard: fix the errors in `e.toml` first
+
+## A mistyped node is called a node
+callboard what-if shipped:m3 lose N7
+callboard what-if shipped:m3 reboot N7
+callboard what-if shipped:m3 failover N7
+callboard what-if shipped:m3 stop N7
+#> callboard: no node is named `N7`; did you mean `N1`?
+#> [exit 2]
+#> callboard: no node is named `N7`; did you mean `N1`?
+#> [exit 2]
+#> callboard: no node is named `N7`; did you mean `N1`?
+#> [exit 2]
+#> callboard: no node is named `N7`; did you mean `N1`?
+#> [exit 2]

@@ -1,3 +1,33 @@
+# What the cases of this folder share.
+
+# Imports into a fresh folder. Prints what each file was read as, the findings and what was not understood.
+notes_of() {
+    rm -rf imported
+    callboard import "$@" --show files,findings,not-understood |
+        sed -n '/^callboard: /,$ { p; d; }; /^files$/,$ { /^files$/d; /./p; }'
+}
+
+# The imported estate, each table on one line, without what is unknown.
+tables() {
+    sed -z 's/^#[^\n]*//; s/\nunknown = [^\n]*//g; s/\n\([a-z]\)/  \1/g' imported/estate.toml | grep ' = '
+}
+
+# Both.
+import() { notes_of "$@" && tables; }
+
+# What the estate does not know at all.
+unknown() { sed '/^unknown/q' imported/estate.toml | tail -1; }
+
+# `repeat 3 x` is `xxx`.
+repeat() { printf "%$1s" '' | sed "s/ /$2/g"; }
+
+# Makes lines of cluster.log from lines such as `09:15:02.955 [RCM] ...`.
+log() { sed 's|^\([^ ]*\) |00000e1c.00001a40::2026/03/14-\1 INFO  |'; }
+
+# CSV of disks in the role Sales, and of two nodes that it could move between.
+disks() { echo Name,State,OwnerGroup,ResourceType && printf '%s,Online,Sales,Physical Disk\n' "$@"; }
+nodes() { printf '%s\n' Name,State,Id,BuildNumber N1,Up,1,17763 N2,Up,2,17763; }
+
 # Security descriptors as bytes in decimal ([MS-DTYP] 2.4.2.2, 2.4.4.2, 2.4.5 and 2.4.6).
 
 EVERYONE='1 1 0 0 0 0 0 1  0 0 0 0'
