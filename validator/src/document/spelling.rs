@@ -35,35 +35,49 @@ const TIMES: [&str; 9] = [
 pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<char>>) {
     let entries = match &mut table.node {
         Node::Table(entries) => entries,
-        Node::Array(tables) => return tables.iter_mut().for_each(|table| respell(name, table, unseen)),
+        Node::Array(items) => {
+            return items
+                .iter_mut()
+                .filter(|item| !is_plain(item))
+                .for_each(|item| respell(name, item, unseen));
+        }
         Node::String(text) if !matches!(name, "title" | "text" | "reason") => {
             // Joiners belong to emoji and to Persian and Indic spelling.
             let is_unseen =
                 |c: &char| c.is_control() || names::is_invisible(*c) && !matches!(c, '\u{200c}' | '\u{200d}');
-            if !text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-                unseen.extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
-            }
-            return;
+            return unseen.extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
         }
         _ => return,
     };
+    let (keys_are_types, keys_are_names) =
+        (matches!(name, "online" | "offline"), matches!(name, "final" | "assumptions"));
     for (key, value) in entries {
-        respell(&key.value, value, unseen);
-        match name {
-            "online" | "offline" => {
-                if let Some(kind) = resource_types::display_name(&key.value) {
-                    kind.clone_into(&mut key.value);
-                }
-            }
-            // Their keys are names.
-            "final" | "assumptions" => {}
-            _ => respell_value(name, &key.value, value),
+        if !is_plain(value) {
+            respell(&key.value, value, unseen);
         }
+        if keys_are_types {
+            if let Some(kind) = resource_types::display_name(&key.value) {
+                kind.clone_into(&mut key.value);
+            }
+        } else if !keys_are_names {
+            respell_value(name, &key.value, value);
+        }
+    }
+}
+
+/// Whether nothing lies below a value, and all of it is visible ASCII.
+fn is_plain(value: &Tree) -> bool {
+    match &value.node {
+        Node::Table(_) | Node::Array(_) => false,
+        Node::String(text) => text.bytes().all(|byte| matches!(byte, b' '..=b'~')),
+        Node::Integer(_) | Node::Float(_) | Node::Boolean(_) => true,
     }
 }
 
 pub(crate) fn respell_value(table: &str, key: &str, value: &mut Tree) {
     match (key, table) {
+        // Half of all keys.
+        ("group" | "depends-on" | "name", "resource") => {}
         ("type", "resource") | ("name", "resource-type") => word(value, &resource_types::display_name),
         ("user" | "account" | "service-account", _) | ("name", "account") => {
             text(value, &accounts::plain_spelling);

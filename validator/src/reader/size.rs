@@ -17,12 +17,13 @@ pub(crate) fn is_readable(tree: &Tree, reader: &mut Reader<'_>) -> bool {
 }
 
 fn count(tree: &Tree, left: &mut usize) -> Result<(), Place> {
+    let has_parts = |tree: &&Tree| matches!(tree.node, Node::Table(_) | Node::Array(_));
     match &tree.node {
         Node::Table(entries) => {
             *left = left.checked_sub(1).ok_or(tree.place)?;
-            entries.iter().try_for_each(|(_, value)| count(value, left))
+            entries.iter().map(|(_, value)| value).filter(has_parts).try_for_each(|value| count(value, left))
         }
-        Node::Array(items) => items.iter().try_for_each(|item| count(item, left)),
+        Node::Array(items) => items.iter().filter(has_parts).try_for_each(|item| count(item, left)),
         Node::String(_) | Node::Integer(_) | Node::Float(_) | Node::Boolean(_) => Ok(()),
     }
 }

@@ -33,7 +33,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
         let services = || survey.resources_in(role).filter_map(|one| Some((rank(survey, one)?, one)));
         let Some((highest, main)) = services().max() else { continue };
-        let mut sides = services().filter(|(rank, _)| *rank < highest).peekable();
+        let mut sides = services()
+            .filter(|(rank, _)| *rank < highest)
+            .filter_map(|(_, side)| Some((side, survey.why_it_fails_over(side)?)))
+            .peekable();
         if sides.peek().is_none() {
             continue;
         }
@@ -41,8 +44,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .filter(|(rank, _)| *rank == highest)
             .flat_map(|(_, one)| survey.providers_first(one))
             .collect();
-        for (_, side) in sides.filter(|(_, side)| !needed.contains(side)) {
-            let Some(how) = survey.why_it_fails_over(side) else { continue };
+        for (side, how) in sides.filter(|(side, _)| !needed.contains(side)) {
             let (name, main) = (&survey.resources[side].name, &survey.resources[main].name);
             let message = format!(
                 "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",

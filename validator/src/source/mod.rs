@@ -7,6 +7,8 @@ pub mod text;
 
 use std::ops::Range;
 
+use std::sync::OnceLock;
+
 use memchr::memchr_iter;
 
 use text::{Decoded, Encoding};
@@ -91,7 +93,8 @@ pub struct Source {
     pub text: String,
     /// How it is stored.
     pub encoding: Encoding,
-    line_starts: Vec<usize>,
+    /// Found when a place is first shown; in most files none is.
+    line_starts: OnceLock<Vec<usize>>,
 }
 
 /// A position for people: both count from one, columns count characters.
@@ -107,15 +110,16 @@ impl Source {
     /// Line and column of a byte offset; offsets past the end are the end.
     pub fn position(&self, byte: usize) -> Position {
         let byte = byte.min(self.text.len());
-        let line = self.line_starts.partition_point(|start| *start <= byte);
-        let start = self.line_starts[line - 1];
+        let line_starts = self.line_starts.get_or_init(|| {
+            std::iter::once(0)
+                .chain(memchr_iter(b'\n', self.text.as_bytes()).map(|newline| newline + 1))
+                .collect()
+        });
+        let line = line_starts.partition_point(|start| *start <= byte);
+        let start = line_starts[line - 1];
         let column = self.text.get(start..byte).map_or(byte - start, |before| before.chars().count()) + 1;
         Position { line, column }
     }
-}
-
-fn newlines(text: &str) -> impl Iterator<Item = usize> {
-    memchr_iter(b'\n', text.as_bytes())
 }
 
 /// Every file read in one job, in the order of reading.
@@ -131,11 +135,7 @@ impl Sources {
     /// Keeps what a file was decoded to under `name`.
     pub fn add_decoded(&mut self, name: impl Into<String>, decoded: Decoded) -> SourceId {
         let Decoded { text, encoding } = decoded;
-        let lines = newlines(&text).count() + 1;
-        let mut line_starts = Vec::with_capacity(lines);
-        line_starts.push(0);
-        line_starts.extend(newlines(&text).map(|newline| newline + 1));
-        self.0.push(Source { name: name.into(), text, encoding, line_starts });
+        self.0.push(Source { name: name.into(), text, encoding, line_starts: OnceLock::new() });
         SourceId(u32::try_from(self.0.len() - 1).expect("fewer than 2^32 files"))
     }
 

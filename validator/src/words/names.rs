@@ -5,8 +5,10 @@ pub const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 /// A name as it is compared, for tables of names. A no-break space, as web pages and chats have it, is a blank.
 pub fn folded(name: &str) -> String {
-    let lower = name.trim().to_lowercase();
-    if lower.is_ascii() { lower } else { lower.replace(is_unusual_blank, " ") }
+    match name.is_ascii() {
+        true => name.trim().to_ascii_lowercase(),
+        false => name.trim().to_lowercase().replace(is_unusual_blank, " "),
+    }
 }
 
 /// Windows compares names of nodes, groups and resources without regard to case.
