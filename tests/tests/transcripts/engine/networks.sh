@@ -91,3 +91,12 @@ callboard what-if shipped:m2w network-cut N2 lasts=12s then lose N2 at=3s --form
 #> t=600 cluster=CLU node=N2 action=arbitration-started to="challenge, 20s" rule=wsfc:W-RG-07,wsfc:W-Q-15
 #> t=3000 node=N2 action=node-power-off
 #> t=12000 node=N2 action=network-heal
+
+## A network without nodes has no adapter to lose, and is never reported as down
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }, { name = 'N2' }]
+network = [{ name = 'Public' }, { name = 'Spare', nodes = [] }]
+END
+callboard what-if estate.toml network-cut Spare --format lines | grep network=
+#> t=0 network=Spare action=network-cut
