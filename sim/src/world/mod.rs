@@ -492,7 +492,7 @@ impl World {
             && !self.resources[resource].broken
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)
-            && !(is_address && self.lacks_interface(estate, resource))
+            && (!is_address || !self.lacks_interface(estate, resource))
             && self.resources[resource].maintenance < MaintenanceMode::OfflineInside
             && (member && !node.cut_off || unmonitored)
     }
