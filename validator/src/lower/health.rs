@@ -119,10 +119,6 @@ impl<'a> Lowering<'a, '_> {
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());
         let known: Vec<&str> = ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used).collect();
         let timed = document.timings.online.0.iter().chain(&document.timings.offline.0);
-        for (_, timing) in timed.clone() {
-            // A mistake is one also while no resource has the type.
-            self.timing(Some(timing.as_ref()));
-        }
         let timed = timed.map(|(kind, _)| kind.as_ref());
         let stated = document.resource_type.iter().filter_map(|of_type| of_type.value.name.located());
         for kind in timed.chain(stated) {

@@ -136,12 +136,6 @@ impl RatesLowering<'_, '_> {
     /// The same verb on each target, read as lines of a script are.
     fn strikes(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
-        if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
-            let message = "a failure takes `target` or `targets`, not both".to_owned();
-            self.reader
-                .report("SYN002", target.value, target.place, message)
-                .help("put every name into `targets`");
-        }
         let named = document.targets.iter().map(|target| Field::of(target.clone()));
         let targets: Vec<Field<String>> = match document.targets.is_empty() {
             true => vec![document.target.clone()],
