@@ -82,7 +82,7 @@ pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
             .sentences
             .insert(0, format!("Do not use these figures: {} cycles did not finish.", rare.given_up));
         answer.to_do.push(
-            "Sample without --rare, which needs failures with an `mttr` and times in which all is repaired."
+            "Run it again without --rare. A cycle ends when all is repaired, which is rare or impossible with these rates."
                 .to_owned(),
         );
     }

@@ -12,6 +12,7 @@ use super::{Lowered, scenario};
 use crate::document::estate::{FailureDocument, RatesDocument};
 use crate::document::scenario::ScriptDocument;
 use crate::document::values::{Share, Spread};
+use crate::finding::Severity;
 use crate::reader::Reader;
 use crate::source::{Located, Place};
 use crate::survey::Survey;
@@ -136,6 +137,11 @@ impl RatesLowering<'_, '_> {
     /// The same verb on each target, read as lines of a script are.
     fn strikes(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
+        if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
+            let message = "`target` is ignored, because the failure has `targets`".to_owned();
+            let finding = self.reader.report("SYN002", target.value, target.place, message);
+            finding.severity(Severity::Warning).help("put every name into `targets`");
+        }
         let named = document.targets.iter().map(|target| Field::of(target.clone()));
         let targets: Vec<Field<String>> = match document.targets.is_empty() {
             true => vec![document.target.clone()],

@@ -7,6 +7,7 @@ use callboard_sim::model::time::{Millis, Timing};
 
 use super::Lowering;
 use crate::document::values::{Flag, Quantity, Spread, Unit};
+use crate::finding::Severity;
 use crate::source::Located;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
@@ -97,12 +98,17 @@ impl Lowering<'_, '_> {
 
     /// A timing, when it is stated and makes sense.
     pub(super) fn timing(&mut self, written: Option<Located<&Spread>>) -> Option<Timing> {
+        self.checked_timing(written?, Severity::Error)
+    }
+
+    /// The same, with the severity that a mistake in it has.
+    pub(super) fn checked_timing(&mut self, written: Located<&Spread>, severity: Severity) -> Option<Timing> {
         const LONGEST: Millis = Millis::hours(24 * 366);
-        let written = written?;
         let timing = written.value.timing().filter(|timing| timing.nominal() <= LONGEST);
         if timing.is_none() {
             let help = "a number of milliseconds, \"5s\", { uniform = [\"3s\", \"8s\"] } or { exponential = \"5s\" }, at most a year";
-            self.reader.report("SYN003", "timing", written.place, "this is not a valid timing").help(help);
+            let finding = self.reader.report("SYN003", "timing", written.place, "this is not a valid timing");
+            finding.severity(severity).help(help);
         }
         timing
     }

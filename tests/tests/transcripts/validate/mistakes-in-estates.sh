@@ -286,3 +286,16 @@ lesson "scenario = 's.toml'\nclient = 'C1'\nat = '1s'" 2 none
 #> error   SYN003   l.toml:5: exactly one choice must have `because`
 lesson "scenario = 's.toml'\nstate-of = 'N1'\nat = 'soon'" 2
 #> error   SYN003   l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
+
+## A wrong timing that no resource uses gets a warning
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1' }]
+[timings.online]
+'Network Name' = 'nonsense'
+'SQL Server' = { uniform = ['2s', '1s'] }
+END
+callboard validate estate.toml | grep -E 'errors|SYN003'
+#> No errors. 3 warnings, 0 notes in estate.toml.
+#> warning SYN003   estate.toml:4: this is not a valid timing
+#> warning SYN003   estate.toml:5: this is not a valid timing

@@ -235,6 +235,11 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\nnetw
 callboard what-if e.toml network-cut Public then network-heal on=Private | head -1
 #> If network "Public" fails and network "Private" is back, no role is interrupted.
 
+## `target` beside `targets` gets a warning
+check SYN shipped:k2 "change.rates.failure = [{ do = 'fail', target = 'Nonsense', targets = ['SSIS'], mttf = '1h' }]"
+#> warning SYN002   s.toml:3: `target` is ignored, because the failure has `targets`
+#>         fix      put every name into `targets`
+
 ## An acknowledgment in small letters is told that it does not apply to an error
 check SYN shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'G' }]" "change.acknowledge = [{ rule = 'clu016', reason = 'x' }]"
 #> note    SYN012   s.toml:4: the acknowledgment of clu016 does not apply to an error
