@@ -2,6 +2,7 @@
 //! them, on a command line and in a file of the user's own.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::source::Sources;
@@ -101,9 +102,9 @@ pub(crate) fn find(name: &str) -> Result<Named, String> {
     let files = paths();
     let wanted = name.trim_matches('/').to_lowercase();
     if wanted.is_empty() {
-        return Ok(Named::Folder(files));
+        return Ok(Named::Folder(files.to_vec()));
     }
-    let folders = folders(&files);
+    let folders = folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
     let mut ranked: Vec<(Likeness, &String)> =
         entries.filter_map(|entry| Some((likeness(entry, &wanted)?, entry))).collect();
@@ -113,10 +114,10 @@ pub(crate) fn find(name: &str) -> Result<Named, String> {
         move |(likeness, _)| Some(*likeness) == best
     });
     match ranked.as_slice() {
-        [(_, entry)] if entry.ends_with('/') => Ok(Named::Folder(below(entry, &files))),
+        [(_, entry)] if entry.ends_with('/') => Ok(Named::Folder(below(entry, files))),
         [(_, entry)] => Ok(Named::File((*entry).clone())),
         [] => match former(&wanted) {
-            former if former.is_empty() => Err(instead_of(&wanted, &files, &folders)),
+            former if former.is_empty() => Err(instead_of(&wanted, files, &folders)),
             former => Ok(one_or_many(former)),
         },
         several => {
@@ -186,7 +187,7 @@ pub(crate) fn at(path: &str) -> Option<Named> {
         return Some(Named::File(path.to_owned()));
     }
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
-    let found = match below(&folder, &files) {
+    let found = match below(&folder, files) {
         none if none.is_empty() => {
             return Some(former(path)).filter(|found| !found.is_empty()).map(one_or_many);
         }
@@ -203,12 +204,17 @@ fn one_or_many(mut paths: Vec<String>) -> Named {
 fn former(path: &str) -> Vec<String> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
-    let is_meant = |file: &String| {
-        FORMER_FOLDERS.iter().filter(|(_, now)| file.starts_with(now)).any(|(old, _)| {
-            *old == path || old.starts_with(&within) || (*old == folder && short(file) == short(name))
-        })
-    };
-    paths().into_iter().filter(is_meant).collect()
+    let mut found = Vec::new();
+    for (old, today) in FORMER_FOLDERS {
+        if old == path || old.starts_with(&within) {
+            found.extend(below(today, paths()));
+        } else if old == folder {
+            found.extend(below(today, paths()).into_iter().filter(|file| short(file) == short(name)));
+        }
+    }
+    found.sort();
+    found.dedup();
+    found
 }
 
 /// A name cut into the project's folder of scenarios, with all before it, and the path in it.
@@ -223,8 +229,11 @@ pub(crate) fn in_project(name: &str) -> Option<(&str, &str)> {
     Some((&name[..end], name[end..].trim_start_matches('/')))
 }
 
-fn paths() -> Vec<String> {
-    callboard_scenarios::files().into_iter().map(|file| file.path).collect()
+/// Listed once: every `shipped:` name in every file is looked up in it.
+fn paths() -> &'static [String] {
+    static PATHS: LazyLock<Vec<String>> =
+        LazyLock::new(|| callboard_scenarios::files().into_iter().map(|file| file.path).collect());
+    &PATHS
 }
 
 fn below(folder: &str, files: &[String]) -> Vec<String> {
@@ -233,9 +242,12 @@ fn below(folder: &str, files: &[String]) -> Vec<String> {
 
 /// Every folder, with a slash at its end.
 fn folders(files: &[String]) -> BTreeSet<String> {
-    let of =
-        |file: &String| file.match_indices('/').map(|(end, _)| file[..=end].to_owned()).collect::<Vec<_>>();
-    files.iter().flat_map(of).collect()
+    let mut innermost: Vec<&str> = files.iter().filter_map(|file| Some(&file[..=file.rfind('/')?])).collect();
+    innermost.dedup();
+    let with_outer = innermost
+        .into_iter()
+        .flat_map(|folder| folder.match_indices('/').map(|(end, _)| folder[..=end].to_owned()));
+    with_outer.collect()
 }
 
 fn instead_of(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {

@@ -29,7 +29,8 @@ fn assert_arrived(change: &Change) -> usize {
 }
 
 #[test]
-fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
+#[ignore = "slow: in .ci/run"]
+fn slow_killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
     let change = clustering_ssis().handed_over("");
     if !holds(&change, &[], "Test-EveryKill; Test-Checklist") {
         return;
@@ -50,11 +51,17 @@ fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
 
 #[test]
 fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
-    for (name, change) in everyday().into_iter().skip(1) {
-        println!("{name}");
-        let change = change.handed_over("");
-        let script = "Test-Checklist; Open-Cluster back-whole.state; Invoke-Apply 0 '^DONE'; Copy-Item back-whole.state on-whole.state; Invoke-Apply 0 '^UNDONE' -Undo";
-        assert!(!holds(&change, &[], script) || assert_arrived(&change) == 4);
+    let changes: Vec<_> =
+        everyday().into_iter().map(|(name, change)| (name, change.handed_over(""))).collect();
+    // One PowerShell for all: its start takes longer than a change.
+    let script = changes.iter().map(|(name, change)| {
+        format!("Write-Host '{name}'; Open-Folder '{}'; Test-ThereAndBack\n", change.0.path().display())
+    });
+    if holds(&changes[0].1, &[], &script.collect::<String>()) {
+        for (name, change) in &changes {
+            println!("{name}");
+            assert_eq!(assert_arrived(change), 4);
+        }
     }
 }
 
@@ -165,7 +172,7 @@ fn assert_names_stay_data(names: &[String]) {
         $plan = [Management.Automation.Language.Parser]::ParseFile('apply.ps1', [ref] $null, [ref] $null).EndBlock.Statements | Where-Object { $_.Left -match '^\$(Plan|Steps)$' }
         Assert-Same $plan.Count 2
         Assert-Same $plan.Right.FindAll({ $args[0].GetType().Name -match '^(Expandable|SubExpr|Variable|Member|InvokeMember)' -and $args[0].Extent.Text -ne '$true' }, $true) ''
-        Test-Checklist; Open-Cluster back-whole.state; Invoke-Apply 0 '^DONE'; Copy-Item back-whole.state on-whole.state; Invoke-Apply 0 '^UNDONE' -Undo";
+        Test-ThereAndBack";
     assert!(!holds(&change, &[], script) || assert_arrived(&change) == 4);
 }
 

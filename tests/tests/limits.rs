@@ -180,20 +180,25 @@ impl Shape {
 
 #[test]
 fn every_shape_is_checked_in_proportion_to_its_size() {
-    assert_in_proportion([32 * 1024, 128 * 1024, 512 * 1024]);
+    // Allocations are counted for each thread.
+    std::thread::scope(|scope| {
+        for shapes in SHAPES.chunks(6) {
+            scope.spawn(|| assert_in_proportion(shapes, [32 * 1024, 128 * 1024, 512 * 1024]));
+        }
+    });
 }
 
 #[test]
 #[ignore = "long: .ci/full"]
 fn every_large_shape_is_too() {
-    assert_in_proportion([128 * 1024, 512 * 1024, 2 * 1024 * 1024]);
+    assert_in_proportion(SHAPES, [128 * 1024, 512 * 1024, 2 * 1024 * 1024]);
 }
 
 /// Each size is four times the one before.
-fn assert_in_proportion(sizes: [usize; 3]) {
+fn assert_in_proportion(shapes: &[Shape], sizes: [usize; 3]) {
     let estate: String = (0..200).map(|number| format!("[[node]]\nname=\"{number}\"\n")).collect();
     let mut worst = (0.0, "");
-    for shape in SHAPES {
+    for shape in shapes {
         let measure = |bytes: usize| {
             let text = shape.of_bytes(bytes);
             let (info, report) = measured(shape.name, &text, &[("e", &estate)]);

@@ -105,12 +105,14 @@ impl<I, T> Clone for Shared<I, T> {
 
 impl<I: Id, T> Index<I> for Shared<I, T> {
     type Output = T;
+    #[inline]
     fn index(&self, id: I) -> &T {
         &self.pieces[id.index() / PIECE][id.index() % PIECE]
     }
 }
 
 impl<I: Id, T: Clone> IndexMut<I> for Shared<I, T> {
+    #[inline]
     fn index_mut(&mut self, id: I) -> &mut T {
         &mut Arc::make_mut(&mut self.pieces[id.index() / PIECE])[id.index() % PIECE]
     }

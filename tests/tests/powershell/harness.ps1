@@ -1,6 +1,12 @@
 # What the tests of the change script and of the simulated cluster share.
 $ErrorActionPreference = 'Stop'
 
+# PowerShell and .NET each have a working folder.
+function Open-Folder([string] $Path) {
+    Set-Location -LiteralPath $Path
+    [Environment]::CurrentDirectory = $Path
+}
+
 function Open-Cluster([string] $State) {
     $env:CALLBOARD_STATE = $State
     Import-Module FailoverClusters -Force -Global
@@ -53,4 +59,13 @@ function Test-Checklist {
         Open-Cluster $way.State
         foreach ($block in [regex]::Matches($way.Text, '(?sm)^```powershell\n(.*?)^```')) { $null = Invoke-Expression $block.Groups[1].Value }
     }
+}
+
+# The same, and the script forwards and back. Leaves two on-*.state and two back-*.state.
+function Test-ThereAndBack {
+    Test-Checklist
+    Open-Cluster 'back-whole.state'
+    $null = Invoke-Apply 0 '^DONE'
+    Copy-Item 'back-whole.state' 'on-whole.state'
+    $null = Invoke-Apply 0 '^UNDONE' -Undo
 }

@@ -199,7 +199,7 @@ impl Tree {
             }
             let next = self.0.len() as u32;
             let Place::Fork(draw, branches) = &mut self.0[place] else { return bytes };
-            debug_assert_eq!(*draw, choice.draw, "the same is drawn after the same");
+            assert_eq!(*draw, choice.draw, "the same is drawn after the same");
             let branch = &mut branches[choice.draw.branch(choice.came)];
             if *branch == 0 {
                 *branch = next;
