@@ -10,6 +10,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
+use callboard_sim::promise::rests_on_unknown;
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
@@ -32,7 +33,7 @@ pub(crate) struct Checks {
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
     pub(crate) broken_promises: BTreeSet<String>,
-    /// Promises that cover more faults than were tried.
+    /// Promises that cover more faults than were tried, or are about what the estate does not show.
     pub(crate) open_promises: BTreeSet<String>,
     /// What clients can't do.
     pub(crate) refusals: BTreeSet<String>,
@@ -97,7 +98,10 @@ impl Checks {
                 continue;
             }
             self.kept_promises.insert(promise.text.clone());
-            if promise.after.most.is_none_or(|most| most > tried) {
+            let mut starts = sweeps.iter().flat_map(|found| &found.starts);
+            if promise.after.most.is_none_or(|most| most > tried)
+                || starts.any(|start| rests_on_unknown(&estate, &start.world, promise))
+            {
                 self.open_promises.insert(promise.text.clone());
             }
         }

@@ -235,7 +235,8 @@ impl Gate {
         self.older_errors = after.findings.iter().filter(|finding| is_error(finding)).cloned().collect();
         let new = after.since(&before);
         self.older_errors.retain(|finding| !new.findings.contains(finding));
-        (self.kept_promises, self.open_promises) = (new.kept_promises.len(), new.open_promises);
+        self.kept_promises = new.kept_promises.difference(&new.open_promises).count();
+        self.open_promises = new.open_promises;
         self.cautions.extend(new.refusals.iter().map(|refusal| format!("Afterwards {refusal}.")));
         for finding in new.findings {
             if is_error(&finding) {

@@ -20,6 +20,9 @@ use crate::output::plan::PlanV1;
 use crate::output::plan::origin::OriginV1;
 use crate::{exports, inputs};
 
+/// In place of a value that may hold a password.
+const HIDDEN: &str = "not shown";
+
 /// A plan from a file, rehearsed again.
 struct Stored {
     name: String,
@@ -90,10 +93,14 @@ impl Stored {
         Ok(position::of(&self.plan, &export).map_err(|all| {
             let first = if all.iter().all(|one| one.found == Value::Unknown) { "The export does not show how far the plan has come. Run collect.ps1 on each node, and name the folder." } else { "The plan is stale: the export fits none of its points." };
             let differences: Vec<DifferenceV1> = all.iter().map(|one| {
-                let shown = |value: &Value| if matches!(one.setting, Setting::Property(_, property) if property.may_hold_password()) { "not shown".to_owned() } else { value.to_string() };
+                let shown = |value: &Value| if matches!(one.setting, Setting::Property(_, property) if property.may_hold_password()) { HIDDEN.to_owned() } else { value.to_string() };
                 DifferenceV1 { setting: one.setting.to_string(), expected: shown(&one.expected), found: shown(&one.found) }
             }).collect();
-            let lines: Vec<String> = [first.to_owned()].into_iter().chain(differences.iter().map(|one| format!("  {}: should be {}, is {}", one.setting, one.expected, one.found))).collect();
+            let line = |one: &DifferenceV1| match one.expected.as_str() {
+                HIDDEN => format!("  {}: differs; it may hold a password, and is not shown", one.setting),
+                expected => format!("  {}: should be {expected}, is {}", one.setting, one.found),
+            };
+            let lines: Vec<String> = [first.to_owned()].into_iter().chain(differences.iter().map(line)).collect();
             let mut result = refusal(Exit::Stale, &lines);
             result.differences = differences;
             result

@@ -52,6 +52,16 @@ callboard plan now.toml desired.toml --format brief
 #> To do: Copy the packages that you need to P:\Packages.
 #> Simulated: each step, its failures and its undo; your cluster was not touched.
 
+## A promise about a configuration that the estate does not show is unknown in a plan, not kept
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i '/^registry/d; /^\[\[promise/,/^$/d' k2.toml
+printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-loss"\n' >> k2.toml
+printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> k2.toml
+sed '/^name = "SQLG"/a failover-threshold = 5' k2.toml > desired.toml
+callboard plan k2.toml desired.toml | grep -o -e '[0-9]* promises* kept' -e 'whether this holds.*'
+#> whether this holds after all that it covers: SSIS is as-intended once at rest after any-one-loss; run `callboard sweep` on the desired estate
+#> 1 promise kept
+
 ## A plan is unknown where a promise covers more faults than were tried
 cat > now.toml <<'END'
 windows-server = '2019'

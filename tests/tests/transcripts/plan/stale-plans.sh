@@ -43,7 +43,7 @@ callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml; }
 with 's/-p old/-p other/'
 #> The plan is stale: the export fits none of its points.
-#>   CommandLine of App: should be not shown, is not shown
+#>   CommandLine of App: differs; it may hold a password, and is not shown
 #> [exit 3]
 with "s/, command-line = '[^']*'//" | head -n 1
 #> The plan is stale: the export fits none of its points.
