@@ -78,6 +78,12 @@ fn fifty_megabytes_of_brackets_are_refused_at_once() {
         2,
         "larger than 32 MiB, the limit for TOML",
     );
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn twenty_megabytes_of_brackets_are_read_to_their_mistake() {
+    let folder = Folder::new("fewer-brackets");
     says(&validate(&folder.file("large.toml", "[".repeat(20_000_000))), 1, "SYN001");
     says(&validate(&folder.file("large.xml", "[".repeat(20_000_000))), 1, "SSIS021");
 }

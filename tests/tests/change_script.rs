@@ -50,7 +50,8 @@ fn slow_killed_after_any_command_the_documented_procedure_finishes_or_goes_back(
 }
 
 #[test]
-fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
+#[ignore = "slow: in .ci/run"]
+fn slow_everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
     let changes: Vec<_> =
         everyday().into_iter().map(|(name, change)| (name, change.handed_over(""))).collect();
     // One PowerShell for all: its start takes longer than a change.
@@ -77,7 +78,8 @@ fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
 }
 
 #[test]
-fn a_process_that_is_really_killed_is_followed_by_another() {
+#[ignore = "slow: in .ci/run"]
+fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     let change = clustering_ssis().handed_over("");
     let Some(mut first) = session(&change, &[]) else { return };
     let dies =
@@ -129,7 +131,8 @@ fn nodes_are_patched_in_turns_with_a_person() {
 }
 
 #[test]
-fn a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
+#[ignore = "slow: in .ci/run"]
+fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
     let desired = estate("k2d", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
     holds(&Change::between(&estate("k2", &[]), &desired).handed_over(""), &[], "
         $env:CALLBOARD_SPARE = 'desired.toml'; Open-Cluster
@@ -213,7 +216,8 @@ fn no_name_of_the_reference_is_code() {
 }
 
 #[test]
-fn the_script_has_nothing_that_powershell_4_lacks() {
+#[ignore = "slow: in .ci/run"]
+fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     let change = clustering_ssis().handed_over("");
     assert!(change.read("apply.ps1").len() < 50_000);
     change.write(

@@ -84,7 +84,8 @@ fn checkpoints_do_what_was_measured_on_a_live_cluster() {
 }
 
 #[test]
-fn a_node_has_drives_a_registry_services_and_a_log() {
+#[ignore = "slow: in .ci/run"]
+fn slow_a_node_has_drives_a_registry_services_and_a_log() {
     holds(&Change::of("k2", "", ""), &[], include_str!("powershell/node.ps1"));
 }
 

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard::disk::files_below;
 use callboard_sim::model::time::SimTime;
@@ -87,6 +87,26 @@ fn estate_of(name: &str, scenario: &toml::Table, files: &mut Overlay) -> Option<
 
 #[test]
 fn every_verb_gives_the_history_of_the_script_with_that_line() {
+    // A few scenarios for each verb with each set of keys: more of them repeat these.
+    let mut shown = BTreeMap::new();
+    let twins = twins_among_scenarios(|line| {
+        let keys: Vec<String> = line.as_table().unwrap().keys().cloned().collect();
+        let count = shown.entry((line["do"].to_string(), keys)).or_insert(0);
+        *count += 1;
+        *count <= 2
+    });
+    assert!(twins > VERBS.len(), "{twins}");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_scenario_gives_the_history_of_its_question() {
+    let twins = twins_among_scenarios(|_| true);
+    assert!(twins > 200, "{twins}");
+}
+
+/// Compares the scenarios that have a wanted line, among which must be every verb. Gives their number.
+fn twins_among_scenarios(mut is_wanted: impl FnMut(&toml::Value) -> bool) -> usize {
     let mut seen = BTreeSet::new();
     let mut twins = 0;
     for (name, text, mut files) in scenarios() {
@@ -98,6 +118,9 @@ fn every_verb_gives_the_history_of_the_script_with_that_line() {
             continue;
         }
         let Some(estate) = estate_of(&name, &document, &mut files) else { continue };
+        if document["script"].as_array().unwrap().iter().filter(|line| is_wanted(line)).count() == 0 {
+            continue;
+        }
         twins += 1;
         seen.extend(scenario.script.iter().map(|step| step.action.verb().info().name));
         let mut lines = twin::lines(&text);
@@ -111,7 +134,7 @@ fn every_verb_gives_the_history_of_the_script_with_that_line() {
     }
     let all: BTreeSet<&str> = VERBS.iter().map(|info| info.name).collect();
     assert_eq!(seen, all);
-    assert!(twins > 200, "{twins}");
+    twins
 }
 
 /// Estates made of numbers, with the lines of a script.

@@ -1,10 +1,11 @@
 # What the tests of the change script and of the simulated cluster share.
 $ErrorActionPreference = 'Stop'
 
-# PowerShell and .NET each have a working folder.
+# Goes to another change, on its own first node. PowerShell and .NET each have a working folder.
 function Open-Folder([string] $Path) {
     Set-Location -LiteralPath $Path
     [Environment]::CurrentDirectory = $Path
+    $env:COMPUTERNAME = $null
 }
 
 function Open-Cluster([string] $State) {
