@@ -101,6 +101,29 @@ impl Setting {
         }
     }
 
+    /// Its place among [`Setting::all`].
+    pub fn position(&self) -> usize {
+        let first_hop = FIRST_HOPS.iter().position(|one| *one == self.first_hop).expect("all are listed");
+        let mut position = 0;
+        for (base, digit) in [
+            (4, self.back_spn as usize),
+            (4, self.front_spn as usize),
+            (3, self.ticket_forwardable.map_or(0, |is| 1 + usize::from(is))),
+            (2, self.forwardable.into()),
+            (3, first_hop),
+            (5, self.user as usize),
+            (2, self.resource_based.into()),
+            (3, self.may_act as usize),
+            (3, self.list as usize),
+            (2, self.front_sensitive.into()),
+            (2, self.trusted_to_auth.into()),
+            (2, self.trusted_for_delegation.into()),
+        ] {
+            position = position * base + digit;
+        }
+        position
+    }
+
     /// The directory and the hop it means.
     pub fn build(&self) -> (Directory, Hop) {
         let mut front = Account::new("svc-ssis", AccountKind::User);

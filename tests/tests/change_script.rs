@@ -103,7 +103,8 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
 }
 
 #[test]
-fn the_script_refuses_previews_stops_and_says_why() {
+#[ignore = "slow: in .ci/run"]
+fn slow_the_script_refuses_previews_stops_and_says_why() {
     holds(&clustering_ssis().handed_over("--override CHG4711"), &[], include_str!("powershell/refusals.ps1"));
 }
 

@@ -3,6 +3,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use std::sync::{LazyLock, OnceLock};
+
 use callboard_sim::delegation::hop::FirstHop;
 use callboard_sim::delegation::mode::Mode;
 use callboard_sim::delegation::play::play;
@@ -17,8 +19,15 @@ fn played(setting: &Setting, mode: Mode) -> Played {
     play(&directory, mode, &hop)
 }
 
+/// Played once for all tests.
 fn allowed(setting: &Setting, mode: Mode) -> bool {
-    played(setting, mode).is_ok()
+    static MODES_THAT_ALLOW: LazyLock<Vec<OnceLock<Vec<Mode>>>> =
+        LazyLock::new(|| vec![OnceLock::new(); Setting::COUNT]);
+    let modes = MODES_THAT_ALLOW[setting.position()].get_or_init(|| {
+        let (directory, hop) = setting.build();
+        Mode::ALL.into_iter().filter(|mode| play(&directory, *mode, &hop).is_ok()).collect()
+    });
+    modes.contains(&mode)
 }
 
 /// Adds a right to every setting that lacks it. What it turns from allowed to denied is `excepted`, and such there is
@@ -44,9 +53,11 @@ fn never(_: &Setting, _: Mode) -> bool {
 #[test]
 fn every_combination_ends_and_every_step_cites_a_rule() {
     let mut cited = std::collections::BTreeSet::new();
-    for setting in Setting::all() {
+    for (position, setting) in Setting::all().enumerate() {
+        assert_eq!(setting.position(), position);
+        let (directory, hop) = setting.build();
         for mode in Mode::ALL {
-            let played = played(&setting, mode);
+            let played = play(&directory, mode, &hop);
             for step in &played.steps {
                 assert!(!step.rules.is_empty(), "{mode:?} {setting:?} {step:?}");
                 cited.extend(step.rules.iter().copied());
