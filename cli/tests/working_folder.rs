@@ -124,8 +124,9 @@ fn where_no_thread_can_be_started_the_result_is_the_same() {
             ends 0 $command --threads 100000; cmp out one
             RUST_MIN_STACK=1000000000000000 ends 0 $command --threads 4; cmp out one
         done
-        ends 0 plan shipped:k2 --change patch; mv out one
-        RUST_MIN_STACK=1000000000000000 ends 0 plan shipped:k2 --change patch; cmp out one
+        patch='plan shipped:k2 --change patch --since 2020-01-01T00:00Z'
+        ends 0 $patch; mv out one
+        RUST_MIN_STACK=1000000000000000 ends 0 $patch; cmp out one
 
         "#,
     );
