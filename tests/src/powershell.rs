@@ -33,7 +33,7 @@ fn quiet(program: &Path) -> Command {
     let mut command = Command::new(program);
     command.args(["-NoProfile", "-NonInteractive"]);
     command.env("POWERSHELL_TELEMETRY_OPTOUT", "1").env("POWERSHELL_UPDATECHECK", "Off");
-    // A short-lived PowerShell spends its time compiling itself, which these two make dearer.
+    // A short-lived PowerShell spends its time compiling itself, and does so faster without these two.
     command.env("DOTNET_EnableWriteXorExecute", "0").env("DOTNET_TieredPGO", "0");
     command
 }

@@ -118,7 +118,7 @@ fn twins_among_scenarios(mut is_wanted: impl FnMut(&toml::Value) -> bool) -> usi
             continue;
         }
         let Some(estate) = estate_of(&name, &document, &mut files) else { continue };
-        if document["script"].as_array().unwrap().iter().filter(|line| is_wanted(line)).count() == 0 {
+        if !document["script"].as_array().unwrap().iter().any(&mut is_wanted) {
             continue;
         }
         twins += 1;

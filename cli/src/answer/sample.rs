@@ -81,10 +81,7 @@ pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
         answer
             .sentences
             .insert(0, format!("Do not use these figures: {} cycles did not finish.", rare.given_up));
-        answer.to_do.push(
-            "Run it again without --rare. A cycle ends when all is repaired, which is rare or impossible with these rates."
-                .to_owned(),
-        );
+        answer.to_do.push("Run it again without --rare, which does not work with these rates.".to_owned());
     }
     answer
 }

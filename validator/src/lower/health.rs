@@ -10,7 +10,6 @@ use super::Lowering;
 use super::resources::INFINITE;
 use crate::document::estate::{ResourceDocument, ResourceTypeDocument};
 use crate::document::values::{Quantity, Unit};
-use crate::finding::Severity;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
 
@@ -118,15 +117,8 @@ impl<'a> Lowering<'a, '_> {
     pub(super) fn check_type_names(&mut self) {
         let document = &self.survey.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());
-        let known: Vec<&str> =
-            ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used.clone()).collect();
+        let known: Vec<&str> = ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used).collect();
         let timed = document.timings.online.0.iter().chain(&document.timings.offline.0);
-        for (kind, timing) in timed.clone() {
-            // It stops no run, until the first resource of the type is added.
-            if !used.clone().any(|name| same_name(name, &kind.value)) {
-                self.checked_timing(timing.as_ref(), Severity::Warning);
-            }
-        }
         let timed = timed.map(|(kind, _)| kind.as_ref());
         let stated = document.resource_type.iter().filter_map(|of_type| of_type.value.name.located());
         for kind in timed.chain(stated) {

@@ -1,5 +1,7 @@
 //! Resources with their policies and timings.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::estate::Estate;
@@ -12,9 +14,11 @@ use super::{Lowering, in_id_order};
 use crate::document::estate::ResourceDocument;
 use crate::document::values::Spread;
 use crate::document::values::{Quantity, Unit};
+use crate::finding::Severity;
 use crate::survey::unknown::Table;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
+use crate::words::names::folded;
 
 /// "Never", or "use the type's value".
 pub(super) const INFINITE: Quantity = Quantity::Number(u32::MAX as u64);
@@ -31,6 +35,7 @@ const ACTIONS: [(&str, RestartAction); 6] = [
 impl Lowering<'_, '_> {
     pub(super) fn resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
         self.check_type_names();
+        self.check_unused_timings();
         let order = in_id_order(&self.ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
             order.into_iter().map(|index| self.resource(index, assumptions)).collect();
@@ -265,6 +270,18 @@ impl Lowering<'_, '_> {
         let wanted = document.kind.text()?;
         let (_, timing) = timings.0.iter().find(|(kind, _)| same_name(&kind.value, wanted))?;
         self.timing(Some(timing.as_ref()))
+    }
+
+    /// A mistake in one stops no run until the first resource of its type is added, so it is a warning.
+    fn check_unused_timings(&mut self) {
+        let document = &self.survey.document;
+        let used: BTreeSet<String> =
+            document.resource.iter().filter_map(|resource| resource.value.kind.text()).map(folded).collect();
+        for (kind, timing) in document.timings.online.0.iter().chain(&document.timings.offline.0) {
+            if !used.contains(&folded(&kind.value)) {
+                self.checked_timing(timing.as_ref(), Severity::Warning);
+            }
+        }
     }
 }
 

@@ -76,9 +76,10 @@ windows-server = '2019'
 node = [{ name = 'N1' }]
 rates = { mttf = '100years', mttr = '4h' }
 END
-callboard sample estate.toml --rare --runs 8 --show statistics | grep 'Estimated\|did not finish'
+callboard sample estate.toml --rare --runs 8 --show statistics | grep 'Estimated\|did not finish\|without --rare'
 #> Do not use these figures: 6 cycles did not finish.
 #> Estimated 5 min 11 s of downtime a year for a node: 99.99901 % available.
+#> To do: Run it again without --rare, which does not work with these rates.
 #> 6 cycles did not finish: do not use these figures
 
 ## --rare refuses failure times that are not exponential, and failback windows

@@ -299,3 +299,7 @@ callboard validate estate.toml | grep -E 'errors|SYN003'
 #> No errors. 3 warnings, 0 notes in estate.toml.
 #> warning SYN003   estate.toml:4: this is not a valid timing
 #> warning SYN003   estate.toml:5: this is not a valid timing
+sed -i "2a group = [{ name = 'G' }]\nresource = [{ name = 'R', type = 'network name', group = 'G' }]" estate.toml
+callboard validate estate.toml | grep SYN003
+#> error   SYN003   estate.toml:6: this is not a valid timing
+#> warning SYN003   estate.toml:7: this is not a valid timing
