@@ -28,6 +28,9 @@ pub mod render;
 // The short answer to each question.
 mod answer;
 
+// Change plans: planner, script and check list.
+mod plan;
+
 // The data of every answer, as JSON has it.
 pub mod output;
 

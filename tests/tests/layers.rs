@@ -54,6 +54,7 @@ const CLI: &[&str] = &[
     "export",
     "render",
     "answer",
+    "plan",
     "output",
     "analysis",
     "reference",

@@ -6,5 +6,3 @@ pub mod lessons;
 pub mod outcome;
 pub(crate) mod sampling;
 pub(crate) mod sweep;
-
-pub(crate) mod plan;

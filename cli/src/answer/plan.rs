@@ -3,10 +3,10 @@
 use callboard_validator::change::{Kind, Setting};
 
 use super::unknown;
-use crate::analysis::plan::Plan;
-use crate::analysis::plan::step::{COMMAND_TIME, SERVICE_TIME, holder_of};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
 use crate::output::plan::{PlanV1, StepV1};
+use crate::plan::planner::Plan;
+use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME, holder_of};
 use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 

@@ -1,7 +1,5 @@
 //! The formats of `validate`, one file each, and JUnit of `run`. They write down what they are given: what counts was decided before.
 
-pub(crate) mod change_script;
-pub(crate) mod checklist;
 pub mod csv;
 pub mod github;
 pub mod junit;

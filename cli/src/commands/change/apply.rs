@@ -9,11 +9,11 @@ use crate::commands::{Format, write_folder};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::export::change_script::{ansible, script};
-use crate::export::checklist::checklist;
 use crate::io::Io;
 use crate::output::apply::ApplyV1;
 use crate::output::write_json;
+use crate::plan::checklist::checklist;
+use crate::plan::script::{ansible, script};
 use crate::text::phrases::argument;
 use crate::text::{plural, printable_lines};
 

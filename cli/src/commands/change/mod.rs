@@ -11,13 +11,13 @@ use callboard_validator::change::{Description, LiveCluster, Setting, Value};
 use callboard_validator::files::Origin;
 
 use super::described;
-use crate::analysis::plan::{Plan, other_cluster, position};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::output::apply::{ApplyV1, DifferenceV1};
+use crate::output::plan::OriginV1;
 use crate::output::plan::PlanV1;
-use crate::output::plan::origin::OriginV1;
+use crate::plan::planner::{Plan, other_cluster, position};
 use crate::{exports, inputs};
 
 /// In place of a value that may hold a password.

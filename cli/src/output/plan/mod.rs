@@ -1,37 +1,26 @@
 //! `plan/1`: the only source of the script, the check list and the gate.
 
-mod by_hand;
-pub(crate) mod call;
-mod commands;
-pub(crate) mod origin;
-mod procedure;
-mod steps;
+mod call;
+mod step;
 
-use callboard_sim::model::time::Millis;
-use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
-use callboard_validator::finding::Finding;
+use std::collections::BTreeMap;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use self::call::Call;
-use self::origin::OriginV1;
-use crate::analysis::plan::Plan;
-use crate::analysis::plan::step::{Change, Tie, holder_of};
-use crate::text::phrases::list;
-use crate::text::{plural, sha256};
-
-pub(crate) use self::steps::{ByHandV1, ChangeV1, StepV1};
+pub(crate) use self::call::{Argument, Call};
+pub(crate) use self::step::{ByHandV1, ChangeV1, SideEffectV1, StepV1};
 
 /// A rehearsed change.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct PlanV1 {
     /// `plan/1`.
-    schema: &'static str,
+    pub(crate) schema: &'static str,
     /// What a person approves: the SHA-256 of all other fields but `answer`.
     pub(crate) hash: String,
     pub(crate) title: String,
     pub(crate) lineage: LineageV1,
-    engine: EngineV1,
+    pub(crate) engine: EngineV1,
     pub(crate) gate: GateV1,
     pub(crate) interruptions: Vec<InterruptionV1>,
     /// What is worse afterwards, and does not close the gate.
@@ -43,7 +32,7 @@ pub(crate) struct PlanV1 {
     /// Work that no step does.
     pub(crate) not_included: Vec<String>,
     /// The four tasks of Microsoft's procedure, if the plan makes SSIS a cluster resource.
-    pub(crate) phases: Vec<procedure::PhaseV1>,
+    pub(crate) phases: Vec<PhaseV1>,
     /// Where the cluster stands before the first step.
     pub(crate) now: String,
     /// The nodes on which the script must not run, because they leave the cluster.
@@ -53,7 +42,7 @@ pub(crate) struct PlanV1 {
     pub(crate) steps: Vec<StepV1>,
     /// What must be true at the end.
     pub(crate) proofs: Vec<FactV1>,
-    origin: OriginV1,
+    pub(crate) origin: OriginV1,
 }
 
 /// The cluster that a plan is for; empty where the estate does not say.
@@ -64,9 +53,9 @@ pub(crate) struct LineageV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-struct EngineV1 {
-    name: &'static str,
-    at_least: &'static str,
+pub(crate) struct EngineV1 {
+    pub(crate) name: &'static str,
+    pub(crate) at_least: &'static str,
 }
 
 /// Whether the plan may be handed over.
@@ -115,276 +104,28 @@ pub(crate) struct FactV1 {
     pub(crate) only_at_start: bool,
 }
 
-fn seconds(time: Millis) -> u64 {
-    time.0.div_ceil(1000)
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct PhaseV1 {
+    pub(crate) name: &'static str,
+    pub(crate) documented: &'static [&'static str],
+    /// Its steps, `done before`, or `missing`.
+    pub(crate) state: String,
 }
 
-fn changes(plan: &Plan) -> impl Iterator<Item = &Change> {
-    plan.steps.iter().flat_map(|one| &one.step.changes)
+/// What the plan was made from.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct OriginV1 {
+    pub(crate) current: EstateV1,
+    /// Without one, the nodes are updated.
+    pub(crate) desired: Option<EstateV1>,
+    /// The update that each node gets.
+    pub(crate) update: Option<String>,
+    /// Without an update: a node is done when it has been restarted after this moment.
+    pub(crate) since: Option<String>,
+    #[serde(rename = "override")]
+    pub(crate) overridden: Option<String>,
 }
 
-impl PlanV1 {
-    pub(crate) fn of(plan: &Plan, origin: OriginV1) -> PlanV1 {
-        let cluster = |key| {
-            plan.start.description().get(Kind::Cluster, "")[key].as_str().unwrap_or_default().to_owned()
-        };
-        let warning = |finding: &Finding| WarningV1 {
-            rule: Some(finding.code),
-            text: crate::text::phrases::sentence(&finding.message),
-        };
-        let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
-        let mut made = PlanV1 {
-            schema: "plan/1",
-            hash: String::new(),
-            title: title(plan, &origin),
-            lineage: LineageV1 { cluster: cluster("name"), id: cluster("id") },
-            engine: EngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: GateV1 {
-                open: gate.unread.is_empty()
-                    && gate.obstacles.is_empty()
-                    && (gate.objections.is_empty() || origin.overridden.is_some()),
-                unread: gate
-                    .unread
-                    .iter()
-                    .map(|setting| {
-                        format!(
-                            "{setting}: not read. Put the value into the current estate; this reads it: {}",
-                            by_hand::reading(setting)
-                        )
-                    })
-                    .collect(),
-                obstacles: gate.obstacles.clone(),
-                objections: gate.objections.clone(),
-                overridden: origin.overridden.clone(),
-            },
-            interruptions: interruptions(plan, &steps),
-            warnings: gate
-                .cautions
-                .iter()
-                .map(|text| WarningV1 { rule: None, text: text.clone() })
-                .chain(gate.warnings.iter().map(warning))
-                .collect(),
-            older_errors: gate.older_errors.iter().map(warning).collect(),
-            other_orders: plan
-                .lost_edits
-                .iter()
-                .flat_map(|lost| procedure::other_orders(plan, lost))
-                .collect(),
-            not_included: not_included(plan, &origin),
-            phases: procedure::phases(plan, &mut steps),
-            now: "No step is done.".to_owned(),
-            not_on: changes(plan)
-                .filter_map(|change| match &change.setting {
-                    Setting::Node(node) if [Value::None, Value::DOWN].contains(&change.to) => {
-                        Some(node.clone())
-                    }
-                    _ => None,
-                })
-                .collect(),
-            needs: needs(plan, &origin),
-            steps,
-            proofs: proofs(plan, &origin),
-            origin,
-        };
-        made.hash = sha256(&serde_json::to_vec(&made).expect("a plan is JSON"));
-        made
-    }
-
-    /// The line that every output has, if there is an override.
-    pub(crate) fn override_line(&self) -> Option<String> {
-        self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
-    }
-
-    /// A sentence for each interruption, or one that there is none.
-    pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        if self.interruptions.is_empty() {
-            return vec!["Nothing is interrupted.".to_owned()];
-        }
-        self.interruptions
-            .iter()
-            .map(|one| match (one.from_step, one.to_step) {
-                (first, last) if first == last => format!("Step {first}: {} is {}.", one.of, one.length()),
-                (first, last) => format!("Steps {first} to {last}: {} is {}.", one.of, one.length()),
-            })
-            .collect()
-    }
-}
-
-impl GateV1 {
-    pub(crate) fn reasons(&self) -> impl Iterator<Item = &String> {
-        self.unread.iter().chain(&self.obstacles).chain(&self.objections)
-    }
-}
-
-impl InterruptionV1 {
-    /// As it follows "is".
-    pub(crate) fn length(&self) -> String {
-        if self.for_good {
-            return format!("offline from step {} on", self.from_step);
-        }
-        format!(
-            "offline for {}{}",
-            crate::text::phrases::duration(Millis::seconds(self.seconds)),
-            if self.waits_for_person { " plus the time of a person" } else { "" }
-        )
-    }
-}
-
-impl WarningV1 {
-    pub(crate) fn line(&self) -> String {
-        self.rule.map_or_else(|| self.text.clone(), |rule| format!("{rule}: {}", self.text))
-    }
-}
-
-fn title(plan: &Plan, origin: &OriginV1) -> String {
-    if origin.desired.is_none() {
-        return "Update the nodes one after the other".to_owned();
-    }
-    if let Some(ssis) = procedure::new_ssis(plan) {
-        return format!(
-            "Make {ssis} a cluster resource in the role {}",
-            plan.end.description().role_of(ssis)
-        );
-    }
-    let mut roles: std::collections::BTreeSet<String> = changes(plan)
-        .filter_map(Change::role)
-        .map(|role| {
-            if role == AVAILABLE_STORAGE {
-                "the available storage".to_owned()
-            } else {
-                format!("the role {role}")
-            }
-        })
-        .collect();
-    roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| {
-        match holder_of(&change.setting) {
-            (Kind::Node, node) => format!("the node {node}"),
-            (Kind::Quorum, _) => "the witness".to_owned(),
-            _ => "the cluster".to_owned(),
-        }
-    }));
-    match &plan.steps[..] {
-        [] => "Change nothing".to_owned(),
-        [only] => only.step.title.clone(),
-        _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")),
-        _ => format!("Change {}", list(roles, "and")),
-    }
-}
-
-fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
-    let for_good = plan.workloads.offline(&plan.end);
-    let mut all: Vec<InterruptionV1> = plan
-        .workloads
-        .interruptions(&plan.start, &plan.end)
-        .into_iter()
-        .filter_map(|(name, time)| {
-            let during: Vec<&StepV1> = steps.iter().filter(|step| step.interrupts.contains(&name)).collect();
-            Some(InterruptionV1 {
-                seconds: seconds(time),
-                from_step: during.first()?.id,
-                to_step: during.last()?.id,
-                for_good: for_good.contains(&name),
-                waits_for_person: during.iter().any(|step| step.needs_person()),
-                of: name,
-            })
-        })
-        .collect();
-    all.sort_by_key(|one| std::cmp::Reverse((one.for_good, one.seconds)));
-    all
-}
-
-fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
-    let (mut all, described) = (plan.not_included.clone(), plan.end.description());
-    for change in changes(plan).filter(|change| change.tie == Tie::None) {
-        match &change.setting {
-            Setting::Dependencies(name) if described.type_of(name) == "Network Name" && change.after.read(&Setting::State(name.clone())) == Value::ONLINE => all.push(format!("Check that DNS has the addresses of {name}; Update-ClusterNetworkNameResource registers them.")),
-            Setting::PreferredOwners(_) | Setting::PossibleOwners(_) if change.role().is_some_and(|role| commands::has_availability_group(&change.after, role)) => all.push(format!("{}: SQL Server sets them again at each failover. Change the failover mode of the replicas.", change.setting)),
-            _ => {}
-        }
-    }
-    if origin.desired.is_none() {
-        let down = described
-            .names(Kind::Node)
-            .into_iter()
-            .filter(|node| plan.start.read(&Setting::Node(node.clone())) == Value::DOWN);
-        all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
-        if plan.start.estate().resources.iter().any(|one| one.is_availability_group()) {
-            all.push("Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.".to_owned());
-        }
-    }
-    all
-}
-
-fn fact(setting: &Setting, plan: &Plan, origin: &OriginV1) -> FactV1 {
-    FactV1 {
-        what: setting.to_string(),
-        is: plan.end.read(setting).to_string(),
-        read: commands::reading(setting, plan, origin),
-        only_at_start: origin.desired.is_some(),
-    }
-}
-
-/// What the rehearsal rests on: the nodes, the witness, and that the roles it touches run.
-fn needs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
-    let estate = plan.start.estate();
-    let touched: Vec<_> = changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
-    let counts = |id| {
-        estate.cluster.witness.is_some_and(|witness| witness.resource == id)
-            || touched.contains(&estate.resources[id].group) && !estate.is_alternative(id)
-    };
-    let states = estate
-        .resources
-        .pairs()
-        .filter(|(id, _)| counts(*id))
-        .map(|(_, one)| Setting::State(one.name.clone()))
-        .filter(|state| plan.start.read(state) == Value::ONLINE);
-    let stays = |setting: &Setting| {
-        plan.start.read(setting) == plan.end.read(setting)
-            && plan.settings.iter().all(|planned| planned.identity() != setting.identity())
-    };
-    plan.start
-        .description()
-        .names(Kind::Node)
-        .into_iter()
-        .map(Setting::Node)
-        .chain(states)
-        .filter(stays)
-        .map(|setting| fact(&setting, plan, origin))
-        .collect()
-}
-
-/// What was interrupted runs again, SSIS with its own configuration, and a new node has its services.
-fn proofs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
-    let mut settings: Vec<Setting> = plan
-        .workloads
-        .interruptions(&plan.start, &plan.end)
-        .into_keys()
-        .map(Setting::State)
-        .filter(|state| plan.end.read(state) == Value::ONLINE)
-        .collect();
-    let mut of_ssis = Vec::new();
-    for change in changes(plan) {
-        match &change.setting {
-            Setting::Node(node) if change.from == Value::None => settings.extend(
-                plan.end
-                    .settings_of(Kind::Node, node)
-                    .into_iter()
-                    .filter(|one| matches!(one, Setting::StartType { .. })),
-            ),
-            Setting::State(name) if change.to == Value::ONLINE && procedure::is_ssis(&plan.end, name) => {
-                of_ssis.push(FactV1 {
-                    what: format!("Warnings of {name} about its configuration file"),
-                    is: Value::None.to_string(),
-                    read: Call::of("Read-SsisWarning").text("Name", name),
-                    only_at_start: false,
-                });
-            }
-            _ => {}
-        }
-    }
-    settings
-        .iter()
-        .map(|setting| FactV1 { only_at_start: false, ..fact(setting, plan, origin) })
-        .chain(of_ssis)
-        .collect()
-}
+/// `estate.toml` and its artifacts, by name. The text of a file in UTF-16 begins with U+FEFF.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct EstateV1(pub(crate) BTreeMap<String, String>);

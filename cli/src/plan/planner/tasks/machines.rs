@@ -11,8 +11,8 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::Task;
-use crate::analysis::plan::differences::{Differences, stated};
-use crate::analysis::plan::step::Tie;
+use crate::plan::planner::differences::{Differences, stated};
+use crate::plan::planner::step::Tie;
 
 /// A service on a node.
 #[derive(Clone, Copy)]
@@ -32,7 +32,7 @@ impl Installed<'_> {
 }
 
 /// The resources that run a service.
-pub(in crate::analysis::plan) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
+pub(in crate::plan::planner) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
     cluster.estate().resources.iter().filter(|one| matches!(&one.kind, ResourceKind::GenericService { service_name, .. } if same_name(service_name, service))).map(|one| one.name.clone()).collect()
 }
 

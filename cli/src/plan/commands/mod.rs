@@ -1,5 +1,8 @@
 //! For each kind of setting, the command of the script that reads it and the one that changes it.
 
+pub(super) mod by_hand;
+mod call;
+
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
     ESTATE_FILE, Kind, LiveCluster, Property, Setting, Value, Volume, Witness,
@@ -8,9 +11,8 @@ use callboard_validator::files::Files;
 use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 
-use super::call::{Argument, Call};
-use super::origin::OriginV1;
-use crate::analysis::plan::Plan;
+use crate::output::plan::{Argument, Call, OriginV1};
+use crate::plan::planner::Plan;
 use crate::text::sha256;
 
 /// The types whose resources are complete with the properties that an estate has. Others need a disk, a setup or a wizard.

@@ -5,8 +5,8 @@ use callboard_validator::change::{Kind, Setting, Value, Witness};
 use super::Milestone::*;
 use super::regrouping::visits;
 use super::{Task, is_plain, setting_task};
-use crate::analysis::plan::differences::Differences;
-use crate::analysis::plan::step::Tie;
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::step::Tie;
 
 pub(super) fn additions(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();

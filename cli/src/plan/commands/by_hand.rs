@@ -4,8 +4,8 @@ use callboard_validator::change::{
     AVAILABLE_STORAGE, Kind, Property, RegistryData, Setting, Value, Volume, Witness, parent_of,
 };
 
-use super::commands::Transition;
-use crate::analysis::plan::step::holder_of;
+use super::Transition;
+use crate::plan::planner::step::holder_of;
 use crate::text::powershell::pasted_literal as literal;
 
 fn get(kind: Kind, name: &str) -> String {
@@ -45,7 +45,7 @@ fn registry_path(key: &str) -> String {
 }
 
 /// The command that shows a setting.
-pub(super) fn reading(setting: &Setting) -> String {
+pub(in crate::plan) fn reading(setting: &Setting) -> String {
     let (kind, name) = holder_of(setting);
     let piped = |command: &str| format!("{} | {command} | Format-List *", get(kind, name));
     match setting {
@@ -80,7 +80,7 @@ pub(super) fn reading(setting: &Setting) -> String {
 }
 
 /// The commands for what the script does by itself.
-pub(super) fn writing(&Transition { setting, from, to, .. }: &Transition<'_>) -> String {
+pub(in crate::plan) fn writing(&Transition { setting, from, to, .. }: &Transition<'_>) -> String {
     let ((kind, name), text) = (holder_of(setting), literal(&to.to_string()));
     let piped = |command: &str| format!("{} | {command}", get(kind, name));
     match (setting, to) {
@@ -256,7 +256,7 @@ fn registry(key: &str, name: &str, from: &Value, to: &Value) -> String {
 }
 
 /// The way through today's tools, if they have one.
-pub(super) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> Option<String> {
+pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> Option<String> {
     let (kind, name) = holder_of(setting);
     let place = match kind {
         Kind::Node => "Nodes, ",
@@ -288,9 +288,7 @@ pub(super) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>)
             });
         }
         (Setting::Resource(_), _) => "More Actions, Assign to Another Role",
-        (Setting::Owner(role), _) if !super::commands::has_availability_group(then, role) => {
-            "Move, Select Node"
-        }
+        (Setting::Owner(role), _) if !super::has_availability_group(then, role) => "Move, Select Node",
         (Setting::State(_), _) => {
             if *to == Value::ONLINE {
                 "Bring Online"
@@ -343,7 +341,7 @@ pub(super) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>)
 }
 
 /// The usual cause when it fails.
-pub(super) fn risk(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> &'static str {
+pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> &'static str {
     match setting {
         Setting::Node(_) if *from == Value::None => {
             "the node fails validation, or one was evicted less than a minute ago."

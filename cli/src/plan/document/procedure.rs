@@ -2,13 +2,11 @@
 
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
-use schemars::JsonSchema;
-use serde::Serialize;
 
-use super::steps::StepV1;
-use crate::analysis::plan::Plan;
-use crate::analysis::plan::order::LostEdit;
-use crate::analysis::plan::step::Change;
+use crate::output::plan::{PhaseV1, StepV1};
+use crate::plan::planner::Plan;
+use crate::plan::planner::order::LostEdit;
+use crate::plan::planner::step::Change;
 use crate::text::phrases::{agree, list};
 
 const PHASES: [(&str, &[&str]); 4] = [
@@ -17,14 +15,6 @@ const PHASES: [(&str, &[&str]); 4] = [
     ("Configure the service and the package store", &["C1", "C2", "C3", "C4", "C5"]),
     ("Bring the service online", &["D1"]),
 ];
-
-#[derive(Serialize, JsonSchema)]
-pub(crate) struct PhaseV1 {
-    pub(crate) name: &'static str,
-    documented: &'static [&'static str],
-    /// Its steps, `done before`, or `missing`.
-    pub(crate) state: String,
-}
 
 pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
     cluster.resource(resource).is_ok_and(|id| cluster.estate().intended(id).is_some())

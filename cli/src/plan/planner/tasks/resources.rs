@@ -7,8 +7,8 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::regrouping::nodes_on_the_way;
 use super::{Task, is_plain, machines, setting_task};
-use crate::analysis::plan::differences::Differences;
-use crate::analysis::plan::step::Tie;
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::step::Tie;
 
 fn has(names: &[String], name: &str) -> bool {
     names.iter().any(|one| same_name(one, name))

@@ -6,7 +6,7 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::resources::witness_kind;
 use super::{Task, in_sequence};
-use crate::analysis::plan::differences::Differences;
+use crate::plan::planner::differences::Differences;
 
 struct Regrouping<'a> {
     resource: &'a str,

@@ -1,33 +1,12 @@
 //! All that a plan was made from. `apply` and `gate` make it again, so nothing else in its file has to be believed.
 
-use std::collections::BTreeMap;
-
 use callboard_validator::change::{Description, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::source::text::{Encoding, decode, encode};
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
-use crate::analysis::plan::{self, Goal, Plan};
-
-/// What the plan was made from.
-#[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct OriginV1 {
-    pub(crate) current: EstateV1,
-    /// Without one, the nodes are updated.
-    pub(crate) desired: Option<EstateV1>,
-    /// The update that each node gets.
-    pub(crate) update: Option<String>,
-    /// Without an update: a node is done when it has been restarted after this moment.
-    pub(crate) since: Option<String>,
-    #[serde(rename = "override")]
-    pub(crate) overridden: Option<String>,
-}
-
-/// `estate.toml` and its artifacts, by name. The text of a file in UTF-16 begins with U+FEFF.
-#[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct EstateV1(BTreeMap<String, String>);
+use crate::output::plan::{EstateV1, OriginV1};
+use crate::plan::planner::{self, Goal, Plan};
 
 const UTF_16: &str = "\u{feff}";
 
@@ -53,7 +32,7 @@ impl EstateV1 {
         )
     }
 
-    pub(super) fn files(&self) -> MemoryFiles {
+    pub(in crate::plan) fn files(&self) -> MemoryFiles {
         let bytes = |text: &str| {
             text.strip_prefix(UTF_16).map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
         };
@@ -75,6 +54,6 @@ impl OriginV1 {
             Some(desired) => Goal::Estate(desired.description()?),
             None => Goal::Patch { can_be_removed: self.update.is_some() },
         };
-        plan::plan(self.current.description()?, &goal)
+        planner::plan(self.current.description()?, &goal)
     }
 }
