@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use super::assumptions::Assumptions;
+use super::availability_group::{AvailabilityGroup, Replica};
 use super::client::Client;
 use super::cluster::Cluster;
 use super::domain::Domain;
@@ -83,6 +84,10 @@ pub struct Estate {
     pub stand_alone_sql: Option<SqlTarget>,
     /// What was not read.
     pub unknown: Vec<UnknownFact>,
+    /// The availability groups whose replicas are stated, in the order of their resources.
+    pub availability_groups: Vec<AvailabilityGroup>,
+    /// Their replicas, group by group.
+    pub replicas: IdVec<ReplicaId, Replica>,
 }
 
 /// Every group but the core group, highest priority first (`wsfc:W-START-01`).

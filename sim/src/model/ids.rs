@@ -61,6 +61,8 @@ ids! {
     PackageId
     /// One of a scenario's estates: the first, or one that a changed property led to.
     EstateId
+    /// A replica of an availability group.
+    ReplicaId
 }
 
 /// A vector indexed by an id.

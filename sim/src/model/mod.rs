@@ -3,6 +3,7 @@
 //! the rest of the crate.
 
 pub mod assumptions;
+pub mod availability_group;
 pub mod capacity;
 pub mod client;
 pub mod cluster;

@@ -107,6 +107,7 @@ impl Kind {
                 "affinity-rule",
                 "share",
                 "directory",
+                "replica",
             ],
             Kind::Cluster => &[
                 "disk-arb-interval",
@@ -129,6 +130,9 @@ impl Kind {
                 "total-size",
                 "file-system",
                 "volumes",
+                "db-failover",
+                "required-synchronized-secondaries-to-commit",
+                "databases",
             ],
         }
     }

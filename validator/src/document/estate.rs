@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::replica::ReplicaDocument;
 use super::values::{Dependencies, Flag, Quantity, Share, Side, Spread};
 use crate::source::Located;
 use crate::syntax::field::{Entries, Field};
@@ -63,6 +64,8 @@ pub struct EstateDocument {
     pub promise: Vec<Located<PromiseDocument>>,
     /// Keys of this table that were not read. Answers that need one of them say so.
     pub unknown: Vec<Located<String>>,
+    /// The replicas of availability groups.
+    pub replica: Vec<Located<ReplicaDocument>>,
 }
 
 /// Cluster-wide properties, with Microsoft's names and units.
@@ -441,9 +444,9 @@ pub struct ResourceDocument {
     pub service_account: Field<String>,
     /// SQL Server: the TCP port. Default: 1433 for the default instance; a named one is found by its name.
     pub tcp_port: Field<u16>,
-    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012: 60000. Older releases lack the property; callboard treats them like 2012.
+    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012: 60000. Older releases lack the property; callboard treats them like 2012. An availability group with replicas has it too, default 30000.
     pub health_check_timeout: Field<Quantity>,
-    /// SQL Server: FailureConditionLevel, 2012 and later, 0 to 5. Default 3.
+    /// SQL Server: FailureConditionLevel, 2012 and later, 0 to 5; of an availability group with replicas, 1 to 5. Default 3.
     pub failure_condition_level: Field<u32>,
     /// SQL Server: what sp_server_diagnostics says of `system`: "clean", "warning" or "error". Default "clean".
     pub system_state: Field<String>,
@@ -477,10 +480,16 @@ pub struct ResourceDocument {
     pub subnet_mask: Field<String>,
     /// IP Address: ProbePort of a load balancer; not simulated.
     pub probe_port: Field<u16>,
-    /// Network Name: HostRecordTTL in seconds; not simulated.
+    /// Network Name: HostRecordTTL in seconds: how long clients of a listener can keep an address. Default 1200.
     pub host_record_ttl: Field<u32>,
-    /// Network Name: RegisterAllProvidersIP; not simulated.
+    /// Network Name: RegisterAllProvidersIP: whether DNS has the addresses of a listener that are offline, too. Default 1 if an availability group depends on it, else 0.
     pub register_all_providers_ip: Field<Flag>,
+    /// SQL Server Availability Group: DB_FAILOVER. Default 0. Not simulated: no verb damages a database.
+    pub db_failover: Field<Flag>,
+    /// SQL Server Availability Group: REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT. With fewer, nothing can be committed. Default 0.
+    pub required_synchronized_secondaries_to_commit: Field<u32>,
+    /// SQL Server Availability Group: the names of its databases. Default: unknown.
+    pub databases: Field<Vec<Located<String>>>,
 }
 
 /// A registry checkpoint.

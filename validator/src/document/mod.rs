@@ -5,6 +5,7 @@ pub mod estate;
 pub(crate) mod keys;
 pub mod lesson;
 pub mod recorded;
+pub mod replica;
 pub mod scenario;
 pub(crate) mod spelling;
 pub mod values;

@@ -149,6 +149,8 @@ pub(crate) fn respell_value(table: &str, key: &str, value: &mut Tree) {
             | "anti-affinity-class-names"
             | "groups"
             | "targets"
+            | "databases"
+            | "granted-to-system"
             | "between",
             _,
         )

@@ -73,21 +73,26 @@ impl<'a> Lowering<'a, '_> {
     pub(super) fn sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
         let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2012);
         let default = if old { Millis(60_000) } else { Millis(30_000) };
-        // They never count; that they are one of the three words is all there is to check.
-        for field in [&document.io_subsystem_state, &document.events_state] {
-            self.is_error(field);
-        }
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
             health_check_timeout: self.at_least(&document.health_check_timeout, 15_000).unwrap_or(default),
             failure_condition_level: self
                 .small(&document.failure_condition_level, 0..=5, 3)
                 .min(highest_level),
-            components: Components {
-                system: self.is_error(&document.system_state),
-                resource: self.is_error(&document.resource_state),
-                query_processing: self.is_error(&document.query_processing_state),
-            },
+            components: self.components(document),
+        }
+    }
+
+    /// The components for which `sp_server_diagnostics` reports an error.
+    pub(super) fn components(&mut self, document: &ResourceDocument) -> Components {
+        // They never count; that they are one of the three words is all there is to check.
+        for field in [&document.io_subsystem_state, &document.events_state] {
+            self.is_error(field);
+        }
+        Components {
+            system: self.is_error(&document.system_state),
+            resource: self.is_error(&document.resource_state),
+            query_processing: self.is_error(&document.query_processing_state),
         }
     }
 

@@ -16,6 +16,7 @@ pub mod lesson;
 mod promises;
 mod rates;
 mod registry;
+mod replicas;
 mod resources;
 pub mod scenario;
 pub(crate) mod settings;
@@ -249,7 +250,10 @@ impl Lowering<'_, '_> {
             rates: Rates::default(),
             stand_alone_sql: self.stand_alone_sql(&msdb),
             unknown: self.unknown_facts(),
+            availability_groups: Vec::new(),
+            replicas: IdVec::new(),
         };
+        self.add_availability_groups(&mut estate);
         self.want_standby_addresses(&mut estate);
         Some(estate)
     }

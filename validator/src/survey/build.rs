@@ -37,6 +37,7 @@ impl Survey {
             folders: Vec::new(),
             checkpoints: Vec::new(),
             clients: Vec::new(),
+            replicas: Vec::new(),
             name_problems: Vec::new(),
             place,
             ssis: Vec::new(),
@@ -66,6 +67,7 @@ impl Survey {
         survey.document = document;
         survey.take_ssis_resources(reader);
         survey.sql_servers = survey.find_sql_servers();
+        survey.take_replicas(reader);
         survey.dependency_problems = survey.find_dependency_problems();
         survey.check_owners_words(reader);
         survey

@@ -11,6 +11,7 @@ pub(crate) mod keys;
 pub mod paths;
 pub mod placement;
 pub mod registry;
+pub mod replicas;
 pub mod rights;
 pub mod script;
 pub mod server_names;
@@ -103,6 +104,8 @@ pub struct Survey {
     pub checkpoints: Vec<CheckpointFacts>,
     /// Clients, in the order of the file.
     pub clients: Vec<ClientFacts>,
+    /// Replicas, by the resource of their availability group and then in the order of the file.
+    pub replicas: Vec<replicas::ReplicaFacts>,
     /// Names that stand twice, or nowhere: what makes lowering impossible.
     pub name_problems: Vec<NameProblem>,
     /// The place of the whole file.

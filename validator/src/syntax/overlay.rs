@@ -87,12 +87,13 @@ fn lay_things(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints
     into.extend(things.into_iter().flatten());
 }
 
-/// What names a thing in a list: its name, its path, or the resource and key of a checkpoint.
+/// What names a thing in a list: its name, its path, the resource and key of a checkpoint, or the group and server of a replica.
 fn identity(thing: &Tree) -> Option<String> {
     let text = |key: &str| thing.get(key).and_then(Tree::text).map(folded);
     text("name")
         .or_else(|| text("path").map(|path| path.replace('/', "\\").trim_end_matches('\\').to_owned()))
         .or_else(|| Some(format!("{}\n{}", text("resource")?, text("key").unwrap_or_default())))
+        .or_else(|| Some(format!("{}\n{}", text("availability-group")?, text("replica-server-name")?)))
         .or_else(|| text("to").map(|to| folded(&accounts::plain_spelling(&to))))
 }
 

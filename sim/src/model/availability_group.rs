@@ -1,0 +1,196 @@
+//! SQL Server availability groups: their replicas, health check and listeners.
+
+use super::estate::Estate;
+use super::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
+use super::resource::SqlHealth;
+use super::time::Millis;
+
+/// The database of the SSIS catalog.
+pub const SSISDB: &str = "SSISDB";
+
+/// An availability group whose replicas the estate states.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AvailabilityGroup {
+    /// Its cluster resource.
+    pub resource: ResourceId,
+    /// Its replicas, in the order in which they were added (`ag:AG-14`). Never empty.
+    pub replicas: Vec<ReplicaId>,
+    /// The primary replica when a scenario starts.
+    pub primary: ReplicaId,
+    /// The health check of the primary's instance (`ag:AG-20`, `AG-21`).
+    pub health: SqlHealth,
+    /// `DB_FAILOVER` (`ag:AG-17`).
+    pub db_failover: bool,
+    /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT` (`ag:AG-09`).
+    pub required_synchronized_secondaries: u8,
+    /// The names of its databases, sorted; `None` where the estate does not state them.
+    pub databases: Option<Vec<String>>,
+    /// Whether the estate states the possible owners of its resource. They hold until SQL Server sets them (`ag:AG-40`).
+    pub states_possible_owners: bool,
+    /// The network names that it depends on.
+    pub listeners: Vec<Listener>,
+}
+
+impl AvailabilityGroup {
+    /// Whether the SSIS catalog is one of its databases (`ag:AG-110`).
+    pub fn has_ssisdb(&self) -> bool {
+        self.databases.iter().flatten().any(|name| name.eq_ignore_ascii_case(SSISDB))
+    }
+}
+
+/// The network name of an availability group (`ag:AG-80`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Listener {
+    /// Its cluster resource.
+    pub resource: ResourceId,
+    /// `RegisterAllProvidersIP`: whether DNS has the addresses that are offline, too (`ag:AG-81`).
+    pub register_all_providers_ip: bool,
+    /// `HostRecordTTL`: how long clients can keep an address (`ag:AG-82`).
+    pub host_record_ttl: Millis,
+}
+
+/// An instance of SQL Server with its own copy of the databases (`ag:AG-01`).
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Replica {
+    /// The resource of its availability group.
+    pub availability_group: ResourceId,
+    /// `replica_server_name`, as the estate writes it.
+    pub server_name: String,
+    /// Its instance.
+    pub instance: Instance,
+    /// Its modes when a scenario starts.
+    pub modes: ReplicaModes,
+    /// `SESSION_TIMEOUT` (`ag:AG-06`).
+    pub session_timeout: Millis,
+    /// Its state when a scenario starts.
+    pub synchronization_state: SynchronizationState,
+    /// Whether that state was not read, and is the default of its mode.
+    pub state_is_unknown: bool,
+    /// The time that it needs to catch up; `None` is assumed to be no time (`ag:AG-08`).
+    pub catch_up_time: Option<Millis>,
+    /// Its lag behind the primary when that was measured.
+    pub estimated_data_loss: Option<Millis>,
+    /// The service account of its instance, where it is known.
+    pub account: Option<String>,
+    /// The permissions that `NT AUTHORITY\SYSTEM` lacks on its instance; `None` is assumed to be none (`ag:AG-90`).
+    pub missing_permissions: Option<Vec<SystemPermission>>,
+}
+
+impl Replica {
+    /// Whether the cluster can log on to its instance and bring the availability group online (`ag:AG-90`).
+    pub fn admits_cluster(&self) -> bool {
+        self.missing_permissions.as_ref().is_none_or(Vec::is_empty)
+    }
+}
+
+/// The instance of SQL Server that hosts a replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Instance {
+    /// A service of one node. The cluster neither starts nor stops it.
+    StandAlone(ServiceId),
+    /// A failover cluster instance, by its `SQL Server` resource (`ag:AG-91`).
+    Clustered(ResourceId),
+}
+
+/// The two modes of a replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct ReplicaModes {
+    /// `AVAILABILITY_MODE`.
+    pub availability: AvailabilityMode,
+    /// `FAILOVER_MODE`.
+    pub failover: FailoverMode,
+}
+
+impl ReplicaModes {
+    /// Whether it is `SYNCHRONOUS_COMMIT`.
+    pub fn is_synchronous(self) -> bool {
+        self.availability == AvailabilityMode::SynchronousCommit
+    }
+
+    /// Whether it is `AUTOMATIC`.
+    pub fn is_automatic(self) -> bool {
+        self.failover == FailoverMode::Automatic
+    }
+
+    /// Whether SQL Server accepts the two together (`ag:AG-04`).
+    pub fn is_valid(self) -> bool {
+        self.is_synchronous() || !self.is_automatic()
+    }
+}
+
+/// An enumeration of T-SQL keywords: `Type { Variant "KEYWORD", ... }`.
+macro_rules! keywords {
+    ($($(#[$doc:meta])* $type:ident { $($variant:ident $name:literal),* })*) => {$(
+        $(#[$doc])*
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum $type {
+            $(#[doc = concat!("`", $name, "`.")] $variant,)*
+        }
+
+        impl $type {
+            /// Every value, with its name in SQL Server.
+            pub const NAMED: &'static [(&'static str, $type)] = &[$(($name, $type::$variant)),*];
+
+            /// Its name in SQL Server.
+            pub fn name(self) -> &'static str {
+                Self::NAMED[self as usize].0
+            }
+        }
+    )*};
+}
+
+keywords! {
+    /// Whether a commit waits for a replica (`ag:AG-03`).
+    AvailabilityMode { SynchronousCommit "SYNCHRONOUS_COMMIT", AsynchronousCommit "ASYNCHRONOUS_COMMIT" }
+    /// Whether the cluster can fail over to a replica, and from it (`ag:AG-04`).
+    FailoverMode { Automatic "AUTOMATIC", Manual "MANUAL" }
+    /// The state of the worst database of a replica (`ag:AG-05`).
+    SynchronizationState {
+        Synchronized "SYNCHRONIZED", Synchronizing "SYNCHRONIZING", NotSynchronizing "NOT SYNCHRONIZING"
+    }
+    /// The role of a replica (`ag:AG-70` to `AG-72`).
+    ReplicaRole { Primary "PRIMARY", Secondary "SECONDARY", Resolving "RESOLVING" }
+    /// A permission that the cluster needs on an instance (`ag:AG-90`).
+    SystemPermission {
+        AlterAnyAvailabilityGroup "ALTER ANY AVAILABILITY GROUP", ConnectSql "CONNECT SQL",
+        ViewServerState "VIEW SERVER STATE"
+    }
+}
+
+impl Estate {
+    /// The availability group of a resource, if the estate states its replicas.
+    #[inline]
+    pub fn availability_group(&self, resource: ResourceId) -> Option<&AvailabilityGroup> {
+        let found = self.availability_groups.binary_search_by_key(&resource, |group| group.resource);
+        found.ok().map(|position| &self.availability_groups[position])
+    }
+
+    /// The availability group in a role, if the estate states its replicas.
+    #[inline]
+    pub fn availability_group_in(&self, role: GroupId) -> Option<&AvailabilityGroup> {
+        if self.availability_groups.is_empty() {
+            return None;
+        }
+        self.groups[role].resources.iter().find_map(|resource| self.availability_group(*resource))
+    }
+
+    /// The nodes on which the instance of a replica can run.
+    pub fn replica_nodes(&self, replica: ReplicaId) -> NodeSet {
+        match self.replicas[replica].instance {
+            Instance::StandAlone(service) => NodeSet::of(self.services[service].node),
+            Instance::Clustered(instance) => {
+                let members = self.groups[self.resources[instance].group].resources.iter();
+                members.fold(self.cluster.all_nodes(), |nodes, member| {
+                    nodes.intersection(self.resources[*member].possible_owners)
+                })
+            }
+        }
+    }
+
+    /// The replica of an availability group that can run on a node, a stand-alone one first.
+    pub fn replica_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
+        let there =
+            group.replicas.iter().copied().filter(|replica| self.replica_nodes(*replica).contains(node));
+        there.min_by_key(|replica| matches!(self.replicas[*replica].instance, Instance::Clustered(_)))
+    }
+}

@@ -1,0 +1,119 @@
+//! Availability groups with their replicas and listeners.
+
+use callboard_sim::model::availability_group::{AvailabilityGroup, Instance, Listener, Replica};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{Id, ReplicaId};
+use callboard_sim::model::resource::SqlHealth;
+use callboard_sim::model::time::Millis;
+
+use super::{Lowering, in_id_order};
+use crate::document::values::Unit;
+use crate::survey::ResourceType;
+use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+
+/// The longest time that a key of a replica can state, in seconds.
+const MAX_SECONDS: u64 = i32::MAX as u64;
+
+impl Lowering<'_, '_> {
+    /// Adds the availability groups to an estate that has everything else.
+    pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
+        let survey = self.survey;
+        if survey.replicas.is_empty() {
+            return;
+        }
+        for index in in_id_order(&self.ids.resources) {
+            let Some(primary) = survey.primary_of(index) else { continue };
+            let before = survey.replicas_of(index).take_while(|one| one.position != primary.position).count();
+            let primary_id = ReplicaId::from_index(estate.replicas.len() + before);
+            let replicas =
+                survey.replicas_of(index).map(|one| estate.replicas.push(self.replica(one))).collect();
+            let group = self.availability_group(index, replicas, primary_id);
+            let role = estate.resources[group.resource].group;
+            if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
+                estate.groups[role].owner_node = match estate.replicas[primary_id].instance {
+                    Instance::StandAlone(service) => estate.services[service].node,
+                    Instance::Clustered(sql) => estate.groups[estate.resources[sql].group].owner_node,
+                };
+            }
+            estate.availability_groups.push(group);
+        }
+    }
+
+    fn availability_group(
+        &mut self,
+        index: usize,
+        replicas: Vec<ReplicaId>,
+        primary: ReplicaId,
+    ) -> AvailabilityGroup {
+        let survey = self.survey;
+        let document = &survey.document.resource[index].value;
+        let databases = document.databases.value().map(|names| {
+            let mut names: Vec<String> = names.iter().map(|name| name.value.clone()).collect();
+            names.sort_by_cached_key(|name| name.to_lowercase());
+            names.dedup();
+            names
+        });
+        let providers =
+            survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
+        let names =
+            providers.filter(|provider| survey.resources[*provider].kind == ResourceType::NetworkName);
+        let mut listeners: Vec<Listener> = names.map(|name| self.listener(name)).collect();
+        listeners.sort_by_key(|listener| listener.resource);
+        listeners.dedup();
+        AvailabilityGroup {
+            resource: self.ids.resources[index],
+            replicas,
+            primary,
+            health: SqlHealth {
+                health_check_timeout: self
+                    .at_least(&document.health_check_timeout, 15_000)
+                    .unwrap_or(Millis(30_000)),
+                failure_condition_level: self.small(&document.failure_condition_level, 1..=5, 3),
+                components: self.components(document),
+            },
+            db_failover: self.flag(&document.db_failover, false),
+            required_synchronized_secondaries: self.small(
+                &document.required_synchronized_secondaries_to_commit,
+                0..=8,
+                0,
+            ),
+            databases,
+            states_possible_owners: document.possible_owners.value().is_some_and(|owners| !owners.is_empty()),
+            listeners,
+        }
+    }
+
+    fn listener(&self, index: usize) -> Listener {
+        let document = &self.survey.document.resource[index].value;
+        Listener {
+            resource: self.ids.resources[index],
+            register_all_providers_ip: self.flag(&document.register_all_providers_ip, true),
+            host_record_ttl: Millis::seconds(
+                document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
+            ),
+        }
+    }
+
+    fn replica(&mut self, facts: &ReplicaFacts) -> Replica {
+        let document = &self.survey.document.replica[facts.position].value;
+        let session_timeout = self.time(&document.session_timeout, Unit::Seconds, 5..=MAX_SECONDS);
+        Replica {
+            availability_group: self.ids.resources[facts.availability_group],
+            server_name: facts.name.value.clone(),
+            instance: match facts.instance {
+                InstanceRef::StandAlone(node, service) => {
+                    Instance::StandAlone(self.ids.services[node][service])
+                }
+                InstanceRef::Clustered(sql) => Instance::Clustered(self.ids.resources[sql]),
+            },
+            modes: facts.modes,
+            session_timeout: session_timeout.unwrap_or(Millis::seconds(10)),
+            synchronization_state: facts.state,
+            state_is_unknown: facts.state_is_unknown,
+            catch_up_time: self.time(&document.catch_up_time, Unit::Seconds, 0..=MAX_SECONDS),
+            estimated_data_loss: self.time(&document.estimated_data_loss, Unit::Seconds, 0..=MAX_SECONDS),
+            account: facts.account.as_ref().map(|account| account.value.clone()),
+            missing_permissions: facts.missing_permissions.clone(),
+        }
+    }
+}

@@ -1,0 +1,337 @@
+//! The replicas of availability groups, with their instances resolved.
+
+use callboard_sim::model::availability_group::{
+    AvailabilityMode, FailoverMode, ReplicaModes, SynchronizationState, SystemPermission,
+};
+
+use super::{NameProblem, ResourceType, ServiceFacts, Survey, folded, same_name};
+use crate::document::estate::ServiceDocument;
+use crate::document::replica::ReplicaDocument;
+use crate::reader::Reader;
+use crate::reader::names::{choice, unknown_name};
+use crate::source::Located;
+use crate::syntax::field::Field;
+use crate::words::accounts::same_account;
+use crate::words::keywords::same_word;
+use crate::words::names::{self, DEFAULT_INSTANCE};
+
+/// The only key of a replica that `unknown` can list.
+const STATE_KEY: &str = "synchronization-state";
+
+/// A replica.
+#[derive(Debug, Clone)]
+pub struct ReplicaFacts {
+    /// Its position in `document.replica`.
+    pub position: usize,
+    /// The resource of its availability group.
+    pub availability_group: usize,
+    /// `replica_server_name`.
+    pub name: Located<String>,
+    /// Its instance.
+    pub instance: InstanceRef,
+    /// Its modes.
+    pub modes: ReplicaModes,
+    /// Its state: as stated, or the default of its mode.
+    pub state: SynchronizationState,
+    /// Whether `unknown` lists its state.
+    pub state_is_unknown: bool,
+    /// The service account of its instance, wherever the estate states it.
+    pub account: Option<Located<String>>,
+    /// The permissions that `NT AUTHORITY\SYSTEM` lacks; `None` when they are not stated.
+    pub missing_permissions: Option<Vec<SystemPermission>>,
+}
+
+/// The instance of a replica, by indexes of the survey.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum InstanceRef {
+    /// A node, and the position of the service on it.
+    StandAlone(usize, usize),
+    /// The `SQL Server` resource of a failover cluster instance.
+    Clustered(usize),
+}
+
+/// The value of a keyword of T-SQL, in any spelling.
+pub(crate) fn keyword<T: Copy>(
+    reader: &mut Reader<'_>,
+    field: &Field<String>,
+    named: &[(&str, T)],
+) -> Option<T> {
+    let find =
+        |written: &str| named.iter().find(|(name, _)| same_word(name, written)).map(|(_, value)| *value);
+    choice(reader, field, find, &named.iter().map(|(name, _)| *name).collect::<Vec<_>>())
+}
+
+/// The name of the Windows service of an instance.
+fn service_name(instance: &str) -> String {
+    if same_name(instance, DEFAULT_INSTANCE) {
+        DEFAULT_INSTANCE.to_owned()
+    } else {
+        format!("MSSQL${instance}")
+    }
+}
+
+impl Survey {
+    /// The replicas of an availability group, in the order in which they were added.
+    pub fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
+        let first = self.replicas.partition_point(|replica| replica.availability_group < resource);
+        self.replicas[first..].iter().take_while(move |replica| replica.availability_group == resource)
+    }
+
+    /// The availability group of a role, if the estate states its replicas.
+    pub fn availability_group_in(&self, group: usize) -> Option<usize> {
+        self.resources_in(group).find(|resource| self.replicas_of(*resource).next().is_some())
+    }
+
+    /// The nodes on which the instance of a replica can run.
+    pub fn replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
+        match &replica.instance {
+            InstanceRef::StandAlone(node, _) => std::slice::from_ref(node),
+            InstanceRef::Clustered(sql) => {
+                self.resources[*sql].group.map_or(&[], |group| self.hosts_of(group))
+            }
+        }
+    }
+
+    /// The node on which the instance of a replica is when a scenario starts.
+    pub fn replica_node(&self, replica: &ReplicaFacts) -> Option<usize> {
+        let stated = match replica.instance {
+            InstanceRef::StandAlone(..) => None,
+            InstanceRef::Clustered(sql) => {
+                self.resources[sql].group.and_then(|group| self.groups[group].owner)
+            }
+        };
+        stated.or_else(|| self.replica_nodes(replica).first().copied())
+    }
+
+    /// The replica of an availability group that can run on a node, a stand-alone one first.
+    pub fn replica_on(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
+        let there = self.replicas_of(resource).filter(|replica| self.replica_nodes(replica).contains(&node));
+        there.min_by_key(|replica| matches!(replica.instance, InstanceRef::Clustered(_)))
+    }
+
+    /// The primary replica when a scenario starts: the one on the owner node of the role, or else the first.
+    pub fn primary_of(&self, resource: usize) -> Option<&ReplicaFacts> {
+        let owner = self.resources[resource].group.and_then(|group| self.groups[group].owner);
+        owner.and_then(|owner| self.replica_on(resource, owner)).or_else(|| self.replicas_of(resource).next())
+    }
+
+    /// Reads `[[replica]]`, and gives each node the services that its replicas imply.
+    pub(super) fn take_replicas(&mut self, reader: &mut Reader<'_>) {
+        for (position, written) in self.document.replica.clone().iter().enumerate() {
+            let Some(replica) = self.replica(position, written, reader) else { continue };
+            if self.has_room_for(&replica, reader) {
+                let after = |known: &ReplicaFacts| known.availability_group <= replica.availability_group;
+                self.replicas.insert(self.replicas.partition_point(after), replica);
+            }
+        }
+        // A replica that was refused would make the others look incomplete.
+        if self.replicas.len() == self.document.replica.len() {
+            let mut resources: Vec<usize> = self.replicas.iter().map(|one| one.availability_group).collect();
+            resources.dedup();
+            resources.into_iter().for_each(|resource| self.check_role(resource, reader));
+        }
+    }
+
+    fn replica(
+        &mut self,
+        position: usize,
+        written: &Located<ReplicaDocument>,
+        reader: &mut Reader<'_>,
+    ) -> Option<ReplicaFacts> {
+        let document = &written.value;
+        let required = [
+            (
+                "availability-group",
+                &document.availability_group,
+                "name the resource of the availability group",
+            ),
+            (
+                "replica-server-name",
+                &document.replica_server_name,
+                r"name its instance: `NODE` or `NODE\INSTANCE`",
+            ),
+            (
+                "availability-mode",
+                &document.availability_mode,
+                "use SYNCHRONOUS_COMMIT or ASYNCHRONOUS_COMMIT",
+            ),
+            ("failover-mode", &document.failover_mode, "use AUTOMATIC or MANUAL"),
+        ];
+        for (key, _, help) in required.into_iter().filter(|(_, field, _)| field.0.is_none()) {
+            reader.report("SYN005", key, written.place, format!("a replica has no `{key}`")).help(help);
+        }
+        let resource = document.availability_group.located().and_then(|name| self.named_group(name, reader));
+        let name = document.replica_server_name.located();
+        let instance = name.and_then(|name| self.named_instance(name, reader));
+        let availability = keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
+        let failover = keyword(reader, &document.failover_mode, FailoverMode::NAMED);
+        let stated = keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
+        let modes = ReplicaModes { availability: availability?, failover: failover? };
+        let usual = match modes.is_synchronous() {
+            true => SynchronizationState::Synchronized,
+            false => SynchronizationState::Synchronizing,
+        };
+        let replica = ReplicaFacts {
+            position,
+            availability_group: resource?,
+            name: name?.map(Clone::clone),
+            instance: instance?,
+            modes,
+            state: stated.unwrap_or(usual),
+            state_is_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
+            account: self.account_of(instance?, &document.account, reader),
+            missing_permissions: missing_permissions(document, reader),
+        };
+        check_modes(&replica, document, reader);
+        Some(replica)
+    }
+
+    /// The resource of an availability group, by its own name or that of its role.
+    fn named_group(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
+        let is_group = |resource: &usize| self.resources[*resource].kind == ResourceType::AvailabilityGroup;
+        let of_role = || self.resources_in(self.group(name.value)?).find(is_group);
+        let found = self.resource(name.value).filter(is_group).or_else(of_role);
+        if found.is_none() {
+            let groups = self.resources.iter().filter(|one| one.kind == ResourceType::AvailabilityGroup);
+            unknown_name(reader, "availability group", name, groups.map(|one| one.name.value.as_str()));
+        }
+        found
+    }
+
+    fn named_instance(&mut self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<InstanceRef> {
+        let (host, instance) = match name.value.trim().split_once('\\') {
+            Some((host, instance)) => (host, Some(names::instance(instance))),
+            None => (name.value.as_str(), None),
+        };
+        if let Some(node) = self.node(host) {
+            let service = Located::new(service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
+            return Some(InstanceRef::StandAlone(node, self.install(node, service)));
+        }
+        let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {
+            same_name(virtual_name, names::computer(host))
+                && instance.is_none_or(|instance| same_name(instance, its_instance))
+        });
+        if clustered.is_none() {
+            let nodes = self.nodes.iter().map(|node| node.name.value.as_str());
+            let known = nodes.chain(self.sql_servers.iter().map(|(_, name, _)| name.as_str()));
+            unknown_name(reader, "node or failover cluster instance", name, known);
+        }
+        clustered.map(|(sql, ..)| InstanceRef::Clustered(*sql))
+    }
+
+    /// The position of a service on a node, which gets it if the estate does not list it.
+    fn install(&mut self, node: usize, name: Located<String>) -> usize {
+        let places = self.installed.entry(folded(&name.value)).or_default();
+        let at = match places.binary_search_by_key(&node, |(node, _)| *node) {
+            Ok(known) => return places[known].1,
+            Err(at) => at,
+        };
+        let position = self.nodes[node].services.len();
+        places.insert(at, (node, position));
+        let service = ServiceDocument { name: Field::of(name.clone()), ..ServiceDocument::default() };
+        self.document.node[node].value.service.push(Located::new(service, name.place));
+        self.nodes[node].services.push(ServiceFacts { name });
+        position
+    }
+
+    fn account_of(
+        &self,
+        instance: InstanceRef,
+        own: &Field<String>,
+        reader: &mut Reader<'_>,
+    ) -> Option<Located<String>> {
+        let of_instance = match instance {
+            InstanceRef::StandAlone(node, service) => {
+                &self.document.node[node].value.service[service].value.account
+            }
+            InstanceRef::Clustered(sql) => &self.document.resource[sql].value.service_account,
+        };
+        if let (Some(own), Some(other)) = (own.located(), of_instance.text())
+            && !same_account(own.value, other)
+        {
+            let message = format!("the replica runs under `{}`, but its instance under `{other}`", own.value);
+            reader
+                .report("SYN003", own.value, own.place, message)
+                .help("state the account once, or correct one of the two");
+        }
+        own.located().or(of_instance.located()).map(|account| account.map(Clone::clone))
+    }
+
+    /// Whether no earlier replica of its group has the same instance or node (`ag:AG-01`).
+    fn has_room_for(&mut self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> bool {
+        let collides = |known: &&ReplicaFacts| match (known.instance, replica.instance) {
+            (InstanceRef::StandAlone(one, _), InstanceRef::StandAlone(other, _)) => one == other,
+            (one, other) => one == other,
+        };
+        let Some(first) = self.replicas_of(replica.availability_group).find(collides) else { return true };
+        let Located { value: name, place } = replica.name.clone();
+        if first.instance == replica.instance {
+            let first = Some(first.name.place);
+            self.name_problems.push(NameProblem { kind: "replica", name, place, first });
+        } else {
+            let message = format!("the replicas `{}` and `{name}` are on the same node", first.name.value);
+            reader
+                .report("SYN003", name, place, message)
+                .help("each replica of a group needs a node of its own");
+        }
+        false
+    }
+
+    /// A role has one availability group, and its owner node has the primary replica.
+    fn check_role(&self, resource: usize, reader: &mut Reader<'_>) {
+        let Some(group) = self.resources[resource].group else { return };
+        let (role, name) = (&self.groups[group], &self.resources[resource].name);
+        if self.availability_group_in(group) != Some(resource) {
+            let message = format!("the role `{}` has more than one availability group", role.name.value);
+            reader.report("SYN003", &name.value, name.place, message).help("give each one a role of its own");
+        }
+        let is_offline = self.document.resource[resource].value.state.text() == Some("Offline");
+        let Some(owner) = role.owner.filter(|_| !is_offline) else { return };
+        let (node, replica) = (&self.nodes[owner].name.value, self.replica_on(resource, owner));
+        let message = match replica.map(|replica| (replica, replica.instance)) {
+            None => format!("`{}` is online on {node}, which has no replica of it", name.value),
+            Some((replica, InstanceRef::Clustered(_))) if self.replica_node(replica) != Some(owner) => {
+                format!(
+                    "`{}` is online on {node}, but its instance `{}` is not",
+                    name.value, replica.name.value
+                )
+            }
+            Some(_) => return,
+        };
+        let place = self.document.group[group].value.owner_node.place().unwrap_or(name.place);
+        reader
+            .report("SYN003", &name.value, place, message)
+            .help("list the primary replica too, and set `owner-node` to its node");
+    }
+}
+
+fn lists_state_as_unknown(document: &ReplicaDocument, reader: &mut Reader<'_>) -> bool {
+    for key in document.unknown.iter().filter(|key| !same_word(&key.value, STATE_KEY)) {
+        let message = format!("`{}` of a replica cannot be unknown", key.value);
+        reader.report("SYN003", &key.value, key.place, message).help(format!("only `{STATE_KEY}` can"));
+    }
+    !document.unknown.is_empty()
+}
+
+fn missing_permissions(document: &ReplicaDocument, reader: &mut Reader<'_>) -> Option<Vec<SystemPermission>> {
+    let written = document.granted_to_system.value()?.iter();
+    let granted: Vec<SystemPermission> =
+        written.filter_map(|one| keyword(reader, &Field::of(one.clone()), SystemPermission::NAMED)).collect();
+    Some(SystemPermission::NAMED.iter().map(|(_, one)| *one).filter(|one| !granted.contains(one)).collect())
+}
+
+/// Reports modes that SQL Server does not accept (`ag:AG-04`, `AG-91`).
+fn check_modes(replica: &ReplicaFacts, document: &ReplicaDocument, reader: &mut Reader<'_>) {
+    let (what, help) = match replica.instance {
+        _ if !replica.modes.is_valid() => ("asynchronous", "use MANUAL, or SYNCHRONOUS_COMMIT"),
+        InstanceRef::Clustered(_) if replica.modes.is_automatic() => {
+            ("a failover cluster instance", "use MANUAL")
+        }
+        _ => return,
+    };
+    let name = &replica.name;
+    let message = format!("the replica `{}` is {what}, so it cannot have automatic failover", name.value);
+    reader
+        .report("SYN003", &name.value, document.failover_mode.place().unwrap_or(name.place), message)
+        .help(help);
+}
