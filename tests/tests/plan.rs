@@ -3,7 +3,7 @@
 
 use callboard_tests::callboard;
 use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
-use callboard_tests::fresh::assert_golden;
+use callboard_tests::fresh::{assert_golden, read};
 use serde_json::{Value, json};
 
 const NO_WITNESS: &str = "quorum = false\nresource = [{ name = 'Witness', remove = true }]";
@@ -237,12 +237,17 @@ fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
         ("/origin/override", json!("trust me")),
         ("/steps", json!([])),
         ("/hash", Value::Null),
+        ("/version", json!("9.9.9")),
+        ("/answer/sentences/0", json!("Changes nothing.")),
     ] {
         let mut edited = plan.clone();
         *edited.pointer_mut(field).unwrap() = value;
         change.write("edited.json", &edited.to_string());
         assert_says(&change, "apply @edited.json --backend script", 2, "it was edited");
     }
+    // `Value` sorts the keys, as `jq -S` does.
+    change.write("sorted.json", &plan.to_string());
+    assert_says(&change, "apply @sorted.json", 0, "Rehearsed again");
     let redirected = format!("\u{feff}{}", change.read("plan.json").replace('\n', "\r\n"));
     std::fs::write(
         change.path("plan.json"),
@@ -250,6 +255,62 @@ fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
     )
     .unwrap();
     assert_says(&change, "apply @plan.json", 0, "Rehearsed again");
+}
+
+/// A folder whose `plan.json` was written by version 0.1.0, and the hash of that plan.
+fn stored(name: &str) -> (Change, String) {
+    let (change, text) =
+        (Change::between("", ""), read(&format!("tests/tests/fixtures/stored-plans/{name}.json")));
+    change.write("plan.json", &text);
+    (change, serde_json::from_str::<Value>(&text).unwrap()["hash"].as_str().unwrap().to_owned())
+}
+
+#[test]
+fn a_plan_of_an_earlier_version_keeps_its_hash() {
+    for (name, export) in [("cluster-ssis", "shipped:k2-before"), ("patch", "shipped:m2w")] {
+        let (change, hash) = stored(name);
+        assert_says(&change, &format!("gate @plan.json --approved {hash} --current {export}"), 0, "Go.");
+        let earlier_script = format!("# An earlier runner, for {hash}");
+        change.write("apply.ps1", &earlier_script);
+        assert_says(&change, "apply @plan.json --backend script", 0, "kept as apply.ps1.old");
+        assert_eq!(change.read("apply.ps1.old"), earlier_script);
+        assert!(change.read("apply.ps1").contains(&hash) && change.read("checklist.md").contains(&hash));
+        change.write("plan.json", &change.read("plan.json").replacen("Read-", "Remove-", 1));
+        assert_says(&change, "apply @plan.json", 2, "it was edited");
+    }
+    assert_says(&stored("reworded").0, "apply @plan.json", 0, "the gate is open");
+}
+
+#[test]
+fn a_plan_is_made_again_from_the_estates_that_it_carries() {
+    let change = clustering_ssis();
+    let (_, plan) = change.plan("");
+    assert_eq!(plan["version"], env!("CARGO_PKG_VERSION"));
+    assert_says(&change, "plan @plan.json -o @again.json", 0, plan["hash"].as_str().unwrap());
+    assert_says(&change, "plan @current.toml", 2, "name the desired estate too");
+
+    let accepted = Change::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    assert_says(&accepted, "plan @plan.json", 1, "the gate is closed");
+}
+
+#[test]
+fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
+    let evict =
+        "node = [{ name = 'N4', remove = true }]\ngroup = [{ name = 'G', preferred-owners = ['N1'] }]";
+    let change = Change::of("m4w", "", evict);
+    let (_, plan) = change.plan("");
+    let requires = plan["steps"][1]["requires"].as_array().unwrap();
+    let facts: Vec<_> = requires.iter().map(|fact| format!("{} {}", fact["what"], fact["is"])).collect();
+    assert_eq!(facts[..2], [r#""Roles on N4" "none""#, r#""Node N1" "Up""#]);
+    for (node, code, words) in
+        [("N3", 0, "Next is step 1"), ("N4", 3, "Owner node of G: should be N1, is N4")]
+    {
+        change.write(
+            "export.toml",
+            &estate("m4w", &[&format!("group = [{{ name = 'G', owner-node = '{node}' }}]")]),
+        );
+        assert_says(&change, "apply @plan.json --current @export.toml", code, words);
+    }
 }
 
 #[test]

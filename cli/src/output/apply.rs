@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::plan::{LineageV1, PlanV1};
+use crate::text::printable;
 
 /// What came of a run of the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
@@ -52,7 +53,13 @@ impl ApplyV1 {
             plan: plan.hash.clone(),
             lineage: LineageV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },
             exit,
-            message: lines.iter().cloned().chain(plan.override_line()).collect::<Vec<_>>().join("\n"),
+            message: lines
+                .iter()
+                .cloned()
+                .chain(plan.override_line())
+                .map(|line| printable(&line).into_owned())
+                .collect::<Vec<_>>()
+                .join("\n"),
             changed: false,
             restart_required: false,
             overridden: plan.gate.overridden.clone(),

@@ -137,6 +137,15 @@ fn step(step: &StepV1) -> Vec<String> {
             .chain(step.no_way_back.as_deref().map(|why| ("NoWayBack", why)))
             .map(|(key, text)| format!("        {key} = {}", literal(text))),
     );
+    for (key, facts) in
+        [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
+    {
+        if !facts.is_empty() {
+            lines.push(format!("        {key} = @("));
+            lines.extend(facts.iter().map(|one| format!("    {}", fact(one))));
+            lines.push("        )".to_owned());
+        }
+    }
     lines.push("        Changes = @(".to_owned());
     lines.extend(step.changes.iter().map(change));
     lines.push("        )\n    }".to_owned());

@@ -4,18 +4,20 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
-use super::{Stored, powershell};
+use super::powershell;
+use super::stored::Stored;
 use crate::commands::{Format, write_folder};
-use crate::disk::name_of;
+use crate::disk::{name_of, write};
 use crate::error::Error;
 use crate::exit::Exit;
+use crate::inputs;
 use crate::io::Io;
 use crate::output::apply::ApplyV1;
 use crate::output::write_json;
 use crate::plan::checklist::checklist;
 use crate::plan::script::{ansible, script};
 use crate::text::phrases::argument;
-use crate::text::{plural, printable_lines};
+use crate::text::{plural, printable, printable_lines};
 
 const SCRIPT: &str = "apply.ps1";
 
@@ -85,9 +87,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     "Step {}, {}: {}",
                     step.id,
                     applied.outcome.replace("not-reached", "preview"),
-                    step.title
+                    printable(&step.title)
                 ));
-                lines.extend(applied.after.iter().map(|change| format!("  {change}")));
+                lines.extend(applied.after.iter().map(|change| format!("  {}", printable(change))));
             }
             writeln!(io.out, "{}", printable_lines(&lines.join("\n")))?;
         }
@@ -120,6 +122,12 @@ fn hand_over(args: &Args, stored: &Stored, done: usize, io: &mut Io<'_>) -> Resu
     } else {
         let files =
             [(SCRIPT, script(plan)), ("checklist.md", checklist(plan)), ("ansible.yml", ansible(plan))];
+        let mut kept = Vec::new();
+        if stored.is_of_another_version() {
+            for (name, text) in &files {
+                kept.extend(set_aside(folder, name, text, &plan.hash, io)?);
+            }
+        }
         write_folder(
             folder,
             files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into(),
@@ -133,11 +141,36 @@ fn hand_over(args: &Args, stored: &Stored, done: usize, io: &mut Io<'_>) -> Resu
             format!("Wrote {}, with checklist.md and ansible.yml beside it.", name_of(&folder.join(SCRIPT))),
             r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned(),
         ]
+        .into_iter()
+        .chain(kept)
+        .collect()
     };
+    lines.extend(stored.news());
     if args.current.is_some() {
         lines.insert(1, stored.progress(done));
     }
     Ok(ApplyV1::untouched(plan, done, 0, &lines))
+}
+
+/// Renames a file that another version wrote for the same plan, and says so. It may have been signed or ticked.
+fn set_aside(
+    folder: &Path,
+    name: &str,
+    new: &str,
+    hash: &str,
+    io: &mut Io<'_>,
+) -> Result<Option<String>, Error> {
+    let (path, copy) =
+        (inputs::within(folder, name, io)?, inputs::within(folder, &format!("{name}.old"), io)?);
+    let old = write::present(&path, false).ok().flatten().unwrap_or_default();
+    let is_outdated =
+        String::from_utf8_lossy(&old).contains(hash) && is_never_replaced(&old, new.as_bytes()).is_err();
+    if !is_outdated || copy.symlink_metadata().is_ok() {
+        return Ok(None);
+    }
+    std::fs::rename(&path, &copy)
+        .map_err(|why| Error::Unwritable { name: name_of(&copy), why: why.to_string() })?;
+    Ok(Some(format!("The {name} of the earlier version is kept as {name}.old.")))
 }
 
 /// The script of another plan is that plan's way back. This plan's own may have been signed, and its check list ticked.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::Stored;
+use super::stored::Stored;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -32,8 +32,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     match verdict {
         Ok(done) => {
-            for line in
-                [format!("Go. {}", stored.progress(done))].into_iter().chain(stored.made.override_line())
+            for line in [format!("Go. {}", stored.progress(done))]
+                .into_iter()
+                .chain(stored.news())
+                .chain(stored.made.override_line())
             {
                 writeln!(io.out, "{}", printable(&line))?;
             }

@@ -6,6 +6,7 @@ use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
+use super::stored;
 use crate::commands::described;
 use crate::commands::options::files::reserve;
 use crate::commands::options::view::{AnswerFormat, View, sections};
@@ -20,6 +21,7 @@ use crate::output::plan::{EstateV1, OriginV1};
 use crate::output::write_json;
 use crate::plan::checklist::checklist;
 use crate::plan::planner::other_cluster;
+use crate::plan::stored::Defect;
 use crate::progress::Progress;
 use crate::text::phrases::argument;
 use crate::text::printable;
@@ -33,12 +35,13 @@ use crate::{answer, inputs, render};
 #[command(mut_arg("show", sections(render::plan::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
-  callboard plan shipped:k2d --change patch")]
+  callboard plan shipped:k2d --change patch
+  callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
-    /// The cluster as it is: an estate, or its exports
+    /// The cluster as it is: an estate, or its exports. Or, alone, a stored plan to make again
     current: PathBuf,
     /// The cluster as it should be
-    #[arg(required_unless_present = "change", conflicts_with = "change")]
+    #[arg(conflicts_with = "change")]
     desired: Option<PathBuf>,
     /// A change that two estates cannot describe
     #[arg(long, value_enum)]
@@ -116,27 +119,15 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             why: "it is not a plan, and may be an export: name another file".to_owned(),
         });
     }
-    let current = described(&args.current, io)?;
-    let desired = args.desired.as_ref().map(|path| described(path, io)).transpose()?;
-    if let Some((one, other)) = desired.as_ref().and_then(|desired| other_cluster(&current, desired)) {
-        writeln!(
-            io.err,
-            "callboard: {}",
-            printable(&format!("the estates describe two clusters, {one} and {other}; a plan changes one"))
-        )?;
-        return Ok(Exit::Stale);
-    }
-    let origin = OriginV1 {
-        current: EstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
-        since: (desired.is_none() && args.update.is_none())
-            .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
-        desired: desired.map(|desired| EstateV1::of(&desired.reduced_for(&current))),
-        update: args.update.clone(),
-        overridden: args.overridden.clone(),
+    let origin = if args.desired.is_none() && args.change.is_none() {
+        stored_origin(args, io)?
+    } else {
+        let Some(origin) = origin(args, io)? else { return Ok(Exit::Stale) };
+        origin
     };
     let progress = Progress::start("rehearsing", io);
     let plan = origin.plan()?;
-    let made = PlanV1::of(&plan, origin);
+    let mut made = PlanV1::of(&plan, origin);
     drop(progress);
     let next = match args.plan_file() {
         Some(path) => format!(
@@ -147,6 +138,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
     };
+    made.seal(&answer::plan::of(&plan, &made, &next));
     let answer = answer::plan::of(&plan, &made, &next);
     let show = |format, io: &mut Io<'_>| {
         args.view.write(
@@ -168,4 +160,43 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         write::write(&[file])?;
     }
     Ok(if made.gate.open { Exit::Ok } else { Exit::Failed })
+}
+
+/// Reads the estates. Gives none, after a message, if they describe two clusters.
+fn origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
+    let current = described(&args.current, io)?;
+    let desired = args.desired.as_ref().map(|path| described(path, io)).transpose()?;
+    if let Some((one, other)) = desired.as_ref().and_then(|desired| other_cluster(&current, desired)) {
+        writeln!(
+            io.err,
+            "callboard: {}",
+            printable(&format!("the estates describe two clusters, {one} and {other}; a plan changes one"))
+        )?;
+        return Ok(None);
+    }
+    Ok(Some(OriginV1 {
+        current: EstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
+        since: (desired.is_none() && args.update.is_none())
+            .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
+        desired: desired.map(|desired| EstateV1::of(&desired.reduced_for(&current))),
+        update: args.update.clone(),
+        overridden: args.overridden.clone(),
+    }))
+}
+
+/// The estates of a stored plan. Its override is dropped, because this version may have other objections.
+fn stored_origin(args: &Args, io: &mut Io<'_>) -> Result<OriginV1, Error> {
+    let usage = || Error::Usage {
+        what: "plan",
+        help: "name the desired estate too, or --change patch; only a stored plan stands alone".to_owned(),
+    };
+    if args.update.is_some() || args.since.is_some() {
+        return Err(usage());
+    }
+    match stored::open(&args.current, io) {
+        Ok((_, Ok(file))) => Ok(OriginV1 { overridden: args.overridden.clone(), ..file.origin }),
+        Err(error) if inputs::ends_with(&name_of(&args.current), &["json"]) => Err(error),
+        Ok((_, Err(Defect::NotAPlan))) | Err(_) => Err(usage()),
+        Ok((name, Err(defect))) => Err(stored::unreadable(&name, defect)),
+    }
 }

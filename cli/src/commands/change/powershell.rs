@@ -73,14 +73,14 @@ pub(super) fn run(
         .find_map(|line| serde_json::from_str::<ApplyV1>(line).ok())
         .or_else(|| serde_json::from_str(&printed).ok());
     Ok(result.filter(|result| result.schema == "apply/1" && result.plan == plan.hash).unwrap_or_else(|| {
-        let lines = [
+        let mut lines = vec![
             format!(
                 "PowerShell ended ({}) without a result for this plan, so it is unknown what was changed.",
                 output.status
             ),
             "Run the same command with --what-if: it shows how far the plan has come.".to_owned(),
-            cut(String::from_utf8_lossy(&output.stderr).trim(), 1_000),
         ];
+        lines.extend(cut(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned));
         let mut unknown = ApplyV1::untouched(plan, 0, 1, &lines);
         unknown.changed = !switches.what_if;
         unknown

@@ -1,21 +1,26 @@
 //! A command as data. Its text is rendered from it, so no name can be code.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
 use schemars::JsonSchema;
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+type Parameter = (Cow<'static, str>, Argument);
 
 /// A cmdlet, or a function of the script.
-#[derive(Serialize, JsonSchema)]
+#[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct Call {
-    pub(crate) command: &'static str,
-    #[serde(serialize_with = "in_order")]
-    #[schemars(with = "std::collections::BTreeMap<String, Argument>")]
-    pub(crate) parameters: Vec<(&'static str, Argument)>,
+    pub(crate) command: Cow<'static, str>,
+    #[serde(serialize_with = "in_order", deserialize_with = "by_name")]
+    #[schemars(with = "BTreeMap<String, Argument>")]
+    pub(crate) parameters: Vec<Parameter>,
     /// What is piped into it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) input: Option<Box<Call>>,
 }
 
-#[derive(Serialize, JsonSchema)]
+#[derive(Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
 pub(crate) enum Argument {
     Switch(bool),
@@ -25,6 +30,10 @@ pub(crate) enum Argument {
     Call(Call),
 }
 
-fn in_order<S: Serializer>(parameters: &[(&'static str, Argument)], to: S) -> Result<S::Ok, S::Error> {
+fn in_order<S: Serializer>(parameters: &[Parameter], to: S) -> Result<S::Ok, S::Error> {
     to.collect_map(parameters.iter().map(|(name, value)| (name, value)))
+}
+
+fn by_name<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Parameter>, D::Error> {
+    Ok(BTreeMap::deserialize(from)?.into_iter().collect())
 }

@@ -16,8 +16,14 @@ pub(crate) use self::step::{ByHandV1, ChangeV1, SideEffectV1, StepV1};
 pub(crate) struct PlanV1 {
     /// `plan/1`.
     pub(crate) schema: &'static str,
+    /// The version of callboard that wrote it. Missing before 0.1.2.
+    #[schemars(default)]
+    pub(crate) version: &'static str,
     /// What a person approves: the SHA-256 of all other fields but `answer`.
     pub(crate) hash: String,
+    /// The SHA-256 of `answer` without its `to_do`. Missing before 0.1.2.
+    #[schemars(default)]
+    pub(crate) answer_hash: String,
     pub(crate) title: String,
     pub(crate) lineage: LineageV1,
     pub(crate) engine: EngineV1,

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::Call;
+use super::{Call, FactV1};
 
 /// Changes between which the cluster should not be left.
 #[derive(Serialize, JsonSchema)]
@@ -35,6 +35,15 @@ pub(crate) struct StepV1 {
     pub(crate) checks: Vec<String>,
     /// What came of each failure that was simulated, and of the undo.
     pub(crate) failures: Vec<String>,
+    /// What must be true right before it. Otherwise the script stops with exit code 3.
+    #[schemars(default)]
+    pub(crate) requires: Vec<FactV1>,
+    /// The same for its undo.
+    #[schemars(default)]
+    pub(crate) undo_requires: Vec<FactV1>,
+    /// What Windows must show after it, beside the new values of its changes.
+    #[schemars(default)]
+    pub(crate) results: Vec<FactV1>,
     pub(crate) changes: Vec<ChangeV1>,
 }
 

@@ -13,11 +13,11 @@ impl Argument {
 
 impl Call {
     pub(in crate::plan) fn of(command: &'static str) -> Call {
-        Call { command, parameters: Vec::new(), input: None }
+        Call { command: command.into(), parameters: Vec::new(), input: None }
     }
 
     pub(in crate::plan) fn with(mut self, name: &'static str, value: Argument) -> Call {
-        self.parameters.push((name, value));
+        self.parameters.push((name.into(), value));
         self
     }
 
@@ -35,8 +35,8 @@ impl Call {
 
     /// What it asks of a person, if that is what it does.
     pub(in crate::plan) fn task(&self) -> Option<&str> {
-        self.parameters.iter().find_map(|parameter| match parameter {
-            ("Task", Argument::Text(task)) => Some(task.as_str()),
+        self.parameters.iter().find_map(|(name, value)| match value {
+            Argument::Text(task) if name == "Task" => Some(task.as_str()),
             _ => None,
         })
     }
@@ -47,7 +47,7 @@ impl fmt::Display for Call {
         if let Some(input) = &self.input {
             write!(f, "{input} | ")?;
         }
-        f.write_str(self.command)?;
+        f.write_str(&self.command)?;
         self.parameters.iter().try_for_each(|(name, value)| match value {
             Argument::Switch(true) => write!(f, " -{name}"),
             _ => write!(f, " -{name} {value}"),

@@ -1,5 +1,6 @@
 //! Turns a rehearsed plan into `plan/1`.
 
+mod facts;
 mod origin;
 mod procedure;
 mod steps;
@@ -9,13 +10,11 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::finding::Finding;
 
 use super::commands::{self, by_hand};
-use crate::output::plan::{
-    Call, EngineV1, FactV1, GateV1, InterruptionV1, LineageV1, OriginV1, PlanV1, StepV1, WarningV1,
-};
+use crate::output::plan::{EngineV1, GateV1, InterruptionV1, LineageV1, OriginV1, PlanV1, StepV1, WarningV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{Change, Tie, holder_of};
 use crate::text::phrases::list;
-use crate::text::{plural, sha256};
+use crate::text::plural;
 
 fn seconds(time: Millis) -> u64 {
     time.0.div_ceil(1000)
@@ -26,6 +25,7 @@ fn changes(plan: &Plan) -> impl Iterator<Item = &Change> {
 }
 
 impl PlanV1 {
+    /// The hashes are empty until it is sealed.
     pub(crate) fn of(plan: &Plan, origin: OriginV1) -> PlanV1 {
         let cluster = |key| {
             plan.start.description().get(Kind::Cluster, "")[key].as_str().unwrap_or_default().to_owned()
@@ -35,9 +35,11 @@ impl PlanV1 {
             text: crate::text::phrases::sentence(&finding.message),
         };
         let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
-        let mut made = PlanV1 {
+        PlanV1 {
             schema: "plan/1",
+            version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
+            answer_hash: String::new(),
             title: title(plan, &origin),
             lineage: LineageV1 { cluster: cluster("name"), id: cluster("id") },
             engine: EngineV1 { name: "windows-powershell", at_least: "4.0" },
@@ -83,13 +85,11 @@ impl PlanV1 {
                     _ => None,
                 })
                 .collect(),
-            needs: needs(plan, &origin),
+            needs: facts::needs(plan, &origin),
             steps,
-            proofs: proofs(plan, &origin),
+            proofs: facts::proofs(plan, &origin),
             origin,
-        };
-        made.hash = sha256(&serde_json::to_vec(&made).expect("a plan is JSON"));
-        made
+        }
     }
 
     /// The line that every output has, if there is an override.
@@ -215,78 +215,4 @@ fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
         }
     }
     all
-}
-
-fn fact(setting: &Setting, plan: &Plan, origin: &OriginV1) -> FactV1 {
-    FactV1 {
-        what: setting.to_string(),
-        is: plan.end.read(setting).to_string(),
-        read: commands::reading(setting, plan, origin),
-        only_at_start: origin.desired.is_some(),
-    }
-}
-
-/// What the rehearsal rests on: the nodes, the witness, and that the roles it touches run.
-fn needs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
-    let estate = plan.start.estate();
-    let touched: Vec<_> = changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
-    let counts = |id| {
-        estate.cluster.witness.is_some_and(|witness| witness.resource == id)
-            || touched.contains(&estate.resources[id].group) && !estate.is_alternative(id)
-    };
-    let states = estate
-        .resources
-        .pairs()
-        .filter(|(id, _)| counts(*id))
-        .map(|(_, one)| Setting::State(one.name.clone()))
-        .filter(|state| plan.start.read(state) == Value::ONLINE);
-    let stays = |setting: &Setting| {
-        plan.start.read(setting) == plan.end.read(setting)
-            && plan.settings.iter().all(|planned| planned.identity() != setting.identity())
-    };
-    plan.start
-        .description()
-        .names(Kind::Node)
-        .into_iter()
-        .map(Setting::Node)
-        .chain(states)
-        .filter(stays)
-        .map(|setting| fact(&setting, plan, origin))
-        .collect()
-}
-
-/// What was interrupted runs again, SSIS with its own configuration, and a new node has its services.
-fn proofs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
-    let mut settings: Vec<Setting> = plan
-        .workloads
-        .interruptions(&plan.start, &plan.end)
-        .into_keys()
-        .map(Setting::State)
-        .filter(|state| plan.end.read(state) == Value::ONLINE)
-        .collect();
-    let mut of_ssis = Vec::new();
-    for change in changes(plan) {
-        match &change.setting {
-            Setting::Node(node) if change.from == Value::None => settings.extend(
-                plan.end
-                    .settings_of(Kind::Node, node)
-                    .into_iter()
-                    .filter(|one| matches!(one, Setting::StartType { .. })),
-            ),
-            Setting::State(name) if change.to == Value::ONLINE && procedure::is_ssis(&plan.end, name) => {
-                of_ssis.push(FactV1 {
-                    what: format!("Warnings of {name} about its configuration file"),
-                    is: Value::None.to_string(),
-                    read: Call::of("Read-SsisWarning").text("Name", name),
-                    only_at_start: false,
-                });
-            }
-            _ => {}
-        }
-    }
-    settings
-        .iter()
-        .map(|setting| FactV1 { only_at_start: false, ..fact(setting, plan, origin) })
-        .chain(of_ssis)
-        .collect()
 }

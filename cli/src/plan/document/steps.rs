@@ -6,9 +6,10 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
 
-use super::seconds;
+use super::{facts, seconds};
 use crate::output::plan::{ByHandV1, Call, ChangeV1, OriginV1, SideEffectV1, StepV1};
 use crate::plan::commands::{self, Transition, by_hand};
+use crate::plan::planner::conditions::Condition;
 use crate::plan::planner::failures::{Failure, Way};
 use crate::plan::planner::step::{Change, Tie, holder_of, time_between};
 use crate::plan::planner::{Plan, RehearsedStep};
@@ -41,7 +42,7 @@ fn forward(change: &Change) -> Transition<'_> {
 
 fn step(
     id: usize,
-    RehearsedStep { step, checks, failures }: &RehearsedStep,
+    RehearsedStep { step, checks, failures, conditions }: &RehearsedStep,
     plan: &Plan,
     origin: &OriginV1,
 ) -> StepV1 {
@@ -62,6 +63,7 @@ fn step(
         .filter(|_| no_way_back.is_none())
         .map(|interrupted| format!("The undo leads back, and interrupts {}.", with_times(interrupted)));
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
+    let facts = |all: &[Condition]| all.iter().map(|one| facts::of(one, plan, origin)).collect();
     let [held, votes, needed] = checks.votes;
     StepV1 {
         id,
@@ -121,6 +123,9 @@ fn step(
             .collect(),
         failures: failures.each.iter().map(failure).chain(undone).collect(),
         no_way_back,
+        requires: facts(&conditions.before),
+        undo_requires: facts(&conditions.before_undo),
+        results: facts(&conditions.after),
         changes,
     }
 }

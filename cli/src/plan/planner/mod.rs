@@ -5,6 +5,7 @@
 //! tells how far a real cluster has come.
 
 pub(crate) mod checks;
+pub(crate) mod conditions;
 mod differences;
 pub(crate) mod failures;
 pub(crate) mod gate;
@@ -21,6 +22,7 @@ use callboard_validator::change::{Description, Kind, LiveCluster, Refusal, Setti
 use callboard_validator::words::names::same_name;
 
 use self::checks::{Checks, Depth};
+use self::conditions::Conditions;
 use self::differences::Differences;
 use self::failures::Failures;
 use self::gate::Gate;
@@ -44,6 +46,7 @@ pub(crate) struct RehearsedStep {
     pub(crate) step: Step,
     pub(crate) checks: Checks,
     pub(crate) failures: Failures,
+    pub(crate) conditions: Conditions,
 }
 
 pub(crate) struct Plan {
@@ -98,12 +101,14 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     });
     let gate = Gate::of(&differences, &order, &failures, &end, &workloads, ends)?;
 
+    let conditions = conditions::of_each(&order.steps, &workloads);
     let steps = order
         .steps
         .into_iter()
         .zip(checks)
         .zip(failures)
-        .map(|((step, checks), failures)| RehearsedStep { step, checks, failures })
+        .zip(conditions)
+        .map(|(((step, checks), failures), conditions)| RehearsedStep { step, checks, failures, conditions })
         .collect();
     let not_included = differences.not_included;
     Ok(Plan { start, end, steps, settings, workloads, lost_edits: order.lost_edits, not_included, gate })

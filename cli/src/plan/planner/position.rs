@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
+use callboard_validator::words::names::same_name;
 
 use super::Plan;
+use super::conditions::{Condition, roles_on};
 use super::differences::{settings_of_both, tells};
 use super::step::holder_of;
 
@@ -50,7 +52,27 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
     let (done, point, mut differences) =
         compared.min_by_key(|(.., differences)| differences.len()).expect("a plan has an end");
     differences.extend(drift(plan, point, export));
+    for misplaced in misplaced_roles(plan, done, point, export) {
+        if differences.iter().all(|known| known.setting.identity() != misplaced.setting.identity()) {
+            differences.push(misplaced);
+        }
+    }
     if differences.is_empty() { Ok(done) } else { Err(differences) }
+}
+
+/// Roles that have moved to a node which a remaining step takes away. The script would stop there.
+fn misplaced_roles(plan: &Plan, done: usize, point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+    let (mut seen, mut all) = (BTreeSet::new(), Vec::new());
+    for condition in plan.steps[done..].iter().flat_map(|step| &step.conditions.before) {
+        let Condition::OnlyRoles { node, roles } = condition else { continue };
+        if seen.insert(node) {
+            let further = roles_on(export, node).into_iter();
+            let further = further.filter(|role| !roles.iter().any(|known| same_name(known, role)));
+            let owners = further.map(Setting::Owner).filter(|owner| tells(export, owner));
+            all.extend(owners.filter_map(|owner| difference(point, &owner, export.read(&owner))));
+        }
+    }
+    all
 }
 
 /// An export has only the files that SSIS uses, so one that it lacks may be there all the same.

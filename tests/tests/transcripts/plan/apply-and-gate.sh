@@ -43,7 +43,7 @@ callboard apply result.json
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 sed -i 's/"Drain N2"/"Drain N1"/' plan.json
 callboard apply plan.json
-#> callboard: cannot read `plan.json`: it is not what its estates lead to: it was edited, or made by another version of callboard; make the plan again
+#> callboard: cannot read `plan.json`: it was edited: its content does not fit its hash; make the plan again
 #> [exit 2]
 
 ## A rehearsal writes nothing, says how far an export has come, and takes no switch of the script

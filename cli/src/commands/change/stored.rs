@@ -1,0 +1,194 @@
+//! The stored plan that `apply` and `gate` share: whether it may run, and from which step.
+
+use std::path::Path;
+
+use callboard_validator::change::{Description, LiveCluster, Setting, Value};
+use callboard_validator::files::Origin;
+
+use crate::commands::described;
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::io::Io;
+use crate::output::apply::{ApplyV1, DifferenceV1};
+use crate::output::plan::PlanV1;
+use crate::plan::planner::position::{self, Difference};
+use crate::plan::planner::{Plan, other_cluster};
+use crate::plan::stored::{Command, Defect, Deviation, StoredPlan};
+use crate::text::phrases::{argument, list};
+use crate::{exports, inputs};
+
+/// In place of a value that may hold a password.
+const HIDDEN: &str = "not shown";
+
+/// A plan from a file, rehearsed again.
+pub(super) struct Stored {
+    pub(super) name: String,
+    file: StoredPlan,
+    plan: Plan,
+    /// The new rehearsal, with the hash of the file.
+    pub(super) made: PlanV1,
+}
+
+/// Reads a plan, and gives the name of its file too.
+pub(super) fn open(path: &Path, io: &mut Io<'_>) -> Result<(String, Result<StoredPlan, Defect>), Error> {
+    let name = inputs::file(path, io)?;
+    let file = StoredPlan::parse(&inputs::text(&name, Origin::Typed, io)?);
+    Ok((name, file))
+}
+
+pub(super) fn unreadable(name: &str, defect: Defect) -> Error {
+    let why = match defect {
+        Defect::NotAPlan => {
+            "it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`"
+        }
+        Defect::NoEstates => "it does not carry its estates; make the plan again",
+        Defect::Edited => "it was edited: its content does not fit its hash; make the plan again",
+    };
+    Error::Unreadable { name: name.to_owned(), why: why.to_owned() }
+}
+
+impl Stored {
+    pub(super) fn read(path: &Path, io: &mut Io<'_>) -> Result<Stored, Error> {
+        io.keep_input();
+        let (name, file) = open(path, io)?;
+        let file = file.map_err(|defect| unreadable(&name, defect))?;
+        let plan = file.origin.plan()?;
+        let made = PlanV1 { hash: file.hash.clone(), ..PlanV1::of(&plan, file.origin.clone()) };
+        Ok(Stored { name, file, plan, made })
+    }
+
+    pub(super) fn is_of_another_version(&self) -> bool {
+        self.file.version.as_deref() != Some(self.made.version)
+    }
+
+    /// How many steps are done by an export, or why the plan must not run.
+    pub(super) fn may_run(
+        &self,
+        export: Option<&Path>,
+        io: &mut Io<'_>,
+    ) -> Result<Result<usize, ApplyV1>, Error> {
+        if let Some(deviation) = self.file.deviation(&self.made) {
+            return Ok(Err(self.planned_otherwise(&deviation)));
+        }
+        if !self.made.gate.open || !self.file.gate.open {
+            return Ok(Err(self.closed()));
+        }
+        let Some(export) = export else { return Ok(Ok(0)) };
+        for path in inputs::expanded(&[export.to_owned()]) {
+            if let Some(doubt) = exports::doubts(&path, io)?.first() {
+                let first =
+                    "The exports leave open how the cluster stands. Export again, into an empty folder.";
+                return Ok(Err(self.refusal(Exit::Stale, &[first.to_owned(), format!("  {doubt}")])));
+            }
+        }
+        let (export, start) = (described(export, io)?, self.plan.start.description());
+        if let Some((found, planned)) = other_cluster(&export, start) {
+            let line = format!("The export is of the cluster {found}. The plan is for {planned}.");
+            return Ok(Err(self.refusal(Exit::Stale, &[line])));
+        }
+        let export = export.with_keys_of(&[start, self.plan.end.description()]);
+        let export = LiveCluster::new(export, Description::default())?;
+        Ok(position::of(&self.plan, &export).map_err(|differences| self.stale(&differences)))
+    }
+
+    pub(super) fn progress(&self, done: usize) -> String {
+        match self.made.steps.get(done) {
+            Some(next) => format!(
+                "The export fits the plan. Next is step {} of {}: {}.",
+                next.id,
+                self.made.steps.len(),
+                next.title
+            ),
+            None => "The export fits the end of the plan: nothing is left to do.".to_owned(),
+        }
+    }
+
+    /// Harm that this rehearsal finds, and that the approver did not read in the file.
+    pub(super) fn news(&self) -> Vec<String> {
+        let interrupted = self.made.interruptions.iter().map(|one| one.of.clone());
+        let new: Vec<String> =
+            interrupted.filter(|name| self.file.interruptions.iter().all(|old| old.of != *name)).collect();
+        let mut lines = Vec::new();
+        if !new.is_empty() {
+            lines.push(format!(
+                "The commands also interrupt {}, which the plan does not say.",
+                list(new, "and")
+            ));
+        }
+        if self.made.gate.objections.len() > self.file.gate.objections.len() {
+            lines.push("The override now covers more objections than the plan lists:".to_owned());
+            lines.extend(self.made.gate.objections.iter().map(|one| format!("  {one}")));
+        }
+        lines
+    }
+
+    fn refusal(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
+        ApplyV1::untouched(&self.made, 0, exit.code().into(), lines)
+    }
+
+    fn how_to_plan_again(&self) -> String {
+        format!(
+            "Make it again from the estates that it carries: callboard plan {} -o new-plan.json",
+            argument(&self.name)
+        )
+    }
+
+    fn closed(&self) -> ApplyV1 {
+        let mut lines = vec!["The gate of this plan is closed.".to_owned()];
+        lines.extend(self.made.gate.reasons().cloned());
+        lines.extend(self.made.gate.open.then(|| self.how_to_plan_again()));
+        self.refusal(Exit::Failed, &lines)
+    }
+
+    fn planned_otherwise(&self, deviation: &Deviation<'_>) -> ApplyV1 {
+        let [expected, found] = [&deviation.stored, &deviation.planned].map(|one| describe(one.as_ref()));
+        let writer = self.file.version.as_deref().unwrap_or("before 0.1.2");
+        let mut lines = vec![
+            format!(
+                "callboard {} would run other commands than this plan, which is of version {writer}. The first difference:",
+                self.made.version
+            ),
+            format!("  The plan:     {expected}"),
+            format!("  This version: {found}"),
+        ];
+        lines.extend(self.made.gate.reasons().cloned());
+        lines.push(self.how_to_plan_again());
+        let mut result = self.refusal(Exit::Stale, &lines);
+        result.differences = vec![DifferenceV1 { setting: "Commands".to_owned(), expected, found }];
+        result
+    }
+
+    fn stale(&self, all: &[Difference]) -> ApplyV1 {
+        let first = if all.iter().all(|one| one.found == Value::Unknown) {
+            "The export does not show how far the plan has come. Run collect.ps1 on each node, and name the folder."
+        } else {
+            "The plan is stale: the export fits none of its points."
+        };
+        let (mut lines, mut differences) = (vec![first.to_owned()], Vec::new());
+        for Difference { setting, expected, found } in all {
+            let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
+            lines.push(if is_secret {
+                format!("  {setting}: differs; it may hold a password, and is {HIDDEN}")
+            } else {
+                format!("  {setting}: should be {expected}, is {found}")
+            });
+            let [expected, found] =
+                [expected, found].map(|value| if is_secret { HIDDEN.to_owned() } else { value.to_string() });
+            differences.push(DifferenceV1 { setting: setting.to_string(), expected, found });
+        }
+        let mut result = self.refusal(Exit::Stale, &lines);
+        result.differences = differences;
+        result
+    }
+}
+
+fn describe(command: Option<&Command<'_>>) -> String {
+    let Some(command) = command else { return "no further command".to_owned() };
+    format!(
+        "{}step {} ({}): {}",
+        if command.is_undo { "the undo of " } else { "" },
+        command.step,
+        command.title,
+        if command.sensitive { HIDDEN.to_owned() } else { command.call.to_string() }
+    )
+}

@@ -1,0 +1,149 @@
+//! The facts on which the rehearsal of each step relied, and the results that Windows must show after it.
+
+use std::collections::BTreeSet;
+
+use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::step::{Change, Step, Tie};
+use super::workloads::Workloads;
+
+/// A fact that the script reads and does not change.
+pub(crate) enum Condition {
+    Is(Setting, Value),
+    /// The node owns no role but these. The core role and Available Storage do not count.
+    OnlyRoles {
+        node: String,
+        roles: BTreeSet<String>,
+    },
+    NoPendingRestart(String),
+}
+
+#[derive(Default)]
+pub(crate) struct Conditions {
+    pub(crate) before: Vec<Condition>,
+    pub(crate) before_undo: Vec<Condition>,
+    pub(crate) after: Vec<Condition>,
+}
+
+pub(super) fn of_each(steps: &[Step], workloads: &Workloads) -> Vec<Conditions> {
+    let mut history = History::default();
+    steps.iter().map(|step| history.advance(step, workloads)).collect()
+}
+
+/// Effects of earlier steps on the conditions of later ones.
+#[derive(Default)]
+struct History {
+    /// Roles that left a node with it. Windows chooses their next owner, so they may be on any node that is up.
+    displaced: BTreeSet<String>,
+    updated: Vec<String>,
+}
+
+impl History {
+    fn advance(&mut self, step: &Step, workloads: &Workloads) -> Conditions {
+        let mut all = Conditions::default();
+        for change in &step.changes {
+            self.add(change, &mut all);
+        }
+        let restored = workloads.interruptions(step.before(), step.after()).into_keys().map(Setting::State);
+        all.after.extend(
+            restored
+                .filter(|state| step.after().read(state) == Value::ONLINE)
+                .filter(|state| step.changes.iter().all(|own| own.setting.identity() != state.identity()))
+                .map(|state| Condition::Is(state, Value::ONLINE)),
+        );
+        all
+    }
+
+    fn add(&mut self, change: &Change, all: &mut Conditions) {
+        let Change { setting, from, to, before, after, .. } = change;
+        match setting {
+            Setting::Node(node) => {
+                if takes_away(from, to) {
+                    all.before.push(self.only_roles(before, node));
+                    all.before.extend(voters(before, Some(node)));
+                    all.before.extend(self.updated.iter().cloned().map(Condition::NoPendingRestart));
+                    self.displaced.extend(roles_on(before, node));
+                }
+                if *to == Value::PAUSED {
+                    all.after.push(self.only_roles(after, node));
+                }
+                if takes_away(to, from) {
+                    all.before_undo.push(self.only_roles(after, node));
+                }
+                if *to == Value::UP && self.updated.contains(node) {
+                    all.before.push(Condition::NoPendingRestart(node.clone()));
+                }
+            }
+            Setting::Update(node) => {
+                all.before.push(self.only_roles(before, node));
+                all.before.extend(voters(before, Some(node)));
+                all.before_undo.push(self.only_roles(after, node));
+                self.updated.push(node.clone());
+            }
+            Setting::Owner(_) if change.tie == Tie::None => {
+                let target = Setting::Node(to.to_string());
+                all.before.push(Condition::Is(target.clone(), before.read(&target)));
+                all.before.push(Condition::NoPendingRestart(to.to_string()));
+            }
+            Setting::Witness => {
+                all.before.extend(nodes_up(before, None));
+                if let Value::Witness(_, witness) = to {
+                    all.after.push(Condition::Is(Setting::State(witness.clone()), Value::ONLINE));
+                }
+            }
+            Setting::Property(_, property) if property.of == Kind::Node => {
+                all.before.extend(voters(before, None));
+            }
+            _ => {}
+        }
+    }
+
+    fn only_roles(&self, cluster: &LiveCluster, node: &str) -> Condition {
+        let mut roles = roles_on(cluster, node);
+        if cluster.read(&Setting::Node(node.to_owned())) == Value::UP {
+            roles.extend(self.displaced.iter().cloned());
+        }
+        // Nobody uses a role without resources, wherever it is.
+        let empty = cluster.estate().groups.iter().filter(|role| !role.core && role.resources.is_empty());
+        roles.extend(empty.map(|role| role.name.clone()).filter(|role| !same_name(role, AVAILABLE_STORAGE)));
+        Condition::OnlyRoles { node: node.to_owned(), roles }
+    }
+}
+
+/// Whether a node in this transition gives up its roles.
+fn takes_away(from: &Value, to: &Value) -> bool {
+    [Value::UP, Value::PAUSED].contains(from) && *to != Value::UP
+}
+
+/// The roles that a node owns, without the core role and Available Storage.
+pub(crate) fn roles_on(cluster: &LiveCluster, node: &str) -> BTreeSet<String> {
+    let roles = cluster.estate().groups.iter().filter(|role| !role.core).map(|role| &role.name);
+    roles
+        .filter(|role| !same_name(role, AVAILABLE_STORAGE))
+        .filter(|role| cluster.owner(role).is_some_and(|owner| same_name(owner, node)))
+        .cloned()
+        .collect()
+}
+
+fn nodes_up(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
+    let names = cluster.description().names(Kind::Node).into_iter();
+    names
+        .filter(|node| except.is_none_or(|except| !same_name(node, except)))
+        .map(Setting::Node)
+        .map(|node| (cluster.read(&node), node))
+        .filter(|(state, _)| *state != Value::DOWN)
+        .map(|(state, node)| Condition::Is(node, state))
+        .collect()
+}
+
+/// The nodes and the witness that keep the cluster running during a step.
+fn voters(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
+    let mut all = nodes_up(cluster, except);
+    if let Value::Witness(_, witness) = cluster.read(&Setting::Witness)
+        && cluster.read(&Setting::State(witness.clone())) == Value::ONLINE
+    {
+        all.push(Condition::Is(Setting::State(witness), Value::ONLINE));
+    }
+    all
+}
