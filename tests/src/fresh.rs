@@ -26,3 +26,12 @@ pub fn assert_golden(name: &str, text: &str) {
     settings.set_omit_expression(true);
     settings.bind(|| insta::assert_snapshot!(name, text));
 }
+
+/// With `REPLAY=FOLDER`, writes there the full text behind one line of a golden.
+pub fn save_for_comparison(golden: &str, group: &str, text: &str) {
+    let Some(folder) = std::env::var_os("REPLAY") else { return };
+    let folder = std::path::Path::new(&folder).join(golden);
+    std::fs::create_dir_all(&folder)
+        .and_then(|()| std::fs::write(folder.join(group.replace('/', " ")), text))
+        .unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+}

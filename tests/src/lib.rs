@@ -18,6 +18,7 @@ pub mod peers;
 pub mod powershell;
 pub mod readers;
 pub mod rounds;
+pub mod traces;
 pub mod twin;
 
 use std::collections::BTreeMap;

@@ -43,6 +43,7 @@ mod memory;
 mod observed;
 mod oracle;
 mod ordinary_clusters;
+mod outcomes;
 mod outputs;
 mod peers;
 mod placement;

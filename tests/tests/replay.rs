@@ -1,96 +1,63 @@
-//! The same input gives the same bytes, also after a change that was not meant to change them. Scenarios say what is right for
-//! one rule at a time; this notices when the answer moves where rules meet, on thousands of clusters that nobody wrote by hand.
+//! The engine gives the same traces after a change that was not meant to change them. Scenarios say what is right for one
+//! rule at a time; this notices when a trace moves where rules meet, on thousands of runs that nobody wrote by hand.
 //!
-//! A golden holds a digest for each group of calls. To see what moved, run the suite before and after the change with
-//! `REPLAY=FOLDER`, and compare the two folders.
+//! A golden holds a digest for each group of runs. The digests are of data, never of sentences. To see what moved, run the
+//! suite before and after the change with `REPLAY=FOLDER`, and compare the two folders.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-use callboard::disk::{files_below, name_of};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
-use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::run::{self, Run};
 use callboard_sim::sweep::vocabulary;
-use callboard_sim::telling::describe;
-use callboard_tests::changes::{Change, everyday};
 use callboard_tests::estates::made;
-use callboard_tests::fresh::{assert_golden, read};
-use callboard_tests::pages::{as_estate, examples, laid_over};
-use callboard_tests::{Overlay, callboard_on, drawn, workspace};
+use callboard_tests::fresh::{assert_golden, save_for_comparison};
+use callboard_tests::traces::{line, shipped_scenarios, short_name};
+use callboard_tests::{Overlay, drawn};
 use callboard_validator::check;
-use callboard_validator::files::resolve;
-use callboard_validator::redact::redact;
-use callboard_validator::rules::RULES;
-use callboard_validator::source::text::decode;
-use serde_json::json;
-use toml::{Table, Value};
 
-use crate::{plan_laws, serve};
+/// The faults that disturb a scenario. They are listed, so that a new verb does not change which one is drawn.
+const FAULTS: &[&str] = &[
+    "node-power-off",
+    "fail",
+    "service-kill",
+    "service-hang",
+    "dll-hang",
+    "disk-path-loss",
+    "disk-corrupt",
+    "ip-conflict",
+    "network-cut",
+    "witness-loss",
+    "dns-loss",
+    "ad-loss",
+];
 
-/// What was answered, by group of calls.
+/// Runs as text, by group.
 #[derive(Default)]
-struct Answers(BTreeMap<String, String>);
+struct Traces(BTreeMap<String, String>);
 
-impl Answers {
-    fn call(&mut self, group: &str, files: &Overlay, arguments: &[&str]) {
-        let said = callboard_on(files.clone(), arguments);
-        let refusal = if said.code > 1 { said.err.as_str() } else { "" };
-        let text = self.0.entry(format!("{group} {}", arguments[0])).or_default();
-        writeln!(text, "{arguments:?}: {}\n{}{refusal}", said.code, said.out).unwrap();
-    }
-
-    /// Commands that write into a folder, and all that it holds afterwards.
-    fn write(&mut self, group: &str, folder: &Change, lines: &[&str]) {
-        let mut all = String::new();
-        for line in lines {
-            let said = folder.run(line);
-            writeln!(all, "{line}: {}\n{}{}", said.code, said.out, said.err).unwrap();
-        }
-        for file in files_below(folder.0.path(), &["toml", "json", "md", "ps1", "yml", "reg", "xml"]) {
-            all += &String::from_utf8_lossy(&std::fs::read(file).unwrap());
-        }
-        // The width of a column depends on where the folder is.
-        let all = all.replace(&name_of(folder.0.path()), "FOLDER");
-        self.0
-            .entry(group.to_owned())
-            .or_default()
-            .extend(all.split_inclusive(' ').filter(|part| *part != " "));
-    }
-
-    /// Without the words for people, so that it holds while those change.
-    fn run(&mut self, group: &str, estate: &Estate, run: &Run) {
-        let mut lines = Vec::new();
-        callboard::export::lines::write(estate, &run.trace, &mut lines).unwrap();
+impl Traces {
+    fn add(&mut self, group: &str, estate: &Estate, run: &Run) {
+        let text = self.0.entry(group.to_owned()).or_default();
+        text.extend(run.trace.iter().map(|record| line(estate, record) + "\n"));
         let outages: Vec<_> =
             run.outages.iter().map(|outage| (outage.from.0, outage.to.map(|to| to.0))).collect();
-        let events: Vec<_> =
-            run.trace.iter().flat_map(|record| &record.events).map(|event| event.id).collect();
         let held: Vec<_> =
             run.judgements.iter().map(|judgement| (judgement.held, judgement.at.map(|at| at.0))).collect();
-        let text = self.0.entry(group.to_owned()).or_default();
-        writeln!(
-            text,
-            "{}{outages:?} {events:?} {held:?} {:?}\n",
-            String::from_utf8(lines).unwrap(),
-            run.assumptions
-        )
-        .unwrap();
+        let assumptions: BTreeSet<_> = run.assumptions.iter().map(|assumption| assumption.name()).collect();
+        writeln!(text, "{outages:?} {held:?} {assumptions:?}\n").unwrap();
     }
 
     fn assert_golden(&self, name: &str) {
         let mut digests = String::new();
         for (group, text) in &self.0 {
-            if let Ok(folder) = std::env::var("REPLAY") {
-                std::fs::create_dir_all(&folder).unwrap();
-                std::fs::write(format!("{folder}/{name} {group}"), text).unwrap();
-            }
+            save_for_comparison(name, group, text);
             let digest =
                 text.bytes().fold(0_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
             writeln!(digests, "{digest:08x} {:6} lines  {group}", text.lines().count()).unwrap();
@@ -99,80 +66,25 @@ impl Answers {
     }
 }
 
-/// The shipped scenarios, each with the name of its folder.
-fn shipped() -> impl Iterator<Item = (String, String)> {
-    let names = files_below(&workspace().join("scenarios"), &["toml"])
-        .into_iter()
-        .map(|path| name_of(path.strip_prefix(workspace()).unwrap()));
-    names
-        .filter(|name| check::is_scenario_text(&read(name)))
-        .map(|name| (name.rsplit('/').nth(1).unwrap().to_owned(), name))
-}
-
 #[test]
 fn drawn_clusters_run_as_their_golden() {
-    let mut answers = Answers::default();
+    let mut traces = Traces::default();
     for seed in 0..1_200 {
         let made = made(&drawn::bytes(seed, 400));
-        let rates = "[rates]\nmttf = '20d'\nmttr = '2d'\n";
-        let files = Overlay(
-            [
-                ("estate.toml".to_owned(), (made.estate() + rates).into()),
-                ("s.toml".to_owned(), made.scenario().into()),
-            ]
-            .into(),
-        );
-        let group = format!("seeds from {:04}", seed / 200 * 200);
-        let Some(rehearsal) = check::scenario(&files, "s.toml").1 else { continue };
-        answers.run(
-            &group,
-            &rehearsal.scenario.estate,
-            &run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
-        );
-        match seed % 20 {
-            0 => answers.call(
-                &group,
-                &files,
-                &["sweep", "estate.toml", "--faults=2", "--max-states=12", "--threads=1", "--format=json"],
-            ),
-            1 => answers.call(
-                &group,
-                &files,
-                &[
-                    "sweep",
-                    "estate.toml",
-                    "--faults=3",
-                    "--only=nodes",
-                    "--mode=settled",
-                    "--max-states=40",
-                    "--threads=1",
-                ],
-            ),
-            2 | 3 => answers.call(
-                &group,
-                &files,
-                &[
-                    "sample",
-                    "estate.toml",
-                    "--runs=3",
-                    "--threads=1",
-                    "--format",
-                    ["text", "json"][seed as usize % 2],
-                ],
-            ),
-            4..12 => answers.call(&group, &files, &["validate", "s.toml", "--format=json"]),
-            12 => answers.call(&group, &files, &["compare", "estate.toml", "shipped:k2d"]),
-            _ => {}
-        }
+        let files = [("estate.toml", made.estate()), ("s.toml", made.scenario())];
+        let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into())).into());
+        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&files, "s.toml").1 else { continue };
+        let group = format!("seeds from {:04}", seed / 50 * 50);
+        traces.add(&group, &scenario.estate, &run::run(&scenario, &mut Seeded::new(seed)));
     }
-    answers.assert_golden("replay-drawn");
+    traces.assert_golden("replay-drawn");
 }
 
 /// Each shipped scenario is disturbed, just when something happens in it, by a fault or by one of its own lines.
 #[test]
 fn disturbed_scenarios_run_as_their_golden() {
-    let mut answers = Answers::default();
-    for (group, name) in shipped() {
+    let mut traces = Traces::default();
+    for name in shipped_scenarios() {
         let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
             continue;
         };
@@ -183,14 +95,18 @@ fn disturbed_scenarios_run_as_their_golden() {
             .chain([SimTime::START])
             .collect();
         moments.dedup();
-        let faults = |classes: &[FaultClass]| vocabulary::faults(&scenario.estate, classes).unwrap();
+        let faults = |verbs: &[&str]| {
+            let mut all = vocabulary::faults(&scenario.estate, &FaultClass::ALL).unwrap();
+            all.retain(|action| verbs.contains(&action.verb().info().name));
+            all
+        };
         let own = scenario
             .script
             .iter()
             .map(|step| step.action.clone())
             .filter(|action| action.verb().info().name != "set")
             .collect();
-        let kinds = [faults(&FaultClass::ALL), faults(&[FaultClass::Nodes, FaultClass::Networks]), own];
+        let kinds = [faults(FAULTS), faults(&["node-power-off", "network-cut"]), own];
         let genes = drawn::bytes(name.len() as u64, 36);
         for (genes, actions) in
             genes.chunks(3).zip(kinds.iter().cycle()).filter(|(_, actions)| !actions.is_empty())
@@ -199,239 +115,22 @@ fn disturbed_scenarios_run_as_their_golden() {
             let mut script = scenario.script.clone();
             script.push(ScriptStep { at, action: actions[usize::from(genes[2]) % actions.len()].clone() });
             script.sort_by_key(|step| step.at);
-            answers.run(
-                &group,
+            traces.add(
+                short_name(&name),
                 &scenario.estate,
                 &run::run(&Scenario { script, ..scenario.clone() }, &mut Nominal),
             );
         }
     }
-    answers.assert_golden("replay-disturbed");
-}
-
-/// A scenario's estate with its changes as a file of its own, and its script as words of a command line.
-fn as_question(name: &str) -> Option<(String, Overlay, Vec<String>)> {
-    let scenario: Table = toml::from_str(&read(name)).unwrap();
-    let estate = resolve(name, scenario["estate"].as_str()?);
-    let change = scenario.get("change").map(|change| toml::to_string(change).unwrap()).unwrap_or_default();
-    let text = laid_over(&read(&estate), &change.replace("../../estates/", "").replace("../estates/", ""))?;
-    let mut words = Vec::new();
-    for line in scenario.get("script").and_then(Value::as_array).into_iter().flatten() {
-        words.extend(["--then".to_owned(), line["do"].as_str()?.to_owned()]);
-        words.extend(line.as_table()?.iter().filter(|(key, _)| *key != "do").map(|(key, value)| {
-            match value.as_str() {
-                Some(file) if key == "from" => format!("from={}", resolve(name, file)),
-                Some(text) => format!("{key}={text}"),
-                None => format!("{key}={value}"),
-            }
-        }));
-    }
-    Some((estate.clone(), Overlay([(estate, text.into())].into()), words))
+    traces.assert_golden("replay-disturbed");
 }
 
 #[test]
-fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
-    let mut answers = Answers::default();
-    for (group, name) in shipped() {
-        let Some((path, files, words)) = as_question(&name) else { continue };
-        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
-            continue;
-        };
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        let genes: Vec<usize> =
-            drawn::bytes(name.bytes().map(u64::from).sum(), 5).into_iter().map(usize::from).collect();
-        let format = ["-v", "--format=json"][genes[0] % 2];
-        let last = scenario.script.last().map_or(SimTime::START, |step| step.at);
-        let trace = run::run(&scenario, &mut Nominal).trace;
-        let later: Vec<_> = trace
-            .iter()
-            .filter(|record| {
-                record.at >= last
-                    && matches!(
-                        describe(&scenario.estate, record).about,
-                        Object::Node(_) | Object::Group(_) | Object::Resource(_)
-                    )
-            })
-            .collect();
-        for record in genes[1..3].iter().filter_map(|gene| later.get(gene % later.len().max(1))) {
-            let (object, at) =
-                (describe(&scenario.estate, record).object.to_string(), format!("--at={}ms", record.at.0));
-            let topic = if genes[3].is_multiple_of(3) { "placement" } else { "state" };
-            answers.call(
-                &group,
-                &files,
-                &[&["explain", topic, &path, &object, &at, format], &words[..]].concat(),
-            );
-        }
-        match (genes[4] % 8, words.get(1..)) {
-            (0..4, Some(verbs)) => {
-                answers.call(&group, &files, &[&["what-if", &path, format], verbs].concat());
-            }
-            (4, Some(verbs)) => {
-                answers.call(&group, &files, &[&["what-if", &path, "--diff", format], verbs].concat());
-            }
-            (5, _) => answers.call(
-                &group,
-                &files,
-                &["sweep", &path, "--faults=1", "--max-states=20", "--threads=1", format],
-            ),
-            _ => answers.call(&group, &Overlay::default(), &["run", &name, "--format=json"]),
-        }
-        if !scenario.estate.clients.is_empty() {
-            answers.call(&group, &files, &["hop", &path, "--as-stated", format]);
-        }
+fn each_listed_fault_exists() {
+    let path = "scenarios/ssis/failover/s02-different-group-failover.toml";
+    let estate = check::scenario(&Overlay::default(), path).1.unwrap().scenario.estate;
+    let faults = vocabulary::faults(&estate, &FaultClass::ALL).unwrap();
+    for name in FAULTS {
+        assert!(faults.iter().any(|fault| fault.verb().info().name == *name), "{name}");
     }
-    answers.assert_golden("replay-questions");
-}
-
-#[test]
-fn questions_about_wrong_estates_are_answered_as_their_golden() {
-    let mut answers = Answers::default();
-    for rule in RULES.iter().filter(|rule| !rule.code.starts_with("SYN")) {
-        let group = &rule.code[..rule.code.len() - 1];
-        for (number, (path, files)) in
-            examples(rule.page).iter().filter_map(|example| as_estate(example)).enumerate()
-        {
-            let format = ["-v", "--format=json"][number % 2];
-            let mut call = |command: &str| {
-                answers.call(group, &files, &command.replace("ESTATE", &path).split(' ').collect::<Vec<_>>());
-            };
-            call(
-                "what-if ESTATE client-list C1 store=msdb --then node-power-off N1 --then client-list C1 store=msdb --then client-save C1 store=file-system package=P --format=lines",
-            );
-            call(&format!("hop ESTATE --as-stated {format}"));
-            call("validate ESTATE --suggest");
-            if number < 2 {
-                call(&format!("compare ESTATE ESTATE {format}"));
-                call(&format!("diff shipped:k2 ESTATE {format}"));
-                call(["plan shipped:k2 ESTATE -v", "plan ESTATE shipped:k2 --format=json"][number]);
-            }
-        }
-    }
-    answers.assert_golden("replay-wrong-estates");
-}
-
-#[test]
-fn plans_are_handed_over_as_their_golden() {
-    let mut answers = Answers::default();
-    let untidy = |seed| made(&drawn::bytes(seed, 400)).estate();
-    let changes = everyday()
-        .into_iter()
-        .chain((0..12).map(|seed| ("healthy", plan_laws::change(seed))))
-        .chain((0..12).map(|seed| ("untidy", Change::between(&untidy(seed), &untidy(seed + 1)))));
-    for (group, change) in changes {
-        answers.write(
-            group,
-            &change,
-            &[
-                "plan @desired.toml @current.toml --format=brief",
-                "plan @current.toml --change=patch --update=KB5000001 --format=json",
-                "plan @current.toml @desired.toml -v --override=drawn -o @plan.json",
-                "apply @plan.json --backend=script",
-            ],
-        );
-    }
-    answers.assert_golden("replay-plans");
-}
-
-/// Whole, with some lines lost, and cut off: each over what the one before has left.
-#[test]
-fn exports_are_imported_as_their_golden() {
-    let mut answers = Answers::default();
-    for path in files_below(
-        &workspace().join("tests/tests/exports"),
-        &["txt", "csv", "json", "xml", "reg", "log", "ldf"],
-    ) {
-        let name = path.file_name().unwrap().to_str().unwrap();
-        let whole = decode(std::fs::read(&path).unwrap()).unwrap().text;
-        let lines: Vec<&str> = whole.split_inclusive('\n').collect();
-        let kept = lines.iter().zip(drawn::bytes(1, lines.len())).filter(|(_, gene)| *gene > 15);
-        let folder = Change::between("", "");
-        folder.write(
-            "nodes.txt",
-            "PS> Get-ClusterNode\n\nName  State\n----  -----\nALMA1 Up\nALMA2 Up\nALMA3 Up\n",
-        );
-        for text in [whole.clone(), kept.map(|(line, _)| *line).collect(), lines[..lines.len() / 2].concat()]
-        {
-            folder.write(name, &text);
-            answers.write(
-                name,
-                &folder,
-                &[
-                    &format!("import @nodes.txt @{name} --windows-server=2019 -o @imported -v"),
-                    "validate @imported",
-                    "what-if @imported/estate.toml lose ALMA1 --format=brief",
-                ],
-            );
-        }
-    }
-    answers.assert_golden("replay-imports");
-}
-
-#[test]
-fn wrong_estates_are_redacted_as_their_golden() {
-    let mut answers = Answers::default();
-    for rule in RULES {
-        for (path, files) in examples(rule.page).iter().filter_map(|example| as_estate(example)) {
-            let text = answers.0.entry(rule.code[..rule.code.len() - 1].to_owned()).or_default();
-            for (name, bytes) in redact(&files, &path).into_iter().flat_map(|copy| copy.files.0) {
-                writeln!(text, "{name}\n{}", String::from_utf8_lossy(&bytes)).unwrap();
-            }
-        }
-    }
-    answers.assert_golden("replay-redactions");
-}
-
-#[test]
-fn drawn_requests_are_served_as_their_golden() {
-    const NODES: &str = "N1,N2,N9";
-    const ROLES: &str = "SQLG,ISG,Cluster Group,New";
-    const RESOURCES: &str = "SSIS,SQL Server,Disk P,IS IP,ISV1,Witness,New";
-    // Of what, its names, what is done, and how or to which property.
-    let kinds = [
-        (
-            "ClusterNode",
-            NODES,
-            "pause,drain,resume,start-node,start-node,stop-node,shut-down,power-off,add-node,remove-node",
-            ",force,Immediate,Policy,force-quorum",
-        ),
-        ("ClusterGroup", ROLES, "move,start-role,stop-role,add-role,remove-role,preferred-owners", ""),
-        (
-            "ClusterResource",
-            RESOURCES,
-            "start-resource,stop-resource,fail,kill,add-resource,remove-resource,move-resource",
-            "",
-        ),
-        ("ClusterResource", RESOURCES, "possible-owners,dependencies,add-checkpoint,remove-checkpoint", ""),
-        (
-            "ClusterResource",
-            RESOURCES,
-            "set",
-            "Name,State,RestartThreshold,MaintenanceMode,HostRecordTTL,Description",
-        ),
-        ("ClusterGroup", ROLES, "set", "Name,FailoverThreshold,AntiAffinityClassNames"),
-        ("Cluster", r"Witness,Disk P,\\FS\a", "witness,events", "disk,disk-only,share,cloud,none"),
-    ];
-    let request = |genes: &[u8]| {
-        let pick = |at: usize, words: &'static str| words.split(',').cycle().nth(genes[at].into()).unwrap();
-        let (of, names, verbs, how) = kinds[usize::from(genes[0]) % kinds.len()];
-        json!({
-            "do": pick(1, verbs), "of": of, "name": pick(2, names), "how": pick(3, how), "property": pick(3, how),
-            "private": pick(3, how) == "HostRecordTTL",
-            "value": ([json!("New"), json!(3), json!(true)][usize::from(genes[4]) % 3]),
-            "on": "N1", "to": pick(4, NODES), "nodes": [pick(4, NODES)], "role": pick(4, ROLES),
-            "type": "Generic Application", "key": r"SOFTWARE\Microsoft",
-            "expression": format!("[{}]", pick(4, RESOURCES)),
-            "wait": (genes[5] > 40).then_some(-1),
-        })
-    };
-    let mut answers = Answers::default();
-    for seed in 0..60 {
-        let requests: Vec<_> = drawn::bytes(seed, 150).chunks(6).map(request).collect();
-        let text = answers.0.entry(format!("seeds from {:02}", seed / 10 * 10)).or_default();
-        for (request, answer) in requests.iter().zip(serve::answers("shipped:k2d", &requests)) {
-            writeln!(text, "{request}\n{answer}").unwrap();
-        }
-    }
-    answers.assert_golden("replay-requests");
 }

@@ -1,6 +1,8 @@
 //! What people read of every command is what its golden says: a line that is lost or a condition that is turned round
 //! shows there. `run`, `what-if`, `diff`, `lesson` and `explain` have goldens beside their suites.
 
+use std::collections::BTreeMap;
+
 use callboard_tests::fresh::{assert_golden, read};
 use callboard_tests::{Overlay, callboard, callboard_on};
 
@@ -53,6 +55,7 @@ fn what_people_read_is_what_the_goldens_say() {
     let unordered = read(K2).replace("[\"SQL Server\", \"Disk S\"]", "[\"Disk S\"]");
     let files = [(UNORDERED, unordered), (FAILING, EXPECTS.to_owned())];
     let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into());
+    let mut goldens = BTreeMap::<&str, String>::new();
     for (name, arguments) in CALLS {
         let has_sections = !["lesson", "explain", "rules"].contains(&arguments[0])
             && !["verify", "--suggest", "--show-harm", "--diff"].iter().any(|word| arguments.contains(word));
@@ -65,6 +68,10 @@ fn what_people_read_is_what_the_goldens_say() {
         // What was remembered depends on the machine's word size.
         let told = said.err.lines().filter(|line| !line.contains(" kB"));
         let told: String = told.map(|line| format!("{line}\n")).collect();
-        assert_golden(&format!("text-{name}"), &format!("{}{told}exit code {}\n", said.out, said.code));
+        *goldens.entry(arguments[0]).or_default() +=
+            &format!("## {name}\n{}{told}exit code {}\n\n", said.out, said.code);
+    }
+    for (command, text) in goldens {
+        assert_golden(&format!("text-{command}"), &text);
     }
 }

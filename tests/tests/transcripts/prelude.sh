@@ -8,3 +8,6 @@ take() { for name; do cp -R "$PROJECT/$name" . || return; done; }
 
 # Turns UTF-8 into what `>` of Windows PowerShell saves.
 as_powershell_saves() { printf '\377\376' && sed 's/$/\r/' | iconv -f UTF-8 -t UTF-16LE; }
+
+# Drops the closing line that says what an answer is based on, for cases that are about something else.
+without_basis() { sed '/^Simulated from /d; /^Simulated: /d; /^Only files were read/d'; }

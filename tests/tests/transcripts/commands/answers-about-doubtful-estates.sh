@@ -13,11 +13,10 @@ resource = [
 ]
 END
 ask() { callboard what-if estate.toml "$@" --fail-on at-risk --format brief | grep -v '^ *[0-9]'; }
-ask move DB
+ask move DB | without_basis
 #> unknown: If you move role "DB", role "DB" may not work on N2: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
 #> Role "DB" ("SQL") is offline for 24 s and then runs on N2. Role "Available Storage" stays online.
 #> To do: First move the disks of its databases into its role, and make it depend on each.
-#> Simulated from estate.toml; your cluster was not touched. Assumed: 3 values.
 #> [exit 1]
 ask restart SQL | head -1
 #> yes: If you restart "SQL", role "DB" ("SQL") is offline for 16 s and then runs on N1. Role "Available Storage" stays online.
@@ -62,10 +61,9 @@ group = [{ name = 'Shop' }]
 resource = [{ name = 'Till', type = 'Generic Service', group = 'Shop', service-name = 'Till' }]
 END
 sed 's/n2.reg/n1.reg/' bad.toml > good.toml
-callboard diff good.toml bad.toml --format brief
+callboard diff good.toml bad.toml --format brief | without_basis
 #> bad.toml is worse at a failover: the registry value "Port" is 1 on "N1" but 2 on "N2", and no checkpoint of "Till" covers it (CLU029).
 #> Apart from that: No difference between good.toml and bad.toml in 14 simulated cases.
-#> Simulated from both files; your cluster was not touched.
 
 ## A role whose resources were not read is named when it loses its node or moves
 cat > estate.toml <<'END'

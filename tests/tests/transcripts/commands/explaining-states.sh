@@ -51,11 +51,10 @@ node = [{ name = 'N1' }]
 group = [{ name = 'Shop' }]
 resource = [{ name = 'Shop', type = 'Physical Disk', group = 'Shop' }]
 END
-callboard explain state estate.toml Shop -v
+callboard explain state estate.toml Shop -v | without_basis
 #> At 0 s, role "Shop" would be Online on N1: no problem found.
 #> At 0 s, resource "Shop" would be Online on N1: no problem found.
 #>
-#> Simulated from estate.toml; your cluster was not touched.
 #>
 #> role Shop at 0 s: Online on N1
 #>

@@ -42,21 +42,19 @@ node = [{ name = 'N1' }]
 group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', virtual-server-name = 'SQLV' }]
 END
-callboard hop estate.toml --show dcom
+callboard hop estate.toml --show dcom | without_basis
 #> The estate has no SSIS service, so there is no hop to show.
 #> To do: If SSIS is installed, add it to each node as [[node.service]].
 #>
-#> Simulated from estate.toml; your cluster was not touched.
 #>
 #> This result has no dcom.
 
 ## A client that Microsoft's rule allows and Kerberos refuses is told so
 callboard explain shipped:k2d > estate.toml
-callboard hop estate.toml --client N1 --target msdb --as-stated --format brief
+callboard hop estate.toml --client N1 --target msdb --as-stated --format brief | without_basis
 #> A user on N1 can't manage packages in msdb of SQLV1 (Kerberos refuses it).
 #> FROM     msdb of SQLV1
 #> node N1  expect no (Kerberos)
-#> Simulated from estate.toml; your cluster was not touched. Assumed: 2 values.
 
 ## A record that differs is shown with what was expected, what came, and the exchange that decided
 cat > record.json <<'END'

@@ -97,7 +97,7 @@ callboard what-if estate.toml lose N1 | grep -e '^If' -e promise
 #> Broken promise: G is Online within 2s after losing a node.
 
 ## No reason for a lost role is given while the cluster is still changing
-callboard what-if shipped:k2d lose N2 --horizon 15s --format brief
+callboard what-if shipped:k2d lose N2 --horizon 15s --format brief | without_basis
 #> no: If N2 loses power, role "ISG" ("SSIS") stays offline until the cluster brings it back, 26.6 s after the start.
 #> Until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
 #>    0 s  N2 loses power
@@ -106,7 +106,6 @@ callboard what-if shipped:k2d lose N2 --horizon 15s --format brief
 #> 11.6 s  N1 takes over role "ISG"
 #> To do: Bring N2 back.
 #> Unknown: how it ends; the cluster is still changing when the simulation stops
-#> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value.
 
 ## A lost witness share may hang other roles only where it shares their process
 take scenarios/estates/ag2w.toml

@@ -36,7 +36,7 @@ END
 }
 estate 10s 1 > a.toml
 estate 40s 0 > b.toml
-callboard diff a.toml b.toml
+callboard diff a.toml b.toml | without_basis
 #> b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none.
 #> 3 settings differ:
 #> - resource Agent: restart-action = 1 -> 0
@@ -50,7 +50,6 @@ callboard diff a.toml b.toml
 #> worse  "SQL"          offline 30.6 s  offline 60.6 s  node-power-off N1, and 8 more
 #>
 #> More: -v, or --show settings,differences
-#> Simulated from both files; your cluster was not touched.
 
 ## An instance without its dependency on the disks is not compared, and the answer says so
 cat > a.toml <<'END'
@@ -63,7 +62,7 @@ resource = [
 ]
 END
 sed "s/, depends-on = .*\]//; /Disk S/s/group = 'Data'/group = 'Available Storage'/; s/^group = \[/&{ name = 'Available Storage' }, /" a.toml > b.toml
-callboard diff a.toml b.toml --show differences
+callboard diff a.toml b.toml --show differences | without_basis
 #> b.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027).
 #> Apart from that: b.toml has other settings than a.toml, and the same results in 20 simulated cases.
 #> 3 settings differ:
@@ -72,7 +71,6 @@ callboard diff a.toml b.toml --show differences
 #> - role Available Storage is added
 #> Not compared, because one estate lacks the dependency on the disks: "Disk S" and "SQL".
 #>
-#> Simulated from both files; your cluster was not touched.
 #>
 #> a  a.toml
 #> b  b.toml
@@ -89,11 +87,10 @@ REGEDIT4
 "ServiceConfigFile"="S:/SSIS/$side.ini.xml"
 END
 done
-callboard diff old.toml new.toml --show settings
+callboard diff old.toml new.toml --show settings | without_basis
 #> new.toml has other settings than old.toml, and the same results in 40 simulated cases.
 #> 1 setting differs:
 #> - node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 #>
-#> Simulated from both files; your cluster was not touched.
 #>
 #> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml

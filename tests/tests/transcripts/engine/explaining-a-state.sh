@@ -37,15 +37,12 @@ callboard explain placement shipped:m5 G --then set App property=possible-owners
 #> N1    skipped  it owns the role already
 
 ## A node that stands still or is cut off is named as the reason
-callboard explain state shipped:k2 N1 --then node-hang N1 --at 2s --format brief
-callboard explain state shipped:k2 'SQL Server' --then node-hang N1 --at 2s --format brief
-callboard explain state shipped:m2w App --then network-cut N1 --at 100ms --format brief
+callboard explain state shipped:k2 N1 --then node-hang N1 --at 2s --format brief | without_basis
+callboard explain state shipped:k2 'SQL Server' --then node-hang N1 --at 2s --format brief | without_basis
+callboard explain state shipped:m2w App --then network-cut N1 --at 100ms --format brief | without_basis
 #> At 2 s, node "N1" would be Up: the machine stands still.
 #> Next, at 5 s: N1 reaches the threshold of missed heartbeats.
 #> 0 s  node-hang N1
 #> 2 s  no heartbeat from N1: 2 missed in a row, and the threshold is 5
-#> Simulated from shipped:estates/k2.toml; your cluster was not touched.
 #> At 2 s, resource "SQL Server" would be Online on N1: its owner node N1 stands still.
-#> Simulated from shipped:estates/k2.toml; your cluster was not touched.
 #> At 0.1 s, resource "App" would be Online on N1: its owner node N1 has no network.
-#> Simulated from shipped:estates/m2w.toml; your cluster was not touched.

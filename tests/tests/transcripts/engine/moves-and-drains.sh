@@ -65,7 +65,7 @@ resource = [
 ]
 group-set = [{ name = 'First', groups = ['Storage'], startup-setting = 'Online' }, { name = 'Then', groups = ['DC1'], depends-on = ['First'] }]
 END
-callboard explain placement estate.toml DC2 --then lose N1 --at 30s
+callboard explain placement estate.toml DC2 --then lose N1 --at 30s | without_basis
 #> If its owner is lost, role "DC2" goes to N2. Until then it is Online on N3.
 #>
 #> NODE  CHOICE   WHY
@@ -74,7 +74,6 @@ callboard explain placement estate.toml DC2 --then lose N1 --at 30s
 #> N3    skipped  it owns the role already
 #>
 #> More: -v, or --show rules
-#> Simulated from estate.toml; your cluster was not touched.
 
 ## A move whose target is lost goes back to its source, or elsewhere if the source is paused
 story() { callboard what-if shipped:n3 move A to=N2 then pause "$@" at=1s --format lines | grep -E 'group=A.*action=(group-moved|move-|online )'; }
@@ -210,13 +209,12 @@ callboard what-if m5.toml lose N1 then lose N2 at=1min --seed 1 --horizon 20min 
 #> t=64776 group=G node=N3 action=group-held
 #> t=605575 group=G node=N3 action=online-attempted rule=wsfc:W-GRP-04
 #> t=606575 group=G node=N3 action=online rule=wsfc:W-GRP-01
-callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min --format brief
+callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min --format brief | without_basis
 #> At 60 s, resource "App" would be Offline on N2: its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online.
 #> Next, at 10 min 6 s: an administrator brings G online.
 #> 5.6 s  App Online -> Offline: its owner node is down
 #> 5.6 s  G failed over N1 -> N2: its owner node left the cluster
 #> 5.6 s  G stays offline: the failover did not work and needs an administrator (`coverage` in `[rates]`)
-#> Simulated from m5.toml; your cluster was not touched.
 
 ## Roles of low priority leave a node last, also after higher ones that wait on other nodes
 cat > estate.toml <<'END'

@@ -16,14 +16,13 @@ resource = [
     { name = 'B', type = 'Physical Disk', group = 'G', persistent-state = 0 },
 ]
 END
-callboard plan now.toml new.toml
+callboard plan now.toml new.toml | without_basis
 #> Nothing to change by script; the rest is for a person.
 #> To do: Check `default-owner` of G afterwards: no step sets it to "N2".
 #>        Check `persistent-state` of B afterwards: no step sets it to 0. To stop or start a resource, change its `state`.
 #>        Set the recovery of the services on N1 yourself: no step changes `restart-service-after`.
 #>
 #> More: -v, or --show steps,failures,order,gate,limits
-#> Simulated: each step, its failures and its undo; your cluster was not touched.
 
 ## The same share under another name is the same witness
 cat > now.toml <<'END'
@@ -34,12 +33,11 @@ group = [{ name = 'Cluster Group' }]
 resource = [{ name = 'FSW', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\FS1\old' }]
 END
 sed s/FSW/Witness/ now.toml > renamed.toml
-callboard plan now.toml renamed.toml
+callboard plan now.toml renamed.toml | without_basis
 #> Nothing to change by script; the rest is for a person.
 #> To do: Rename the witness FSW to Witness, if you want that name.
 #>
 #> More: -v, or --show steps,failures,order,gate,limits
-#> Simulated: each step, its failures and its undo; your cluster was not touched.
 sed s/old/new/ renamed.toml > moved.toml
 callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
 #> Ready: 1 step. Make the share \\FS1\new the witness. Nothing is interrupted.
