@@ -7,6 +7,7 @@
 //! * [`outcome::Outcome::of`]: the same for any scenario of a suite, also where Windows would refuse the estate.
 //! * [`import::import`]: the exports of a real cluster in, an estate out.
 //! * [`change::LiveCluster`]: a simulated cluster whose settings are read and written one by one.
+//! * [`keys::Key`]: each key of an estate, with its unit, range, default and name in Windows.
 //! * [`what_if::read`]: an estate and orders or faults in, something for `callboard_sim::chain::play` out.
 //!
 //! Nothing here touches a disk. Files come from a [`files::Files`]: a function that reads them, [`files::MemoryFiles`], or
@@ -30,6 +31,7 @@ pub mod syntax;
 pub mod words;
 
 pub use check::what_if;
+pub use document::keys;
 pub use finding::{ledger, suggestion};
 pub use lower::lesson;
 pub use rules::rule;

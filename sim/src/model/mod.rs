@@ -10,6 +10,7 @@ pub mod cluster;
 pub mod decision;
 pub mod dependency;
 pub mod domain;
+pub mod effect;
 pub mod estate;
 pub mod expectation;
 pub mod fault_class;

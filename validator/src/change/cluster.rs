@@ -18,6 +18,7 @@ use super::description::{Description, Kind, items, items_mut, text};
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
 use crate::check;
+use crate::document::keys::{ChangedBy, Key};
 use crate::finding::Severity;
 use crate::words::names::{folded, same_name};
 
@@ -276,7 +277,11 @@ impl LiveCluster {
         for ((kind, name), theirs) in
             other.things.iter().filter(|(id, _)| self.description.things.contains_key(id))
         {
-            for key in kind.annotations().iter().filter(|key| !theirs[**key].is_null() || **key == "ssis") {
+            for key in kind
+                .keys_changed_by(ChangedBy::Nobody)
+                .map(Key::name)
+                .filter(|key| !theirs[*key].is_null() || *key == "ssis")
+            {
                 next.put(*kind, name, key, theirs[key].clone());
             }
             for folder in items(&theirs["folder"]) {

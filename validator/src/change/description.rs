@@ -12,6 +12,7 @@ use serde_json::{Value as Json, json};
 use super::registry::Registry;
 use super::setting::Dependencies;
 use crate::document::estate::EstateDocument;
+use crate::document::keys::{ChangedBy, Key, TableKind};
 use crate::document::spelling::respell;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
@@ -62,79 +63,28 @@ impl Kind {
         }
     }
 
-    /// The keys that tell how a thing behaves or what is expected of it, and that nobody sets on a cluster.
-    pub(super) fn annotations(self) -> &'static [&'static str] {
-        match self {
-            Kind::Estate => &[
-                "profile",
-                "nodes",
-                "ssis",
-                "client",
-                "timings",
-                "rates",
-                "transfer",
-                "assumptions",
-                "acknowledge",
-                "promise",
-            ],
-            Kind::Node => &["capacity", "open-keys"],
-            Kind::Resource => &[
-                "load",
-                "online-time",
-                "offline-time",
-                "reports-progress-every",
-                "asynchronous-failure-detection",
-                "vetoes-moves",
-                "packages",
-                "system-state",
-                "resource-state",
-                "query-processing-state",
-                "io-subsystem-state",
-                "events-state",
-            ],
-            Kind::Cluster | Kind::Quorum | Kind::Network | Kind::Role => &[],
-        }
+    /// The kind of the things that have a table of this kind.
+    pub const fn of_table(table: TableKind) -> Option<Kind> {
+        Some(match table {
+            TableKind::Estate => Kind::Estate,
+            TableKind::Cluster => Kind::Cluster,
+            TableKind::Quorum => Kind::Quorum,
+            TableKind::Network => Kind::Network,
+            TableKind::Node => Kind::Node,
+            TableKind::Role => Kind::Role,
+            TableKind::Resource => Kind::Resource,
+            _ => return None,
+        })
     }
 
-    /// The keys that only a person can change.
-    pub(super) fn other_keys(self) -> &'static [&'static str] {
-        match self {
-            Kind::Estate => &[
-                "windows-server",
-                "sql-server",
-                "resource-type",
-                "group-set",
-                "affinity-rule",
-                "share",
-                "directory",
-                "replica",
-            ],
-            Kind::Cluster => &[
-                "disk-arb-interval",
-                "disable-group-preferred-owner-randomization",
-                "clus-svc-regroup-opening-timeout",
-                "clus-svc-regroup-stage-timeout",
-                "clus-svc-regroup-pruning-timeout",
-            ],
-            Kind::Quorum => &["arbitration-delay"],
-            Kind::Network => &["nodes", "address", "address-mask"],
-            Kind::Node => &["subnet", "site", "dcom-access"],
-            Kind::Role => &["group-start-delay"],
-            Kind::Resource => &[
-                "maintenance-mode",
-                "locked",
-                "virtual-server-name",
-                "instance-name",
-                "service-account",
-                "tcp-port",
-                "total-size",
-                "file-system",
-                "volumes",
-                "db-failover",
-                "required-synchronized-secondaries-to-commit",
-                "databases",
-            ],
-        }
+    /// Its keys.
+    pub fn keys(self) -> impl Iterator<Item = Key> {
+        Key::ALL.iter().copied().filter(move |key| Kind::of_table(key.row().table) == Some(self))
+    }
+
+    /// Those of its keys that are changed in one way.
+    pub(super) fn keys_changed_by(self, who: ChangedBy) -> impl Iterator<Item = Key> {
+        self.keys().filter(move |key| key.row().changed_by == who)
     }
 }
 
@@ -429,45 +379,6 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
         );
         if facts.kind == ResourceType::NetworkName && resource["dns-name"].is_null() {
             resource["Default.dns-name"] = json!(survey.dns_name(index));
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::change::PROPERTIES;
-    use crate::survey::unknown::Table;
-
-    #[test]
-    fn no_key_of_an_estate_is_passed_over() {
-        // They have a variant of `Setting`, name the thing, or follow from what is done to it.
-        let handled = [
-            (Kind::Estate, Table::Top, "cluster quorum node network group resource checkpoint"),
-            (Kind::Cluster, Table::Cluster, "id"),
-            (Kind::Quorum, Table::Quorum, "quorum-type quorum-resource"),
-            (Kind::Network, Table::Network(0), ""),
-            (Kind::Node, Table::Node(0), "node-id state registry service file folder"),
-            (
-                Kind::Role,
-                Table::Group(0),
-                "owner-node preferred-owners persistent-state default-owner real-name",
-            ),
-            (
-                Kind::Resource,
-                Table::Resource(0),
-                "type group possible-owners depends-on state persistent-state share-path file folder",
-            ),
-        ];
-        for (kind, table, own) in handled {
-            let mut known = [kind.annotations(), kind.other_keys(), &["name", "unknown"]].concat();
-            known.extend(
-                own.split(' ').chain(PROPERTIES.iter().filter(|one| one.of == kind).map(|one| one.key)),
-            );
-            assert_eq!(
-                table.keys().iter().find(|key| !known.contains(&key.trim_end_matches("-in-seconds"))),
-                None
-            );
         }
     }
 }

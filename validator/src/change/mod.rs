@@ -16,6 +16,7 @@ mod storage;
 mod structure;
 mod write;
 
+pub use crate::document::keys::{Effect, Key};
 pub use cluster::{LiveCluster, Refusal};
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
 pub use estate_files::ESTATE_FILE;

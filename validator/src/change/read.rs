@@ -7,9 +7,9 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind, items, text, texts};
-use super::properties::{Fallback, PROPERTIES, Property};
+use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
-use crate::settings::meaning::stored_number;
+use crate::document::keys::{ChangedBy, DefaultValue, Form, Key};
 use crate::survey::keys;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -42,11 +42,10 @@ impl LiveCluster {
         all.extend(self.properties_of(kind, name).map(|property| Setting::Property(own(), property)));
         let thing = self.description.get(kind, name);
         all.extend(
-            kind.other_keys().iter().filter(|key| !thing[**key].is_null()).map(|key| Setting::Other {
-                kind,
-                name: own(),
-                key,
-            }),
+            kind.keys_changed_by(ChangedBy::Person)
+                .map(Key::name)
+                .filter(|key| !thing[*key].is_null())
+                .map(|key| Setting::Other { kind, name: own(), key }),
         );
         if kind == Kind::Resource {
             all.extend(
@@ -184,12 +183,14 @@ impl LiveCluster {
 
     fn property(&self, name: &str, property: &Property) -> Option<Value> {
         let thing = self.description.get(property.of, name);
-        let number = match (&thing[property.key], &property.fallback) {
+        let row = property.row();
+        let number = match (&thing[property.key], row.default) {
             _ if thing.is_null() && property.of != Kind::Cluster => return None,
-            (stated, Fallback::NoNames) => return Some(Value::Set(texts(stated))),
-            (Json::Null, Fallback::Number(number)) => *number,
-            (Json::Null, Fallback::OfCluster(read)) => read(&self.estate().cluster),
-            (Json::Null, Fallback::OfResource(read)) => {
+            (stated, _) if property.is_list() => return Some(Value::Set(texts(stated))),
+            (Json::Null, _) if row.form == Form::Flag && !row.exists_in(self.estate().cluster.windows) => 0,
+            (Json::Null, DefaultValue::Number(number)) => number.into(),
+            (Json::Null, DefaultValue::OfCluster(_, read)) => read(&self.estate().cluster),
+            (Json::Null, DefaultValue::OfResource(_, read)) => {
                 read(&self.estate().resources[self.resource(name).ok()?])
             }
             (Json::Null, _) => {
@@ -198,7 +199,7 @@ impl LiveCluster {
             (stated, _) => {
                 let written = stated.as_str().map_or_else(|| stated.to_string(), str::to_owned);
                 return if property.is_number() {
-                    stored_number(property.key, &written).map(Value::Number)
+                    row.form.stored_number(&written).map(Value::Number)
                 } else {
                     Some(Value::Text(written))
                 };
@@ -217,17 +218,15 @@ impl LiveCluster {
     /// An import lists under `unknown` only the keys that an answer needs. Where those of one listing are unread, so are the rest.
     fn is_among_unread(&self, name: &str, property: &Property) -> bool {
         let thing = self.description.get(property.of, name);
-        let signs: &[&str] = match property.of {
-            Kind::Resource if property.is_private() => {
-                &["service-name", "dns-name", "network", "instance-name", "lease-timeout"]
-            }
-            Kind::Resource => &["restart-action"],
-            Kind::Role if thing["failover-period"].is_null() => &["anti-affinity-class-names"],
-            Kind::Cluster => &["same-subnet-threshold"],
-            _ => &[],
-        };
+        let mut signs = property
+            .of
+            .keys()
+            .filter(|key| key.row().stands_for_listing && key.row().read_by == property.row().read_by);
+        // Some listings of roles have the failover policy, and lack only the lists.
+        let has_policy = property.of == Kind::Role && !thing[Key::FailoverPeriod.name()].is_null();
         thing[property.key].is_null()
-            && signs.iter().any(|key| self.description.is_unknown(property.of, name, key))
+            && !has_policy
+            && signs.any(|key| self.description.is_unknown(property.of, name, key.name()))
     }
 
     /// Whether the estate tells what a setting holds: by a value, or by leaving out a key that has a default.

@@ -5,6 +5,7 @@ use std::fmt;
 use super::description::Kind;
 use super::properties::Property;
 use super::registry::RegistryData;
+use crate::document::keys::{Effect, Key};
 use crate::survey::dependencies;
 use crate::words::names::{folded, same_name};
 
@@ -67,6 +68,32 @@ impl Setting {
     /// Equal for all spellings of the same setting.
     pub fn identity(&self) -> String {
         folded(&self.to_string())
+    }
+
+    /// The key of an estate that holds it, if one does.
+    pub fn key(&self) -> Option<Key> {
+        match self {
+            Setting::Property(_, property) => Some(property.id()),
+            Setting::Other { kind, key, .. } => kind.keys().find(|known| known.name() == *key),
+            Setting::Owner(_) => Some(Key::OwnerNode),
+            Setting::State(_) => Some(Key::ResourceState),
+            Setting::PreferredOwners(_) => Some(Key::PreferredOwners),
+            Setting::PossibleOwners(_) => Some(Key::PossibleOwners),
+            Setting::Dependencies(_) => Some(Key::DependsOn),
+            Setting::Witness => Some(Key::QuorumResource),
+            Setting::StartType { .. } => Some(Key::StartType),
+            Setting::ServiceAccount { .. } => Some(Key::ServiceAccount),
+            _ => None,
+        }
+    }
+
+    /// When a new value takes effect. Whatever a command orders, such as a move or a restart, begins at once.
+    pub fn effect(&self) -> Effect {
+        match (self.key(), self) {
+            (Some(key), _) => key.row().effect,
+            (None, Setting::Other { .. }) => Effect::NotSimulated,
+            (None, _) => Effect::AtOnce,
+        }
     }
 }
 

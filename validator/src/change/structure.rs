@@ -11,6 +11,7 @@ use super::cluster::{LiveCluster, Refusal};
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind, text, texts};
 use super::setting::{Setting, Value, Witness};
 use super::write::json_of;
+use crate::document::keys::{ChangedBy, Key};
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
@@ -166,7 +167,10 @@ impl LiveCluster {
             let spare = self.spare.get(Kind::Resource, name);
             // A disk that was taken out of the cluster still has its files.
             let contents: &[&str] = if spare["Removed"] == true { &["file", "folder"] } else { &[] };
-            for key in [Kind::Resource.annotations(), Kind::Resource.other_keys(), contents].concat() {
+            let kept = [ChangedBy::Nobody, ChangedBy::Person]
+                .into_iter()
+                .flat_map(|who| Kind::Resource.keys_changed_by(who));
+            for key in kept.map(Key::name).chain(contents.iter().copied()) {
                 resource[key] = spare[key].clone();
             }
         }

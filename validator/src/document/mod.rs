@@ -2,7 +2,7 @@
 
 pub mod any_value;
 pub mod estate;
-pub(crate) mod keys;
+pub mod keys;
 pub mod lesson;
 pub mod recorded;
 pub mod replica;

@@ -4,6 +4,7 @@
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::model::verb::VERBS;
 
+use super::keys::{Form, Key, Meaning, NOT_SET, Row, TableKind};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::keywords::{self, Synonyms, one_of};
@@ -16,19 +17,6 @@ const WAYS_TO_START_OR_STOP: Synonyms = &[
     &["clear-quarantine", "cq"],
     &["cluster-service"],
     &["shutdown"],
-];
-
-/// How the keys end whose numbers have a unit.
-const TIMES: [&str; 9] = [
-    "-delay",
-    "-period",
-    "-timeout",
-    "-interval",
-    "-duration",
-    "-on-failure",
-    "-time-max",
-    "seconds",
-    "-in-minutes",
 ];
 
 /// Respells what stands in the table `name`, and below it. Notes each value with a character that nobody can have meant.
@@ -51,6 +39,7 @@ pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<cha
     };
     let (keys_are_types, keys_are_names) =
         (matches!(name, "online" | "offline"), matches!(name, "final" | "assumptions"));
+    let kind = TableKind::of_header(name);
     for (key, value) in entries {
         if !is_plain(value) {
             respell(&key.value, value, unseen);
@@ -60,7 +49,10 @@ pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<cha
                 kind.clone_into(&mut key.value);
             }
         } else if !keys_are_names {
-            respell_value(name, &key.value, value);
+            match kind.and_then(|kind| kind.key(&key.value)) {
+                Some(key) => respell_value(key.row(), value),
+                None => respell_in_scenario(&key.value, value),
+            }
         }
     }
 }
@@ -74,104 +66,80 @@ fn is_plain(value: &Tree) -> bool {
     }
 }
 
-pub(crate) fn respell_value(table: &str, key: &str, value: &mut Tree) {
-    match (key, table) {
-        // Half of all keys.
-        ("group" | "depends-on" | "name", "resource") => {}
-        ("type", "resource") | ("name", "resource-type") => word(value, &resource_types::display_name),
-        ("user" | "account" | "service-account", _) | ("name", "account") => {
-            text(value, &accounts::plain_spelling);
-        }
-        ("windows-server", _) => word(value, &|written| Some(releases::windows(written)?.name())),
-        ("sql-server", _) => word(value, &|written| Some(releases::sql_server(written)?.literals().name)),
-        ("do", _) => word(value, &|written| {
-            VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
-        }),
+/// Respells the value of a key that no table of an estate has.
+fn respell_in_scenario(key: &str, value: &mut Tree) {
+    match key {
+        "do" => respell_value(Key::FailureVerb.row(), value),
+        "between" => respell_value(Key::FailureSides.row(), value),
+        "package" => respell_value(Key::RunPackage.row(), value),
+        "from" | "estate" => respell_value(Key::FileFrom.row(), value),
+        "store" => keyword(value, &[&["msdb"], &["file-system"]]),
+        "how" => keyword(value, WAYS_TO_START_OR_STOP),
+        "failback" => keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]),
+        "property" => text(value, &keywords::key),
+        "validate" => items(value, &separate),
+        _ => {}
+    }
+}
 
-        ("start-type", _) => keyword(value, keywords::START_TYPES),
-        ("restart-action", _) => keyword(value, keywords::RESTART_ACTIONS),
-        ("auto-failback-type", _) => keyword(value, keywords::FAILBACK_TYPES),
-        ("quorum-type", _) => keyword(value, keywords::QUORUM_TYPES),
-        ("role", "network") => {
-            keyword(value, keywords::NETWORK_ROLES);
+/// Respells the value of a key of an estate.
+pub(crate) fn respell_value(row: &Row, value: &mut Tree) {
+    match row.form {
+        Form::Text(meaning) => respell_text(meaning, value),
+        Form::Set(meaning) | Form::Sequence(meaning) => respell_list(meaning, value),
+        Form::Word(synonyms) => keyword(value, synonyms),
+        Form::Coded(codes) => {
+            word(value, &|written| {
+                codes.iter().find_map(|(_, words)| one_of(written, words).map(|_| words[0]))
+            });
             number(value);
         }
-        ("state", "resource") => keyword(value, &[&["Online", "Running"], &["Offline", "Stopped"]]),
-        ("type", "affinity-rule") => keyword(
-            value,
-            &[&["SameNode"], &["DifferentNode"], &["SameFaultDomain"], &["DifferentFaultDomain"]],
-        ),
-        ("placement", _) => {
-            keyword(value, &[&["same-group", "same-role"], &["different-group", "different-role"]]);
+        Form::Hour => hour(value),
+        _ if row.not_set.is_some() && value.node == Node::Integer(-1) => {
+            value.node = Node::Integer(NOT_SET.into());
         }
-        ("impersonation-level", _) => keyword(
-            value,
-            &[
-                &["identify", "Identification"],
-                &["impersonate", "Impersonation"],
-                &["delegate", "Delegation"],
-            ],
-        ),
-        ("repair", _) => keyword(value, &[&["together"], &["each"]]),
-        ("store", _) => keyword(value, &[&["msdb"], &["file-system"]]),
-        ("how", _) => keyword(value, WAYS_TO_START_OR_STOP),
-        ("failback", _) => keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]),
-        ("property", _) => text(value, &keywords::key),
-
-        ("instance-name", _) => text(value, &|written| names::instance(written).to_owned()),
-        ("virtual-server-name" | "dns-name", _) => {
-            text(value, &|written| names::computer(written).to_owned());
-        }
-        ("package", _) => text(value, &|written| names::package(written).to_owned()),
-        (
-            "path" | "share-path" | "store-path" | "configuration-file" | "registry" | "from" | "copy"
-            | "estate",
-            _,
-        ) => text(value, &|written| names::path(written).to_owned()),
-        ("service-name", _) | ("name", "service") => text(value, &|written| written.trim().to_owned()),
-
-        ("dcom-access" | "member-of" | "ms-ds-allowed-to-act-on-behalf-of-other-identity", _)
-        | ("groups", "client") => items(value, &|written| {
-            accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
-        }),
-        ("packages", _) => {
-            list(value);
-            items(value, &|written| vec![names::package(written).to_owned()]);
-        }
-        ("rights", _) => items(value, &rights),
-        ("user-account-control", _) => items(value, &account_flags),
-        ("volumes" | "service-principal-name" | "ms-ds-allowed-to-delegate-to" | "validate", _) => {
-            items(value, &separate);
-        }
-        (
-            "preferred-owners"
-            | "possible-owners"
-            | "anti-affinity-class-names"
-            | "groups"
-            | "targets"
-            | "databases"
-            | "granted-to-system"
-            | "between",
-            _,
-        )
-        | ("nodes", "network")
-        | ("depends-on", "group-set") => list(value),
-
-        ("failback-window-start" | "failback-window-end", _) => hour(value),
-        (
-            "failover-threshold"
-            | "retry-period-on-failure"
-            | "looks-alive-poll-interval"
-            | "is-alive-poll-interval"
-            | "default-owner",
-            _,
-        ) if value.node == Node::Integer(-1) => value.node = Node::Integer(u32::MAX.into()),
-        _ if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit()))
-            && TIMES.iter().any(|ending| key.ends_with(ending)) =>
-        {
+        Form::Time(..) if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit())) => {
             number(value);
         }
         _ => {}
+    }
+}
+
+fn respell_text(meaning: Meaning, value: &mut Tree) {
+    match meaning {
+        Meaning::ResourceType => word(value, &resource_types::display_name),
+        Meaning::WindowsRelease => word(value, &|written| Some(releases::windows(written)?.name())),
+        Meaning::SqlRelease => word(value, &|written| Some(releases::sql_server(written)?.literals().name)),
+        Meaning::Verb => word(value, &|written| {
+            VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
+        }),
+        Meaning::Account => text(value, &accounts::plain_spelling),
+        Meaning::Instance => text(value, &|written| names::instance(written).to_owned()),
+        Meaning::NetworkName => text(value, &|written| names::computer(written).to_owned()),
+        Meaning::Package => text(value, &|written| names::package(written).to_owned()),
+        Meaning::Path | Meaning::RegistryFile | Meaning::ConfigurationFile => {
+            text(value, &|written| names::path(written).to_owned());
+        }
+        Meaning::Service => text(value, &|written| written.trim().to_owned()),
+        _ => {}
+    }
+}
+
+fn respell_list(meaning: Meaning, value: &mut Tree) {
+    match meaning {
+        Meaning::Account => items(value, &|written| {
+            accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
+        }),
+        Meaning::Package => {
+            list(value);
+            items(value, &|written| vec![names::package(written).to_owned()]);
+        }
+        Meaning::Right => items(value, &rights),
+        Meaning::AccountFlag => items(value, &account_flags),
+        Meaning::Volume | Meaning::Endpoint => items(value, &separate),
+        // The name of a registry key may hold a comma.
+        Meaning::RegistryKey => {}
+        _ => list(value),
     }
 }
 
@@ -211,7 +179,7 @@ fn hour(value: &mut Tree) {
     number(value);
     match value.text().and_then(times::time_of_day) {
         Some(time) if time.0 % HOUR == 0 => value.node = Node::Integer((time.0 / HOUR).cast_signed()),
-        _ if value.node == Node::Integer(u32::MAX.into()) => value.node = Node::Integer(-1),
+        _ if value.node == Node::Integer(NOT_SET.into()) => value.node = Node::Integer(-1),
         _ => {}
     }
 }

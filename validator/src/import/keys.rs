@@ -1,14 +1,12 @@
-//! From a property of Windows to a key of an estate. Only what stands here is copied, so no secret is.
+//! From a property of Windows to a key of an estate. Only the rows of the key table and the facts below are copied, so no secret is.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::inventory::Setting;
 use super::record::{Kind, Value, plain};
-use crate::words::{names, resource_types};
-
-/// "None", "never", "computed" or "as the type", also written as -1.
-const MOST: i64 = u32::MAX as i64;
+use crate::document::keys::{self, DefaultValue, Key, Listing, Meaning, NOT_SET, Row, TableKind};
+use crate::words::{keywords, names, resource_types};
 
 type Words = &'static [(&'static str, i64)];
 
@@ -16,11 +14,9 @@ type Words = &'static [(&'static str, i64)];
 #[derive(Clone, Copy)]
 pub(super) enum Form {
     Number,
-    /// This number means what an estate means without the key.
-    NumberUnless(i64),
-    /// An enumeration that an estate writes as a number.
-    Coded(Words),
-    /// An enumeration that an estate writes as a word.
+    /// A number or a word, as the row of its key says.
+    OfRow(&'static Row),
+    /// An enumeration that is kept as a word.
     Word(Words),
     Text,
     /// Empty means none, and not "this release lacks it".
@@ -50,119 +46,28 @@ const RESOURCE_STATES: Words = &[
 ];
 const NETWORK_STATES: Words = &[("Unavailable", 0), ("Down", 1), ("Partitioned", 2), ("Up", 3)];
 const INTERFACE_STATES: Words = &[("Unavailable", 0), ("Failed", 1), ("Unreachable", 2), ("Up", 3)];
-const NETWORK_ROLES: Words = &[("None", 0), ("Cluster", 1), ("ClusterOnly", 1), ("ClusterAndClient", 3)];
-const START_TYPES: Words = &[("Automatic", 2), ("Auto", 2), ("Manual", 3), ("Disabled", 4)];
 
-/// The keys of each kind, separated by spaces. `column=key` where the property has another name than its key.
-const KEYS: &[(Kind, Form, &str)] = &[
-    (
-        Kind::Cluster,
-        Number,
-        "same-subnet-delay same-subnet-threshold cross-subnet-delay cross-subnet-threshold cross-site-delay cross-site-threshold",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "clus-svc-regroup-tick-in-milliseconds clussvcregroupopeningtimeout=clus-svc-regroup-opening-timeout-in-seconds",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "clussvcregroupstagetimeout=clus-svc-regroup-stage-timeout-in-seconds clussvcregrouppruningtimeout=clus-svc-regroup-pruning-timeout-in-seconds",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "witness-restart-interval clus-svc-hang-timeout hang-recovery-action request-reply-timeout resiliency-default-period",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "quarantine-duration quorum-arbitration-time-max dynamic-quorum dynamicquorumenabled=dynamic-quorum drain-on-shutdown",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "shutdown-timeout-in-minutes disable-group-preferred-owner-randomization cluster-enforced-anti-affinity quarantine-threshold",
-    ),
-    (
-        Kind::Cluster,
-        Number,
-        "ignore-persistent-state-on-startup cluster-group-wait-delay group-dependency-timeout ClusterFunctionalLevel",
-    ),
-    (Kind::Cluster, NumberUnless(0), "lower-quorum-priority-node-id"),
-    (Kind::Cluster, Coded(&[("IsolateOnSpecialHeartbeat", 1), ("AlwaysIsolate", 2)]), "resiliency-level"),
-    (Kind::Cluster, Text, "id Domain BuildNumber QuorumType"),
-    (Kind::Cluster, TextOrNone, "preferred-site"),
+/// The facts that are no keys of an estate, and from which `estate/` derives some. They begin with a capital letter, and
+/// are separated by spaces; `column=Fact` where the property has another name.
+const FACTS: &[(Kind, Form, &str)] = &[
+    (Kind::Cluster, Number, "ClusterFunctionalLevel"),
+    (Kind::Cluster, Text, "Domain BuildNumber QuorumType"),
     (Kind::Cluster, Name(Kind::Resource), "QuorumResource ClusterNameResource"),
-    (Kind::Node, Number, "id=node-id node-weight DynamicWeight"),
+    (Kind::Node, Number, "DynamicWeight"),
     (Kind::Node, Word(NODE_STATES), "State"),
     (Kind::Node, Word(&[("Normal", 0), ("Isolated", 1), ("Quarantined", 2)]), "StatusInformation"),
     (Kind::Node, Text, "BuildNumber"),
-    (Kind::Node, Set, "dcom-access RestartPending Networks FaultDomain"),
-    (Kind::Network, Coded(NETWORK_ROLES), "role"),
+    (Kind::Node, Set, "RestartPending Networks FaultDomain"),
     (Kind::Network, Word(NETWORK_STATES), "State"),
-    (Kind::Network, Text, "address address-mask"),
     (Kind::Interface, Word(INTERFACE_STATES), "State"),
-    (Kind::Group, Name(Kind::Node), "owner-node"),
     (Kind::Group, Word(GROUP_STATES), "State"),
     (Kind::Group, Text, "GroupType"),
-    (Kind::Group, Number, "failover-period persistent-state auto-failback-type"),
-    (Kind::Group, Coded(&[("NoAutoStart", 0), ("Low", 1000), ("Medium", 2000), ("High", 3000)]), "priority"),
-    (Kind::Group, NumberUnless(0), "cold-start-setting group-start-delay"),
-    (
-        Kind::Group,
-        NumberUnless(MOST),
-        "failover-threshold failback-window-start failback-window-end default-owner resiliency-period",
-    ),
-    (Kind::Group, TextOrNone, "preferred-site"),
-    (Kind::Group, Set, "anti-affinity-class-names"),
-    (Kind::Group, Sequence, "preferred-owners ownernodes=preferred-owners"),
-    (
-        Kind::Resource,
-        Text,
-        "resourcetype=type type address dns-name service-name virtual-server-name instance-name share-path",
-    ),
-    (Kind::Resource, Name(Kind::Group), "ownergroup=group"),
-    (Kind::Resource, Name(Kind::Network), "network"),
     (Kind::Resource, Word(RESOURCE_STATES), "State"),
-    (
-        Kind::Resource,
-        Number,
-        "restart-action restart-threshold restart-period restart-delay retry-period-on-failure pending-timeout",
-    ),
-    (
-        Kind::Resource,
-        Number,
-        "deadlock-timeout embedded-failure-action use-network-name health-check-timeout failure-condition-level",
-    ),
-    (Kind::Resource, Number, "lease-timeout ArbitrationDelay host-record-ttl register-all-providers-ip"),
-    (Kind::Resource, Text, "subnet-mask"),
-    (Kind::Resource, NumberUnless(0), "separate-monitor maintenance-mode probe-port"),
-    (Kind::Resource, NumberUnless(MOST), "looks-alive-poll-interval is-alive-poll-interval persistent-state"),
-    (Kind::Resource, TextOrNone, "dependencyexpression=depends-on"),
-    (Kind::Resource, Set, "possible-owners ownernodes=possible-owners"),
-    (Kind::ResourceType, NumberUnless(5_000), "looks-alive-poll-interval"),
-    (Kind::ResourceType, NumberUnless(60_000), "is-alive-poll-interval"),
-    (Kind::ResourceType, NumberUnless(300_000), "deadlock-timeout"),
-    (Kind::GroupSet, Set, "groupnames=groups providernames=depends-on"),
-    (Kind::GroupSet, Word(&[("Delay", 1), ("Online", 2)]), "startupdelaytrigger=startup-setting"),
-    (Kind::GroupSet, NumberUnless(MOST), "startup-count startup-delay"),
-    (
-        Kind::AffinityRule,
-        Word(&[("SameFaultDomain", 1), ("SameNode", 2), ("DifferentFaultDomain", 3), ("DifferentNode", 4)]),
-        "ruletype=type",
-    ),
-    (Kind::AffinityRule, Set, "groups"),
-    (Kind::AffinityRule, Number, "enabled"),
+    (Kind::Resource, Number, "ArbitrationDelay"),
     (Kind::FaultDomain, Word(&[("Site", 1000), ("Rack", 2000), ("Chassis", 3000), ("Node", 4000)]), "Type"),
     (Kind::FaultDomain, Name(Kind::FaultDomain), "ParentName"),
     (Kind::Volume, Set, "MountPoints"),
-    (Kind::Volume, Text, "file-system"),
-    (Kind::Volume, Number, "total-size"),
     (Kind::Replica, Text, "availabilitymodedesc=Availability failovermodedesc=Failover"),
-    (Kind::Service, Word(START_TYPES), "startmode=start-type"),
-    (Kind::Service, Text, "startname=account"),
     (Kind::RegistryValue, TextOrNone, "Data"),
     (Kind::RegistryValue, Number, "Dword"),
     (Kind::File, Text, "Content Rights"),
@@ -178,19 +83,53 @@ const KEYS: &[(Kind, Form, &str)] = &[
         "unconstraineddelegation=TrustedForDelegation trustedtoauth=TrustedToAuthForDelegation sensitive=AccountNotDelegated",
     ),
     (Kind::Account, Text, "Sid DistinguishedName"),
-    (
-        Kind::Account,
-        Set,
-        "service-principal-name ms-ds-allowed-to-delegate-to ms-ds-allowed-to-act-on-behalf-of-other-identity member-of",
-    ),
 ];
+
+/// The kind of record that has a key. The keys of the quorum are put together from facts.
+fn kind_of(row: &Row) -> Option<Kind> {
+    Some(match row.table {
+        _ if row.read_by == Some(Listing::Volumes) => Kind::Volume,
+        TableKind::Cluster => Kind::Cluster,
+        TableKind::Network => Kind::Network,
+        TableKind::Node => Kind::Node,
+        TableKind::Role => Kind::Group,
+        TableKind::Resource => Kind::Resource,
+        TableKind::Service => Kind::Service,
+        TableKind::ResourceType => Kind::ResourceType,
+        TableKind::GroupSet => Kind::GroupSet,
+        TableKind::AffinityRule => Kind::AffinityRule,
+        TableKind::Account => Kind::Account,
+        _ => return None,
+    })
+}
+
+fn form_of(row: &'static Row) -> Form {
+    match row.form {
+        keys::Form::Text(Meaning::Node) => Name(Kind::Node),
+        keys::Form::Text(Meaning::Role) => Name(Kind::Group),
+        keys::Form::Text(Meaning::Network) => Name(Kind::Network),
+        keys::Form::Text(_) | keys::Form::Dependencies if matches!(row.default, DefaultValue::Empty) => {
+            TextOrNone
+        }
+        keys::Form::Text(_) => Text,
+        keys::Form::Set(_) => Set,
+        keys::Form::Sequence(_) => Sequence,
+        _ => OfRow(row),
+    }
+}
 
 /// The key of a property, and how its value is read.
 pub(super) fn of(kind: Kind, column: &str) -> Option<(&'static str, Form)> {
     type ByColumn = BTreeMap<(Kind, String), (&'static str, Form)>;
     static BY_COLUMN: LazyLock<ByColumn> = LazyLock::new(|| {
         let mut all = BTreeMap::new();
-        for (kind, form, keys) in KEYS {
+        for row in Key::ALL.iter().map(|key| key.row()).filter(|row| !row.is_secret()) {
+            let Some(kind) = kind_of(row) else { continue };
+            for column in row.windows.into_iter().chain(row.windows_alias) {
+                all.insert((kind, plain(column)), (row.other_name.unwrap_or(row.name), form_of(row)));
+            }
+        }
+        for (kind, form, keys) in FACTS {
             for (column, key) in keys.split(' ').map(|key| key.split_once('=').unwrap_or((key, key))) {
                 all.insert((*kind, plain(column)), (key, *form));
             }
@@ -230,9 +169,8 @@ pub(super) fn read(
             .ok_or(Unreadable)
     };
     Ok(Some(match form {
-        NumberUnless(default) if number(text) == Some(default) => Setting::LeftOut,
-        Number | NumberUnless(_) => Setting::Number(code(&[])?),
-        Coded(words) => Setting::Number(code(words)?),
+        OfRow(row) => by_row(row, text)?,
+        Number => Setting::Number(code(&[])?),
         Word(words) => {
             let code = code(words)?;
             Setting::text(words.iter().find(|(_, known)| *known == code).ok_or(Unreadable)?.0)
@@ -247,6 +185,15 @@ pub(super) fn read(
             _ => Setting::text(text),
         },
     }))
+}
+
+fn by_row(row: &Row, text: &str) -> Result<Setting, Unreadable> {
+    if let keys::Form::Word(synonyms) = row.form {
+        let by_number = || keywords::plain(&number(text)?.to_string(), synonyms);
+        return keywords::plain(text, synonyms).or_else(by_number).map(Setting::text).ok_or(Unreadable);
+    }
+    let stored = number(text).or_else(|| row.form.code_of(text).map(i64::from)).ok_or(Unreadable)?;
+    Ok(if row.omitted_at.map(i64::from) == Some(stored) { Setting::LeftOut } else { Setting::Number(stored) })
 }
 
 fn items(
@@ -278,7 +225,7 @@ fn number(text: &str) -> Option<i64> {
     match text.trim().to_lowercase().as_str() {
         "true" | "wahr" | "yes" => Some(1),
         "false" | "falsch" | "no" => Some(0),
-        "-1" => Some(MOST),
+        "-1" => Some(NOT_SET.into()),
         text => match text.strip_prefix("0x") {
             Some(digits) => u32::from_str_radix(digits, 16),
             None => ungrouped(text).parse(),

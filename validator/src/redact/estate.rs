@@ -8,6 +8,7 @@ use super::keys::Content;
 use super::pieces::{Kind, is_given};
 use super::stand_ins::StandIns;
 use super::{format_words, line_breaks};
+use crate::document::keys::{Key, TableKind};
 use crate::document::spelling::respell_value;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::{lists, resource_types};
@@ -24,7 +25,14 @@ pub(super) struct Value<'a> {
 
 impl Value<'_> {
     pub(super) fn content(&self) -> Content {
-        Content::of(self.table, self.key)
+        self.known_key().map_or(Content::Setting, Content::of)
+    }
+
+    /// A key in the wrong table is redacted as in its own.
+    fn known_key(&self) -> Option<Key> {
+        TableKind::of_header(self.table)
+            .and_then(|table| table.key(self.key))
+            .or_else(|| Key::in_any_table(self.key))
     }
 
     /// As rules see it. One text may stand for a list.
@@ -33,7 +41,9 @@ impl Value<'_> {
         if self.is_in_list {
             tree.node = Node::Array(vec![self.tree.clone()]);
         }
-        respell_value(self.table, self.key, &mut tree);
+        if let Some(key) = self.known_key() {
+            respell_value(key.row(), &mut tree);
+        }
         match tree.node {
             // The comma after an item stays, so the item must too.
             Node::Array(items) if items.is_empty() && self.is_in_list => self.tree.node.clone(),
@@ -161,7 +171,8 @@ impl Rewriter<'_> {
             }
             Content::CommandLine => stand_ins.secret(text),
             Content::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
-            Content::Setting if value.key.ends_with("-mask") && is_mask(text) => text.to_owned(),
+            Content::Mask if is_mask(text) => text.to_owned(),
+            Content::Mask => stand_ins.reference(text),
             Content::Setting if format_words::is_setting(value.key, text) => text.to_owned(),
             Content::Setting => match text.split_once('@') {
                 Some((state, node)) if format_words::is_setting(value.key, state) => {
@@ -208,7 +219,6 @@ fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string().replace('\u{7f}', r"\u007f")
 }
 
-/// A subnet mask tells a size, and nothing of an address.
 fn is_mask(text: &str) -> bool {
     text.parse::<std::net::Ipv4Addr>()
         .map(u32::from)

@@ -10,6 +10,7 @@ use jiff::civil::Date;
 use serde_json::Value;
 
 use crate::document::estate::EstateDocument;
+use crate::document::keys::{Form, Key};
 use crate::rules;
 use crate::words::names::after;
 use crate::words::{keywords, releases, times};
@@ -34,9 +35,16 @@ struct Format {
 static FORMAT: LazyLock<Format> = LazyLock::new(|| {
     let mut format = Format::default();
     format.read(schemars::schema_for!(EstateDocument).as_value());
-    let synonyms =
-        [keywords::RIGHTS, keywords::RESTART_ACTIONS, keywords::FAILBACK_TYPES, keywords::QUORUM_TYPES];
-    let mut words = synonyms.concat().concat();
+    let mut words = keywords::RIGHTS.concat();
+    for key in Key::ALL {
+        match key.row().form {
+            Form::Word(synonyms) => words.extend(synonyms.iter().map(|words| words[0])),
+            Form::Coded(codes) => words.extend(codes.iter().map(|(_, words)| words[0])),
+            _ => {}
+        }
+    }
+    // A number is kept only under a key that takes one.
+    words.retain(|word| word.contains(char::is_alphabetic));
     words.extend(FURTHER_WORDS);
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
@@ -86,14 +94,16 @@ pub(super) fn is_key(key: &str) -> bool {
 /// Whether a value in its plain spelling is one that the format provides, rather than one that somebody made up.
 pub(super) fn is_setting(key: &str, text: &str) -> bool {
     let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
-    match key {
-        "windows-server" => releases::windows(text).is_some_and(|release| release.name() == text),
-        "sql-server" => is_sql_release(text),
-        "profile" if after(text, "sql").is_some_and(is_sql_release) => true,
-        "rule" => rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some(),
-        "unknown" => is_key(text),
+    match Key::in_any_table(key) {
+        Some(Key::WindowsServer) => releases::windows(text).is_some_and(|release| release.name() == text),
+        Some(Key::SqlServerRelease) => is_sql_release(text),
+        Some(Key::Profile) if after(text, "sql").is_some_and(is_sql_release) => true,
+        Some(Key::AcknowledgedRule) => {
+            rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some()
+        }
         // It takes a NodeID or a name, and a name may look like anything else.
-        "default-owner" => text.parse::<u32>().is_ok(),
+        Some(Key::DefaultOwner) => text.parse::<u32>().is_ok(),
+        None if key == "unknown" => is_key(text),
         _ if FORMAT.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
         _ => text.is_ascii() && FORMAT.words.contains(&letters(text)) || is_date(text),
     }

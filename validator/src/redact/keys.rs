@@ -1,6 +1,7 @@
 //! What the keys of an estate hold.
 
 use super::pieces::Kind;
+use crate::document::keys::{Form, Key, Meaning};
 
 /// What a key holds, as far as redaction cares.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,49 +22,44 @@ pub(super) enum Content {
     CommandLine,
     /// A file beside the estate.
     File { ending: &'static str },
-    /// A number or a word of the format. Any other text is replaced as a name, so a key that is missing here leaks nothing.
+    /// A subnet mask, which tells a size and nothing of an address.
+    Mask,
+    /// A number or a word of the format. Any other text is replaced as a name.
     Setting,
 }
 
 impl Content {
-    /// `table` is the last part of the header; empty at the top of the file.
-    pub(super) fn of(table: &str, key: &str) -> Content {
-        match (key, table) {
-            ("name", "" | "failure") | ("reason", _) => Content::Prose,
-            ("command-line" | "startup-parameters", _) => Content::CommandLine,
-            ("registry" | "copy", _) => Content::File { ending: ".reg" },
-            ("from", "file") => Content::File { ending: ".ini.xml" },
-            ("depends-on", "resource") => Content::Dependencies,
-            ("key" | "open-keys", _) => Content::RegistryKey,
-            ("volumes", _) => Content::Volume,
-
-            ("name", "node")
-            | ("node" | "nodes" | "owner-node" | "preferred-owners" | "possible-owners", _) => {
-                Content::Pieces(Kind::Node)
+    pub(super) fn of(key: Key) -> Content {
+        let form = key.row().form;
+        let Some(meaning) = form.meaning() else { return Content::Setting };
+        match meaning {
+            _ if form == Form::Dependencies => Content::Dependencies,
+            Meaning::Prose => Content::Prose,
+            Meaning::Secret => Content::CommandLine,
+            Meaning::RegistryFile => Content::File { ending: ".reg" },
+            Meaning::ConfigurationFile => Content::File { ending: ".ini.xml" },
+            Meaning::RegistryKey => Content::RegistryKey,
+            Meaning::Volume => Content::Volume,
+            Meaning::SubnetMask => Content::Mask,
+            Meaning::Node => Content::Pieces(Kind::Node),
+            Meaning::Host | Meaning::NetworkName | Meaning::IpAddress => Content::Pieces(Kind::Host),
+            Meaning::Endpoint => Content::Pieces(Kind::Endpoint),
+            Meaning::Account | Meaning::Accounts => Content::Pieces(Kind::Account),
+            Meaning::Path => Content::Pieces(Kind::Path),
+            Meaning::ResourceType => Content::Pieces(Kind::Type),
+            Meaning::Domain => Content::Pieces(Kind::Domain),
+            Meaning::Site => Content::Pieces(Kind::Site),
+            Meaning::Instance => Content::Pieces(Kind::Instance),
+            Meaning::Package => Content::Pieces(Kind::Package),
+            Meaning::Role | Meaning::Resource | Meaning::Network | Meaning::Name | Meaning::Service => {
+                Content::Reference
             }
-            ("name", "cluster")
-            | ("computer" | "dns-name" | "virtual-server-name" | "address" | "subnet", _) => {
-                Content::Pieces(Kind::Host)
-            }
-            (
-                "connects-to" | "server-name" | "service-principal-name" | "ms-ds-allowed-to-delegate-to",
-                _,
-            ) => Content::Pieces(Kind::Endpoint),
-            ("name", "account")
-            | ("groups", "client")
-            | ("user" | "account" | "service-account" | "to" | "dcom-access" | "member-of", _)
-            | ("ms-ds-allowed-to-act-on-behalf-of-other-identity", _) => Content::Pieces(Kind::Account),
-            ("path" | "share-path" | "store-path" | "configuration-file", _) => Content::Pieces(Kind::Path),
-            ("name", "resource-type") | ("type", "resource") => Content::Pieces(Kind::Type),
-            ("domain", _) => Content::Pieces(Kind::Domain),
-            ("site" | "preferred-site", _) => Content::Pieces(Kind::Site),
-            ("instance-name", _) => Content::Pieces(Kind::Instance),
-            ("package" | "packages", _) => Content::Pieces(Kind::Package),
-
-            ("name" | "group" | "groups" | "resource" | "quorum-resource" | "network" | "client", _)
-            | ("service-name" | "depends-on" | "anti-affinity-class-names", _)
-            | ("target" | "targets" | "between" | "on", _) => Content::Reference,
-            _ => Content::Setting,
+            Meaning::AccountFlag
+            | Meaning::Right
+            | Meaning::WindowsRelease
+            | Meaning::SqlRelease
+            | Meaning::Verb
+            | Meaning::Other => Content::Setting,
         }
     }
 }

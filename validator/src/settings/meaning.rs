@@ -1,10 +1,11 @@
 //! One form for all ways to write a value: `"15min"` and `900000` are the same restart period.
 
+use crate::document::keys::{Form, Key, Meaning};
 use crate::document::values::{Quantity, Unit};
 use crate::survey::{dependencies, paths};
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
-use crate::words::{accounts, keywords, lists, times};
+use crate::words::{accounts, lists, times};
 
 /// The value of a setting.
 #[derive(Clone)]
@@ -21,12 +22,12 @@ impl Value {
         Value { written: "unknown".to_owned(), meaning: "Unknown".to_owned() }
     }
 
-    pub(super) fn of(key: &str, tree: &Tree) -> Value {
-        let may_hold_password = matches!(key, "command-line" | "startup-parameters");
-        if may_hold_password {
-            return Value { written: "not shown".to_owned(), meaning: written(tree) };
+    /// Without a key it is a timing or an assumption.
+    pub(super) fn of(key: Option<Key>, tree: &Tree) -> Value {
+        match key.map_or(Form::Spread(Unit::Milliseconds), |key| key.row().form) {
+            Form::Text(Meaning::Secret) => Value { written: "not shown".to_owned(), meaning: written(tree) },
+            form => Value { written: written(tree), meaning: meaning(form, tree) },
         }
-        Value { written: written(tree), meaning: meaning(key, tree) }
     }
 }
 
@@ -44,18 +45,17 @@ fn written(tree: &Tree) -> String {
     }
 }
 
-fn meaning(key: &str, tree: &Tree) -> String {
-    match (&tree.node, key) {
+fn meaning(form: Form, tree: &Tree) -> String {
+    match (&tree.node, form) {
         (Node::Array(items), _) => {
-            let key_of_items = if key == "depends-on" { "name" } else { key };
-            let items: Vec<String> = items.iter().map(|item| meaning(key_of_items, item)).collect();
-            if key == "preferred-owners" { items.join("\n") } else { as_set(items, "\n") }
+            let of_items = form.meaning().map_or(form, Form::Text);
+            let items: Vec<String> = items.iter().map(|item| meaning(of_items, item)).collect();
+            if matches!(form, Form::Sequence(_)) { items.join("\n") } else { as_set(items, "\n") }
         }
         (Node::Table(entries), _) => {
-            entries.iter().map(|(spread, time)| spread.value.clone() + &meaning(key, time)).collect()
+            entries.iter().map(|(spread, time)| spread.value.clone() + &meaning(form, time)).collect()
         }
-        (Node::String(text), "name") => folded(text),
-        (Node::String(text), "depends-on") => {
+        (Node::String(text), Form::Dependencies) => {
             let parts = dependencies::parse(text).unwrap_or_else(|_| {
                 lists::items(text).into_iter().map(|name| vec![name.to_owned()]).collect()
             });
@@ -63,14 +63,16 @@ fn meaning(key: &str, tree: &Tree) -> String {
                 |part: &Vec<String>| as_set(part.iter().map(|name| folded(name)).collect(), "\t");
             as_set(parts.iter().map(alternatives).collect(), "\n")
         }
-        (Node::String(text), "path" | "share-path" | "store-path" | "configuration-file" | "volumes") => {
-            paths::volume(text)
-        }
-        (Node::String(text), "to") => folded(&accounts::plain_spelling(text)),
+        (Node::String(text), Form::Text(Meaning::Path | Meaning::Volume)) => paths::volume(text),
+        (Node::String(text), Form::Text(Meaning::Accounts)) => folded(&accounts::plain_spelling(text)),
+        _ if form.meaning().is_some() => folded(&written(tree)),
         _ => {
             let text = written(tree);
-            let time = number(key, &text).and_then(|number| Quantity::Number(number).time(unit(key)));
-            time.or_else(|| times::parse_time(&text)).map_or_else(|| folded(&text), |time| time.0.to_string())
+            // Milliseconds leave a number that is no duration as it is.
+            let unit = form.unit().unwrap_or(Unit::Milliseconds);
+            let of_number = || Quantity::Number(form.stored_number(&text)?.try_into().ok()?).time(unit);
+            let time = times::parse_time(&text).or_else(of_number);
+            time.map_or_else(|| folded(&text), |time| time.0.to_string())
         }
     }
 }
@@ -79,45 +81,4 @@ fn as_set(mut items: Vec<String>, separator: &str) -> String {
     items.sort();
     items.dedup();
     items.join(separator)
-}
-
-/// The number by which Windows stores a value.
-fn number(key: &str, text: &str) -> Option<u64> {
-    let (names, step): (&[&str], u64) = match key {
-        "priority" => (&["NoAutoStart", "Low", "Medium", "High"], 1000),
-        "restart-action" => (&["DontRestart", "RestartNoNotify", "RestartNotify"], 1),
-        "auto-failback-type" => (&["Prevent", "Allow"], 1),
-        "cold-start-setting" => (&["Always", "DoNotStart", "Allowed"], 1),
-        _ => (&[], 0),
-    };
-    let named =
-        names.iter().position(|name| keywords::same_word(name, text)).map(|index| index as u64 * step);
-    named
-        .or_else(|| keywords::number(text)?.try_into().ok())
-        .or_else(|| keywords::yes_or_no(text).map(u64::from))
-}
-
-/// The unit of a bare number. Milliseconds leave what is no time as it is.
-fn unit(key: &str) -> Unit {
-    match key {
-        "failover-period" => Unit::Hours,
-        "witness-restart-interval" | "request-reply-timeout" | "shutdown-timeout-in-minutes" => Unit::Minutes,
-        "resiliency-default-period"
-        | "resiliency-period"
-        | "quarantine-duration"
-        | "quorum-arbitration-time-max"
-        | "cluster-group-wait-delay"
-        | "group-dependency-timeout"
-        | "disk-arb-interval"
-        | "arbitration-delay"
-        | "startup-delay" => Unit::Seconds,
-        _ if key.starts_with("clus-svc-") && key.contains("-timeout") => Unit::Seconds,
-        _ => Unit::Milliseconds,
-    }
-}
-
-/// A value as Windows stores it: `"15min"` is a restart period of 900000, and `"High"` a priority of 3000.
-pub(crate) fn stored_number(key: &str, text: &str) -> Option<i64> {
-    let of_time = || Some(times::parse_time(text)?.0 / Quantity::Number(1).time(unit(key))?.0);
-    if text == "-1" { Some(u32::MAX.into()) } else { number(key, text).or_else(of_time)?.try_into().ok() }
 }

@@ -1,6 +1,6 @@
 //! The settings in which two estates differ, whether or not a simulation shows an effect.
 
-pub(crate) mod meaning;
+mod meaning;
 mod stated;
 
 use std::collections::BTreeSet;

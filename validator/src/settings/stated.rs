@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::meaning::Value;
+use crate::document::keys::{Form, Key, Meaning, TableKind};
 use crate::document::spelling::respell;
 use crate::reader::Reader;
 use crate::source::Place;
@@ -14,8 +15,9 @@ use crate::words::names::folded;
 
 /// Without a name, these keys tell the tables of one list apart.
 #[rustfmt::skip]
-const IDENTIFYING_KEYS: [&str; 15] = [
+const IDENTIFYING_KEYS: [&str; 17] = [
     "path", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
+    "availability-group", "replica-server-name",
 ];
 
 /// A table of an estate.
@@ -36,7 +38,7 @@ pub(super) fn read(files: &dyn Files, estate: &str) -> Thing {
     respell("", &mut tree, &mut Vec::new());
     // The title of a file is no setting of the cluster.
     tree.take("name");
-    Reading { estate, reader, of_files: BTreeMap::new() }.thing(String::new(), &tree)
+    Reading { estate, reader, of_files: BTreeMap::new() }.thing("", String::new(), &tree)
 }
 
 struct Reading<'a> {
@@ -47,14 +49,15 @@ struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    fn thing(&mut self, label: String, table: &Tree) -> Thing {
+    fn thing(&mut self, header: &str, label: String, table: &Tree) -> Thing {
         let mut thing = Thing { label, ..Thing::default() };
         let Node::Table(entries) = &table.node else { return thing };
         for (key, value) in entries {
-            let key = key.value.as_str();
+            let (key, known) = (key.value.as_str(), key_of(header, &key.value));
+            let form = known.map(|key| key.row().form);
             match &value.node {
                 Node::Table(_) if !is_spread(value) => {
-                    thing.parts.insert((key.to_owned(), 0), self.thing(key.to_owned(), value));
+                    thing.parts.insert((key.to_owned(), 0), self.thing(key, key.to_owned(), value));
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
                     self.add_list(key, tables, &mut thing);
@@ -66,8 +69,17 @@ impl Reading<'_> {
                     }
                 }
                 // What a file says counts, and not where it is kept.
-                Node::String(path) if matches!(key, "registry" | "copy" | "from") => {
-                    let read = if key == "from" { of_configuration } else { of_registry };
+                Node::String(path)
+                    if matches!(
+                        form,
+                        Some(Form::Text(Meaning::RegistryFile | Meaning::ConfigurationFile))
+                    ) =>
+                {
+                    let read = if form == Some(Form::Text(Meaning::RegistryFile)) {
+                        of_registry
+                    } else {
+                        of_configuration
+                    };
                     let known = self.of_files.entry(resolve(self.estate, path));
                     thing.settings.extend(
                         known.or_insert_with_key(|name| read(&mut self.reader, name, value.place)).clone(),
@@ -76,7 +88,7 @@ impl Reading<'_> {
                 _ => {
                     thing
                         .settings
-                        .insert(key.trim_end_matches("-in-seconds").to_owned(), Value::of(key, value));
+                        .insert(known.map_or(key, |known| known.name()).to_owned(), Value::of(known, value));
                 }
             }
         }
@@ -89,15 +101,22 @@ impl Reading<'_> {
         for table in tables {
             let keys = if table.get("name").is_some() { &["name"][..] } else { &IDENTIFYING_KEYS };
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
-            for value in keys.iter().filter_map(|key| Some(Value::of(key, table.get(key)?))) {
+            for value in keys.iter().filter_map(|name| Some(Value::of(key_of(key, name), table.get(name)?))) {
                 label = format!("{label} {}", value.written);
                 identity = format!("{identity} {}", value.meaning);
             }
             let count = namesakes.entry(identity.clone()).or_default();
             *count += 1;
-            owner.parts.insert((identity, *count), Thing { is_listed: true, ..self.thing(label, table) });
+            owner
+                .parts
+                .insert((identity, *count), Thing { is_listed: true, ..self.thing(key, label, table) });
         }
     }
+}
+
+/// A key in the wrong table is read as in its own, so that a secret stays hidden.
+fn key_of(header: &str, name: &str) -> Option<Key> {
+    TableKind::of_header(header)?.key(name).or_else(|| Key::in_any_table(name))
 }
 
 fn is_spread(table: &Tree) -> bool {

@@ -1,10 +1,10 @@
 //! `set`: which property of what gets which value.
 
 use super::{LineReader, Step};
+use crate::document::keys::{Key, TableKind};
 use crate::reader::names::unknown_name;
 use crate::source::Located;
 use crate::survey::same_name;
-use crate::survey::unknown::Table;
 use crate::syntax::tree::{Node, Tree};
 
 /// A property that gets another value.
@@ -30,45 +30,30 @@ pub enum Settable {
     Resource(usize),
 }
 
-/// Keys of an estate that are not properties of a running cluster: names, what a thing is made of, how it starts.
-const NO_SETTINGS: [(&str, &str); 18] = [
-    ("unknown", "set the key itself"),
-    ("name", "names cannot change during a simulation"),
-    ("type", "the type of a resource cannot change"),
-    ("group", "a resource cannot change its role during a simulation"),
-    ("node-id", "a NodeID cannot change during a simulation"),
-    ("state", "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`"),
-    ("owner-node", "it sets only the initial owner; use `move`"),
-    ("registry", "use `registry-edit`"),
-    ("file", "use `file-edit`"),
-    ("folder", "folders cannot change during a simulation"),
-    ("packages", "use `client-save`"),
-    ("service", "services cannot be installed or removed during a simulation"),
-    ("service-name", "the service of a resource cannot change during a simulation"),
-    ("volumes", "the volumes of a disk cannot change during a simulation"),
-    ("dns-name", "names cannot change during a simulation"),
-    ("virtual-server-name", "names cannot change during a simulation"),
-    ("instance-name", "names cannot change during a simulation"),
-    ("checkpoint", "use `checkpoint-add` or `checkpoint-remove`"),
-];
-
-/// Cluster-wide keys that an estate keeps under `[quorum]`.
-const QUORUM: [&str; 3] = ["quorum-type", "quorum-resource", "arbitration-delay"];
-
 impl Settable {
-    fn has(self, property: &str) -> bool {
-        let table = match self {
-            Settable::Cluster if QUORUM.contains(&property) => Table::Quorum,
-            Settable::Cluster => Table::Cluster,
-            Settable::Node(node) => Table::Node(node),
-            Settable::Group(group) => Table::Group(group),
-            Settable::Resource(resource) => Table::Resource(resource),
-        };
-        table.keys().contains(&property)
+    /// Its key of this name. The keys of `[quorum]` are set on the cluster.
+    fn key(self, name: &str) -> Option<Key> {
+        match self {
+            Settable::Cluster => TableKind::Cluster.key(name).or_else(|| TableKind::Quorum.key(name)),
+            Settable::Node(_) => TableKind::Node.key(name),
+            Settable::Group(_) => TableKind::Role.key(name),
+            Settable::Resource(_) => TableKind::Resource.key(name),
+        }
     }
 }
 
+/// Why `set` refuses a key, whichever thing it is set on.
+fn refusal_of(name: &str) -> Option<&'static str> {
+    let mut keys = TableKind::ALL.iter().filter_map(|table| table.key(name));
+    if name == "unknown" { Some("set the key itself") } else { keys.find_map(|key| key.row().not_for_set) }
+}
+
 impl Setting {
+    /// The key that it sets, if the thing has one of that name.
+    pub fn key(&self) -> Option<Key> {
+        self.of.key(&self.property.value)
+    }
+
     /// Puts the value where an estate states it.
     pub fn apply(&self, estate: &mut Tree) {
         let place = self.property.place;
@@ -85,7 +70,8 @@ impl Setting {
             Settable::Group(group) => list(estate, "group", group, &put),
             Settable::Resource(resource) => list(estate, "resource", resource, &put),
             Settable::Cluster => {
-                let table = if QUORUM.contains(&self.property.value.as_str()) { "quorum" } else { "cluster" };
+                let is_of_quorum = self.key().is_some_and(|key| key.row().table == TableKind::Quorum);
+                let table = if is_of_quorum { Key::Quorum } else { Key::Cluster }.name();
                 if let Some(table) = estate.table_at(table, place) {
                     put(table);
                 }
@@ -99,9 +85,9 @@ impl LineReader<'_, '_> {
         let of = self.settable(target);
         let property = *self.line.value.property.0.clone()?;
         let value = *self.line.value.value.0.clone()?;
-        if let Some((_, help)) = NO_SETTINGS.iter().find(|(key, _)| *key == property.value) {
+        if let Some(help) = refusal_of(&property.value) {
             let message = format!("`set` cannot change `{}`", property.value);
-            self.wrong(property.place, message).help(*help);
+            self.wrong(property.place, message).help(help);
             return None;
         }
         let source = &self.reader.sources.get(value.place.source).text;
@@ -124,7 +110,7 @@ impl LineReader<'_, '_> {
         .collect();
         // Of several with one name: the one that has the property, the role first.
         let property = self.line.value.property.text().unwrap_or_default();
-        match found.iter().find(|one| one.has(property)).or(found.first()) {
+        match found.iter().find(|one| one.key(property).is_some()).or(found.first()) {
             Some(one) => Some(*one),
             None => {
                 let nodes = self.survey.nodes.iter().map(|node| node.name.value.as_str());
