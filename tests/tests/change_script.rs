@@ -124,11 +124,17 @@ fn nodes_are_patched_in_turns_with_a_person() {
         Invoke-Apply 3010 'on N1'; Restart-Computer N1 -Wait
         Invoke-Apply 0 '^DONE'",
     );
-    holds(&Change::of("k2", "", "").handed_over("--change patch --update kb5031989"), &[], "
+    holds(
+        &Change::of("k2", "", "").handed_over("--change patch --update kb5031989"),
+        &[],
+        "
         Open-Cluster
-        Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }; Invoke-Apply 3010 'on N1'
+        Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }
+        Invoke-Apply 3010 'N2 waits for a restart'; Restart-Computer N2 -Wait; Invoke-Apply 3010 'on N1'
         Invoke-Apply 3010 'Remove KB5031989 on N2' -Undo; Invoke-Command N2 { wusa /uninstall /kb:5031989 }
-        Invoke-Apply 0 '^UNDONE' -Undo");
+        Invoke-Apply 3010 'N2 waits for a restart' -Undo; Restart-Computer N2 -Wait
+        Invoke-Apply 0 '^UNDONE' -Undo",
+    );
 }
 
 #[test]
@@ -217,21 +223,36 @@ fn no_name_of_the_reference_is_code() {
 }
 
 #[test]
+fn the_runner_is_the_same_in_every_script_and_names_are_legible() {
+    let witness = r"resource = [{ name = 'File Share Witness', share-path = '\\WIT2\share$' }]";
+    let role = r#"group = [{ name = "Ops' role" }]"#;
+    let scripts = [Change::of("two-subnets", "", witness), Change::of("m2", "", role), clustering_ssis()]
+        .map(|change| change.handed_over("").read("apply.ps1"));
+    let runners = scripts.each_ref().map(|script| script.split_once("# THE RUNNER").unwrap().1);
+    assert!(runners.iter().all(|runner| *runner == runners[0] && runner.is_ascii()));
+    assert!(scripts[0].contains(r"-Path '\\WIT2\share$'") && scripts[1].contains("-Name 'Ops'' role'"));
+    // The limit of Configuration Manager, which runs only plans that need no other node.
+    assert!(scripts[..2].iter().all(|script| script.len() < 50_000));
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_german_server_has_its_own_names_and_inherited_rights() {
+    let script = [include_str!("powershell/round-trip.ps1"), include_str!("powershell/german.ps1")].concat();
+    holds(&Change::between(include_str!("powershell/german.toml"), ""), &[], &script);
+}
+
+#[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     let change = clustering_ssis().handed_over("");
-    assert!(change.read("apply.ps1").len() < 50_000);
-    change.write(
-        "all.ps1",
-        &(change.read("apply.ps1") + &callboard_tests::fresh::read("cli/powershell/apply/settings.ps1")),
-    );
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
     holds(
         &change,
         &["design/apply/tests/compat.ps1"],
         r#"
         . "$env:SHARED/design/apply/tests/compat.ps1"
-        Assert-Same (Find-Incompatible (Get-Content -Raw all.ps1)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
+        Assert-Same (Find-Incompatible (Get-Content -Raw apply.ps1)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }
 

@@ -406,7 +406,13 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
         said.out.starts_with("Imported cluster ALMA with 3 nodes, 7 roles, 28 resources and 3 accounts"),
         "{said:?}"
     );
-    assert_eq!(fs::read_to_string(path("prod/estate.toml")).unwrap(), text(&imported(&samples(COLLECTED))));
+    // The sample is of an earlier collector, which did not ask for these.
+    let mut estate = fs::read_to_string(path("prod/estate.toml")).unwrap();
+    for (line, count) in [("subnet-mask = \"255.255.255.0\"\n", 8), ("embedded-failure-action = 2\n", 28)] {
+        assert_eq!(estate.matches(line).count(), count);
+        estate = estate.replace(line, "");
+    }
+    assert_eq!(estate, text(&imported(&samples(COLLECTED))));
     assert!(
         callboard(&["redact", &path("prod/estate.toml"), "-o", &path("copy")])
             .out

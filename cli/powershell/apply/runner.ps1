@@ -16,27 +16,32 @@ function Text([string]$Escaped) {
 }
 
 #==============================================================================
-# THE PLAN. The rest of this file is the same for every plan, less unused functions.
+# THE PLAN. The rest of this file is the same for every plan, byte for byte.
 # Each change has a command that reads the setting, one that makes the change,
 # and one that takes it back. Without From, the step has just made the object.
 # Without To, the step removes it. Also: what else changes with it.
+# Requires must be true right before a step, and Results after it.
 #==============================================================================
 #PLAN#
 
 #==============================================================================
-# THE RUNNER (version 1). It knows nothing of any plan.
+# THE RUNNER (version 2). It knows nothing of any plan.
 # It reads a setting, changes it, and reads it again. It keeps no log: each time
 # it starts, it asks the cluster how far the plan has come.
 #==============================================================================
 $ErrorActionPreference = 'Stop'
 Set-StrictMode -Off      # whatever your own session uses
 if ($Json) { $WarningPreference = 'SilentlyContinue' }
+# -WhatIf and -Confirm are for the changes of the plan, not for a module that loads.
+$Preview = $WhatIfPreference; $WhatIfPreference = $false
+$Confirmation = $ConfirmPreference; $ConfirmPreference = 'None'
 $File = ".\$($MyInvocation.MyCommand.Name)"
 $Folder = $PSScriptRoot
 $Began = $false          # true as soon as a command may have changed something
 $Current = $Steps[-1]    # the step that runs now, or ran last
 $Standing = 0            # so many steps are done, counted from the first
 $Silent = @()            # nodes that do not answer
+$Notes = @()             # further lines for the last message
 
 $Changes = @($Steps | ForEach-Object { $_.Changes })
 $Settings = $null        # each setting once, with the changes that it goes through
@@ -62,6 +67,8 @@ function Invoke-Plan {
     if ($unknown.Count -gt 0 -and -not $Undo) { Stop-Run 2 $unknown[0].Problem }
     $needs = @($Plan.Needs | Where-Object { $made -eq 0 -or -not $_.OnlyAtStart })
     if ($made -lt $Changes.Count -and -not $Undo) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' }
+    $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $made -and -not $Undo }
+    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed."
     Say $Plan.Title
     Say "Checked: this is the cluster $((Get-Cluster).Name), as the plan expects it. $made of $($Changes.Count) changes are made."
 
@@ -80,7 +87,7 @@ function Invoke-Plan {
         }
         elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
     }
-    if ($WhatIfPreference) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan }
+    if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan }
 }
 
 function Invoke-Step($s, $Part) {
@@ -88,25 +95,31 @@ function Invoke-Step($s, $Part) {
     $script:Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
     $report = $Result.steps[$s.Id - 1]
     $start = Get-Date
-        $about = if ($Undo) { '' } else { " (about $($s.Seconds) s)" }
+    $about = if ($Undo) { '' } else { " (about $($s.Seconds) s)" }
     Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
-    if (-not $WhatIfPreference) { $report.outcome = 'failed' }      # until all of it is done
+    # A preview can check only its first step: the others rely on changes that it does not make.
+    if ($Part.Count -eq $s.Changes.Count -and -not ($Preview -and $Result.changed)) {
+        Assert-Fact $(if ($Undo) { $s.UndoRequires } else { $s.Requires }) 3 "The cluster is not as it was rehearsed for step $($s.Id)."
+    }
+    if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     if ($Undo) { $Part = $Part | Sort-Object -Property { $_.Number } -Descending }
     foreach ($c in $Part) {
         # A change without Do or Undo goes away together with the object that it belongs to.
         if ($Undo -and $c.Undo) { Invoke-Change $c $c.Undo $c.To $c.From $report }
         if (-not $Undo -and $c.Do) { Invoke-Change $c $c.Do $c.From $c.To $report }
     }
-    if (-not $WhatIfPreference) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
+    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' }
+    if (-not $Preview) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
     $report.seconds = [int]((Get-Date) - $start).TotalSeconds
     $script:Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
 }
 
 function Invoke-Change($Change, [scriptblock]$Command, [string]$From, [string]$To, $Report) {
     $text = Format-Plain $(if ($From) { "$($Change.What): $From -> $To" } else { "$($Change.What): $To" })
-    if ($WhatIfPreference) {
+    $ConfirmPreference = $Confirmation
+    if ($Preview) {
         Say "  What if: $text"
         Say "          $Command"
     }
@@ -133,6 +146,10 @@ function Set-Setting($Change, [scriptblock]$Command, [string]$From, [string]$To)
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
     if (-not (Test-Same $now $To)) { throw "$($Change.What) should be $To, but it is $now. $answer" }
+    foreach ($also in $Change.Also | Where-Object { $_ -and -not $Undo }) {
+        $now = Read-Setting $Settings[$also.What]
+        if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $($also.To), but it is $now. $answer" }
+    }
 }
 
 # ---- Is this the right place, and how far has the plan come? ------------------
@@ -162,11 +179,12 @@ function Assert-Place {
 
 function Initialize-Setting {
     $script:Settings = New-Object System.Collections.Specialized.OrderedDictionary ([StringComparer]::Ordinal)
-    foreach ($c in $Changes) { $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; Course = @() } }
+    foreach ($c in $Changes) { $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; Course = @(); Texts = @() } }
     for ($i = 0; $i -lt $Changes.Count; $i++) {
         foreach ($c in @($Changes[$i]) + @($Changes[$i].Also | Where-Object { $_ })) {
             $c.Number = $i + 1
             $Settings[$c.What].Course += $c
+            $Settings[$c.What].Texts += $c.From, $c.To
         }
     }
 }
@@ -175,7 +193,7 @@ function Read-All {
     # Reads every setting of the plan. On a node that is down, a setting stays unknown.
     foreach ($c in $Settings.Values) {
         $c.Now = $null; $c.Problem = $null
-        try { $c.Now = Read-Setting $c } catch { $c.Problem = $_.Exception.Message }
+        try { $c.Now = Read-Setting $c } catch { if ($Result.exit) { throw }; $c.Problem = $_.Exception.Message }
     }
 }
 
@@ -226,16 +244,19 @@ function Test-DrainFailed([string]$Now) {
 }
 
 function Assert-Fact($Facts, [int]$Exit, [string]$Why) {
-    $Result.differences = @(foreach ($fact in $Facts) {
+    $Result.differences = @(foreach ($fact in $Facts | Where-Object { $_ }) {
             $now = Read-Setting $fact
+            if ($fact.Is -eq 'Up' -and $Settings[$fact.What] -and (Test-DrainFailed $now)) { continue }
             if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
         })
     if ($Result.differences.Count -gt 0) { Stop-Run $Exit $Why }
 }
 
 function Read-Setting($Setting) {
+    # Windows has several spellings for some values. A reader answers with the one in $Planned.
+    $Planned = @($Settings[$Setting.What].Texts) + $Setting.Is | Where-Object { $_ }
     try { $text = [string](& $Setting.Read) }
-    catch { throw "Cannot read: $($Setting.What). $($_.Exception.Message)" }
+    catch { if ($Result.exit) { throw }; throw "Cannot read: $($Setting.What). $($_.Exception.Message)" }
     if ($text) { $text } else { 'none' }
 }
 
@@ -255,10 +276,7 @@ function Complete-Plan {
     }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.'
     $lines = @("DONE. $(Get-Standing)")
-    if (-not $Steps[-1].NoWayBack) { $lines += "To go back:       $File -Undo" }
-    $last = @($Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Standing })[-1]
-    if ($last -and -not $Undo) { $other += ". It stops at step $($last.Id), which has no way back." }
-
+    if (-not $Steps[-1].NoWayBack) { $lines += Get-WayBack }
     $lines += $Settings.Values | Where-Object { $_.Problem } | ForEach-Object { "Not checked. $($_.Problem)" }
     Write-End $lines
 }
@@ -294,9 +312,10 @@ function Write-Stop([string]$Why) {
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
     if ($Result.exit -in 2, 3) {
         if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
-        return Write-End (@('NOT STARTED. Nothing was changed.') + $lines + 'checklist.md has the same steps by hand.')
+        $head = if ($Began) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed.' }
+        return Write-End (@($head) + $lines + 'checklist.md has the same steps by hand.')
     }
-            if ($Undo -and $Current.NoWayBack) {
+    if ($Undo -and $Current.NoWayBack) {
         return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
     }
     if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
@@ -304,7 +323,7 @@ function Write-Stop([string]$Why) {
         $head = 'STOPPED'; $first = 'remove the cause'
         $lines += "Often the cause:  $($Current.Risk)"
     }
-    $other = if ($Undo) { "To go forward:    $File" } else { "To go back:       $File -Undo" }
+    $other = if ($Undo) { "To go forward:    $File" } else { Get-WayBack }
     Write-End (@("$head. $(Get-Title)") + $lines + @(
             "Now:              $(Get-Standing)"
             "To go on:         $first, then run the same command again. It continues where it stopped."
@@ -312,7 +331,13 @@ function Write-Stop([string]$Why) {
         ))
 }
 
+function Get-WayBack {
+    $last = $Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Standing } | Select-Object -Last 1
+    "To go back:       $File -Undo$(if ($last) { ". It stops at step $($last.Id), which has no way back." })"
+}
+
 function Write-End([string[]]$Lines) {
+    $Lines += @($Notes | Select-Object -Unique)
     if ($Plan.Override) { $Lines += "The gate is overridden: $($Plan.Override)" }
     Say ''
     foreach ($line in $Lines) { Say $line }
@@ -335,6 +360,10 @@ function Get-Standing {
 function Test-Same([string]$One, [string]$Other) {
     # Not -eq: it ignores invisible characters, so another name could pass for this one.
     [string]::Equals($One, $Other, 'OrdinalIgnoreCase')
+}
+
+function Select-Planned([string[]]$Spellings) {
+    @($Spellings | Where-Object { $one = $_; $Planned | Where-Object { Test-Same $_ $one } }) + $Spellings | Select-Object -First 1
 }
 
 function Format-Plain([string]$Line) {

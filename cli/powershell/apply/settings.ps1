@@ -10,7 +10,7 @@ function Find-Node([string]$Name) { Get-ClusterNode | Select-Name $Name }
 
 function Find-Network([string]$Name) { Get-ClusterNetwork | Select-Name $Name }
 
-function Find-Role([string]$Name) { Get-ClusterGroup | Where-Object { Test-Same (Get-RoleName $_) $Name } }
+function Find-Role([string]$Name) { Get-ClusterGroup | Where-Object { (Test-Same $_.Name $Name) -or (Test-Same (Get-RoleName $_) $Name) } }
 
 function Get-RoleName($Role) {
     # Each language of Windows has its own names for these two.
@@ -57,7 +57,24 @@ function Read-Owner([string]$Name) {
 
 function Read-Role([string]$Name) { if (Find-Role $Name) { 'present' } }
 
-function Read-Resource([string]$Name) { Find-Resource $Name | ForEach-Object { "$($_.ResourceType.Name) in $(Get-RoleName $_.OwnerGroup)" } }
+function Read-Resource([string]$Name) {
+    Find-Resource $Name | ForEach-Object { $type = $_.ResourceType.Name; Select-Planned "$type in $(Get-RoleName $_.OwnerGroup)", "$type in $($_.OwnerGroup.Name)" }
+}
+
+function Read-Name([string]$Kind, [string[]]$Names) { Join-Sorted @($Names | ForEach-Object { (& "Find-$Kind" $_).Name } | Select-Object -Unique) }
+
+function Read-NodeRole([string]$Node, [string[]]$Except) {
+    # Without the core role and Available Storage, which move by themselves.
+    $all = Get-ClusterGroup | Where-Object { [string]$_.GroupType -notin 'Cluster', 'AvailableStorage' -and (Test-Same $_.OwnerNode.Name $Node) }
+    foreach ($name in $Except) { $all = $all | Where-Object { -not (Test-Same $_.Name $name) } }
+    Join-Sorted $all.Name
+}
+
+function Read-DriveLetter([string]$Name) {
+    $volumes = Get-CimInstance -Namespace root/MSCluster -ClassName MSCluster_Resource | Select-Name $Name |
+        Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
+    Join-Sorted @($volumes | ForEach-Object { $_.Path; $_.MountPoints } | ForEach-Object { "$_".TrimEnd('\') } | Where-Object { $_ -match '^\w:' } | Select-Object -Unique)
+}
 
 function Read-PreferredOwner([string]$Name) { (Find-Role $Name | Get-ClusterOwnerNode).OwnerNodes.Name -join ', ' }
 
@@ -83,15 +100,23 @@ filter Set-Property([string]$Name, $Value) {
 
 filter Set-DnsName([string]$Value) { $_ | Set-ClusterParameter -Multiple @{ DnsName = $Value; Name = $Value -replace '(?<=.{15}).+' } }
 
-filter Set-Address([string]$Value) {
-    $all = @{ Address = $Value }
-    if ([string]($_ | Read-Parameter 'SubnetMask') -in '', '0.0.0.0') {
-        # A new address has the mask of the cluster network that it is in.
-        foreach ($network in Get-ClusterNetwork | Where-Object { $_.AddressMask }) {
-            if ((([ipaddress]$Value).Address -band ([ipaddress]$network.AddressMask).Address) -eq ([ipaddress]$network.Address).Address) {
-                $all.Network = $network.Name; $all.SubnetMask = $network.AddressMask
-            }
-        }
+function Test-Subnet($Network, [string]$Address) {
+    $Address -and $Network.AddressMask -and
+        (([ipaddress]$Address).Address -band ([ipaddress]$Network.AddressMask).Address) -eq ([ipaddress]$Network.Address).Address
+}
+
+filter Set-Address([string]$Value, [string]$Network, [string]$Mask) {
+    # Address, network and mask go into one call: between two calls they would contradict each other.
+    $all = @{ Address = $Value; SubnetMask = [string]($_ | Read-Parameter 'SubnetMask') }
+    $found = if ($Network) { Find-Network $Network } else { Get-ClusterNetwork | Where-Object { Test-Subnet $_ $Value } | Select-Object -First 1 }
+    if ($found) { $all.Network = $found.Name }
+    # The mask stays within one subnet. So does the full mask of an address behind a load balancer.
+    $stays = $all.SubnetMask -eq '255.255.255.255' -or ($all.SubnetMask -notin '', '0.0.0.0' -and (Test-Subnet $found ($_ | Read-Parameter 'Address')))
+    if ($Mask) { $all.SubnetMask = $Mask } elseif ($found.AddressMask -and -not $stays) { $all.SubnetMask = $found.AddressMask }
+    if (-not $all.SubnetMask) { $all.Remove('SubnetMask') }
+    if (($_ | Read-Parameter 'EnableDhcp') -eq 1) {
+        $all.EnableDhcp = 0
+        $script:Notes += "$($_.Name) no longer uses DHCP. -Undo does not switch it on again."
     }
     $_ | Set-ClusterParameter -Multiple $all
 }
@@ -162,7 +187,35 @@ function Find-Service([string]$Node, [string]$Service) {
 
 function Read-StartType([string]$Node, [string]$Service) { (Find-Service $Node $Service).StartMode -replace '^Auto$', 'Automatic' }
 
-function Read-Account([string]$Node, [string]$Service) { (Find-Service $Node $Service).StartName }
+function Read-Instance([string]$Node, [string]$Instance) {
+    if ((Find-Node $Node) -and (Find-Service $Node ($Instance -replace '^(?!MSSQLSERVER$)', 'MSSQL$$'))) { 'present' }
+}
+
+function Get-BuiltInSid([string]$Account) {
+    # A plan has the English names, which a server of another language does not know.
+    $sids = @{
+        Everyone = '1-0'; AuthenticatedUsers = '5-11'; LocalSystem = '5-18'; System = '5-18'; LocalService = '5-19'
+        NetworkService = '5-20'; Administrators = '5-32-544'; Users = '5-32-545'; DistributedCOMUsers = '5-32-562'
+    }
+    $name = $Account -replace '^(BUILTIN|NT AUTHORITY|\.)\\| '
+    if ($Account -match '^S-1-[\d-]+$') { $Account } elseif ($sids[$name]) { "S-1-$($sids[$name])" }
+}
+
+function Get-Sid([string]$Node, [string]$Account) {
+    # Gives the name back if Windows does not know it.
+    if (Get-BuiltInSid $Account) { return Get-BuiltInSid $Account }
+    Invoke-OnNode $Node {
+        param($Name)
+        try { ([System.Security.Principal.NTAccount]$Name).Translate([System.Security.Principal.SecurityIdentifier]).Value } catch { $Name }
+    } ($Account -replace '^\.(?=\\)', $Node)
+}
+
+function Read-Account([string]$Node, [string]$Service) {
+    $name = (Find-Service $Node $Service).StartName
+    if (-not $name) { return }
+    $sid = Get-Sid $Node $name
+    @($Planned | Where-Object { $_ -ne 'none' -and (Test-Same (Get-Sid $Node $_) $sid) }) + $name | Select-Object -First 1
+}
 
 function Set-StartType([string]$Node, [string]$Service, [string]$To) {
     Invoke-OnNode $Node { param($Service, $To) Set-Service -Name $Service -StartupType $To } $Service, $To
@@ -183,15 +236,17 @@ function Set-ServiceState([string]$Node, [string]$Service, [string]$To) {
 }
 
 function Read-Registry([string]$Node, [string]$Key, [string]$Name) {
-    Invoke-OnNode $Node {
+    Select-Planned (Invoke-OnNode $Node {
         param($Path, $Name)
         if (-not (Test-Path -LiteralPath $Path)) { return }
-        $value = (Get-Item -LiteralPath $Path).GetValue($Name, $null, 'DoNotExpandEnvironmentNames')
-        if ($value -is [long]) { $value = [BitConverter]::GetBytes($value) }
-        if ($value -is [int]) { $value -band 4294967295 }
-        elseif ($value -is [byte[]]) { [BitConverter]::ToString($value) -replace '-' }
-        else { $value -join "`n" }
-    } "HKLM:\$Key", $Name
+        foreach ($option in 'DoNotExpandEnvironmentNames', 'None') {
+            $value = (Get-Item -LiteralPath $Path).GetValue($Name, $null, $option)
+            if ($value -is [long]) { $value = [BitConverter]::GetBytes($value) }
+            if ($value -is [int]) { $value -band 4294967295 }
+            elseif ($value -is [byte[]]) { [BitConverter]::ToString($value) -replace '-' }
+            else { $value -join "`n" }
+        }
+    } "HKLM:\$Key", $Name)
 }
 
 function Set-Registry([string]$Node, [string]$Key, [string]$Name, [string]$Type, [string]$To) {
@@ -213,12 +268,24 @@ function Remove-Registry([string]$Node, [string]$Key, [string]$Name) {
     Invoke-OnNode $Node { param($Path, $Name) (Get-Item -LiteralPath $Path).OpenSubKey('', $true).DeleteValue($Name) } "HKLM:\$Key", $Name
 }
 
+function Read-PendingRestart([string]$Node) {
+    $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
+    try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
+    catch { $script:Notes += "Not checked: whether $Node waits for a restart. It does not answer PowerShell remoting." }
+    if ($found) { $script:Notes += "$Node waits for a restart."; 'pending' }
+}
+
 function Read-Update([string]$Node, [string]$Id) {
-    Invoke-OnNode $Node { param($Id) if (Get-HotFix | Where-Object { $_.HotFixID -eq $Id }) { 'done' } } $Id
+    # Windows lists an update before its restart. Those of SQL Server are among the programs, not the hotfixes.
+    $listed = (Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall\$Id") -or
+        (Invoke-OnNode $Node { param($Id) [bool](Get-HotFix | Where-Object { $_.HotFixID -eq $Id }) } $Id)
+    if ($Undo) { $listed = $listed -or ((Read-Node $Node) -eq 'Paused' -and (Read-PendingRestart $Node)) }
+    if ($listed -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
 }
 
 function Read-Restart([string]$Node, [string]$Since) {
-    Invoke-OnNode $Node { param($Since) if ((Get-CimInstance -ClassName Win32_OperatingSystem).LastBootUpTime -gt [datetime]$Since) { 'done' } } $Since
+    $restarted = Invoke-OnNode $Node { param($Since) (Get-CimInstance -ClassName Win32_OperatingSystem).LastBootUpTime -gt [datetime]$Since } $Since
+    if ($restarted -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
 }
 
 # ---- Files and folders -------------------------------------------------------
@@ -251,29 +318,52 @@ function Set-TextFile([string]$Node, [string]$Path, [string]$Encoding, [string[]
     Invoke-OnNode $Node { param($Path, $Encoding, $Lines) Set-Content -LiteralPath $Path -Encoding $Encoding -Value $Lines } $Path, $Encoding, $Lines
 }
 
-function Read-Right([string]$Node, [string]$Path, [string]$Account) {
-    # What is granted here and not inherited, in the letters of icacls.
-    if (-not (Read-Folder $Node $Path)) { return }
-    $bits = Invoke-OnNode $Node {
-        param($Path, $Account)
-        $bits = 0
-        foreach ($rule in (Get-Acl -LiteralPath $Path).Access | Where-Object { -not $_.IsInherited -and [string]$_.AccessControlType -eq 'Allow' }) {
-            if ("\$($rule.IdentityReference)".EndsWith("\$Account", 'OrdinalIgnoreCase')) { $bits = $bits -bor [int]$rule.FileSystemRights }
+$RightMasks = [ordered]@{ F = 0xF01FF; M = 0x301BF; 'RX,W' = 0x201BF; RX = 0x200A9; 'R,W' = 0x2019F; R = 0x20089; 'RD,W' = 0x117; RD = 0x1; W = 0x116 }
+
+function Get-Letters([int]$Bits) { $RightMasks.Keys | Where-Object { ($Bits -band $RightMasks[$_]) -eq $RightMasks[$_] } | Select-Object -First 1 }
+
+function Get-RightBits([string]$Node, [string]$Path, [string]$Account) {
+    # Two masks: what is granted here, and what is inherited. An inherit-only entry is no right in this folder.
+    Invoke-OnNode $Node {
+        param($Path, $Account, $Sid)
+        $bits = 0, 0
+        foreach ($rule in (Get-Acl -LiteralPath $Path).Access) {
+            if ([string]$rule.AccessControlType -ne 'Allow' -or [string]$rule.PropagationFlags -match 'InheritOnly') { continue }
+            $who = $rule.IdentityReference
+            $id = try { $who.Translate([System.Security.Principal.SecurityIdentifier]) } catch { $who }
+            if ("$id" -eq $Sid -or "\$who".EndsWith("\$Account", 'OrdinalIgnoreCase')) {
+                $at = [int][bool]$rule.IsInherited; $bits[$at] = $bits[$at] -bor [int]$rule.FileSystemRights
+            }
         }
         $bits
-    } $Path, $Account
-    $masks = [ordered]@{ F = 0xF01FF; M = 0x301BF; 'RX,W' = 0x201BF; RX = 0x200A9; 'R,W' = 0x2019F; R = 0x20089; 'RD,W' = 0x117; RD = 0x1; W = 0x116 }
-    $masks.Keys | Where-Object { ($bits -band $masks[$_]) -eq $masks[$_] } | Select-Object -First 1
+    } $Path, $Account, (Get-Sid $Node $Account)
+}
+
+function Read-Right([string]$Node, [string]$Path, [string]$Account) {
+    # In the letters of icacls. Inherited rights count if the plan's estate has them, as an imported one does.
+    if (-not (Read-Folder $Node $Path)) { return }
+    $own, $inherited = Get-RightBits $Node $Path $Account
+    $inherited = [int]$RightMasks["$(Get-Letters $inherited)"]
+    $first, $last = @($Planned)[0, -1] | ForEach-Object { [int]$RightMasks[$_] }
+    if (-not $Undo -and ($first -band $inherited -band -bnot $last)) {
+        Stop-Run 3 "$Account inherits the right $(Get-Letters $inherited) in $Path, and would keep it. Change it in the folder that grants it, then make a new plan."
+    }
+    Get-Letters $(if ($inherited -band -bnot $first) { $own } else { $own -bor $inherited })
 }
 
 function Set-Right([string]$Node, [string]$Path, [string]$Account, [string]$Letters) {
     if ("$Path$Account" -match '["*?]') { throw 'icacls cannot take a name with a quotation mark or a wildcard.' }
-    Invoke-OnNode $Node {
-        param($Path, $Account, $Letters)
-        # (OI)(CI): the right also holds for the files and folders inside.
-        $answer = if ($Letters) { icacls.exe $Path /grant:r "${Account}:(OI)(CI)($Letters)" } else { icacls.exe $Path /remove:g $Account }
-        if ($LASTEXITCODE -ne 0) { throw "icacls: $answer" }
-    } $Path, $Account, $Letters
+    $who = if (Get-BuiltInSid $Account) { "*$(Get-BuiltInSid $Account)" } else { $Account }
+    $icacls = { param($Path, $Option, $Who) $answer = icacls.exe $Path $Option $Who; if ($LASTEXITCODE -ne 0) { throw "icacls: $answer" } }
+    # (OI)(CI): the right also holds for the files and folders inside.
+    $grant = $Path, '/grant:r', "${who}:(OI)(CI)($Letters)"
+    if ($Letters) { Invoke-OnNode $Node $icacls $grant }
+    $own, $inherited = Get-RightBits $Node $Path $Account | ForEach-Object { "$(Get-Letters $_)" }
+    # /grant:r leaves entries with other flags, such as "this folder only". An undo leaves no copy of an inherited right.
+    $copy = $Undo -and $inherited -eq $Letters
+    if ($Letters -and $own -eq $Letters -and -not $copy) { return }
+    Invoke-OnNode $Node $icacls $Path, '/remove:g', $who
+    if ($Letters -and -not $copy) { Invoke-OnNode $Node $icacls $grant }
 }
 
 # ---- Proofs ------------------------------------------------------------------

@@ -8,33 +8,16 @@ const SETTINGS: &str = include_str!("../../powershell/apply/settings.ps1");
 const ANSIBLE: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn script(plan: &PlanV1) -> String {
-    let (mut lines, data) = (header(plan), data(plan).join("\n"));
+    let mut lines = header(plan);
     for line in RUNNER.lines() {
         match line {
-            "#PLAN#" => lines.push(data.clone()),
-            "#SETTINGS#" => lines.push(functions_for(&data)),
+            "#PLAN#" => lines.extend(data(plan)),
+            "#SETTINGS#" => lines.push(SETTINGS.to_owned()),
             _ => lines.push(line.to_owned()),
         }
     }
     // Notepad of Windows Server 2016 needs these line ends.
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
-}
-
-/// The functions that a plan calls, and those that they call. A reviewer reads no others, and Configuration Manager takes only
-/// 50,000 characters.
-fn functions_for(plan: &str) -> String {
-    let name_of = |block: &'static str| {
-        block.strip_prefix("function ").or(block.strip_prefix("filter "))?.split(['(', ' ']).next()
-    };
-    let mut needed = plan.to_owned();
-    loop {
-        let is_needed = |block: &&'static str| name_of(block).is_none_or(|name| needed.contains(name));
-        let functions = SETTINGS.split_inclusive("\n\n").filter(is_needed).collect::<String>();
-        if needed.len() == plan.len() + functions.len() {
-            return format!("{}\n", functions.trim_end());
-        }
-        needed = format!("{plan}{functions}");
-    }
 }
 
 pub(crate) fn ansible(plan: &PlanV1) -> String {

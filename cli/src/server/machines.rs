@@ -9,9 +9,11 @@ use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
     Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
 };
+use callboard_validator::words::accounts::plain_spelling;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
+use super::language::{Language, start_name};
 use super::requests::Request;
 
 pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
@@ -38,6 +40,7 @@ pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
         "Name": name,
         "IsOn": cluster.reach(name).is_ok(),
         "Restarted": notes["Restarted"],
+        "RestartPending": notes["RestartPending"] == true,
         "Updates": notes["Updates"],
         "Services": services(cluster, id),
         "Processes": processes.map(|one| json!({ "Resource": estate.resources[one].name, "Since": world.resources[one].since.0 })).collect::<Json>(),
@@ -50,9 +53,14 @@ pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
 
 fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
     match (setting, cluster.read(setting)) {
+        (Setting::File(_, path), Value::File(file)) if file.is_utf16 => {
+            vec![json!({ "Path": path, "Text": file.text, "Utf16": true })]
+        }
         (Setting::File(_, path), Value::File(file)) => vec![json!({ "Path": path, "Text": file.text })],
         (Setting::Rights { path, account, .. }, letters) => {
-            vec![json!({ "Path": path, "Account": account, "Rights": letters.to_string() })]
+            vec![
+                json!({ "Path": path, "Account": Language::of(cluster).account(account), "Rights": letters.to_string() }),
+            ]
         }
         (Setting::Folder(volume, path), _) => cluster
             .description()
@@ -72,14 +80,27 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
         json!({ "Name": CLUSTER_SERVICE, "Runs": world.nodes[node].cluster != ClusterService::Stopped, "StartType": "Automatic", "Account": "LocalSystem" }),
     ];
     for (id, resource) in estate.resources.pairs().filter(|(_, one)| one.possible_owners.contains(node)) {
-        if let ResourceKind::SqlServer { instance_name, .. } = &resource.kind {
-            let name = if same_name(instance_name, "MSSQLSERVER") {
-                instance_name.clone()
-            } else {
-                format!("MSSQL${instance_name}")
-            };
-            all.push(json!({ "Name": name, "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node, "StartType": "Manual", "Resource": resource.name }));
-        }
+        let stated = cluster.description().get(Kind::Resource, &resource.name);
+        let (default, prefix, instance) = match &resource.kind {
+            ResourceKind::SqlServer { instance_name, .. } => ("MSSQLSERVER", "MSSQL", instance_name.as_str()),
+            ResourceKind::SqlServerAgent => {
+                let instance =
+                    resource.depends_on.providers().find_map(|one| match &estate.resources[one].kind {
+                        ResourceKind::SqlServer { instance_name, .. } => Some(instance_name.as_str()),
+                        _ => None,
+                    });
+                let Some(instance) = instance else { continue };
+                ("SQLSERVERAGENT", "SQLAgent", instance)
+            }
+            _ => continue,
+        };
+        all.push(json!({
+            "Name": if same_name(instance, "MSSQLSERVER") { default.to_owned() } else { format!("{prefix}${instance}") },
+            "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node,
+            "StartType": "Manual",
+            "Account": stated["service-account"].as_str().map(start_name),
+            "Resource": resource.name,
+        }));
     }
     for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
         let at = all
@@ -94,7 +115,13 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
                 .read(&Setting::StartType { node: host.clone(), service: service.name.clone() })
                 .to_string()
         );
-        all[at]["Account"] = json!(service.account);
+        if !cluster
+            .read(&Setting::ServiceAccount { node: host.clone(), service: service.name.clone() })
+            .means(&Value::None)
+            || all[at]["Account"].is_null()
+        {
+            all[at]["Account"] = json!(start_name(&service.account));
+        }
     }
     all
 }
@@ -102,6 +129,12 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
 /// The newest first.
 pub(super) fn events(all: &[LoggedEvent], node: &str) -> Json {
     all.iter().rev().filter(|event| same_name(&event.node, node)).map(|event| json!({ "At": event.at.0, "Source": event.source, "Id": event.id, "Message": event.text })).collect()
+}
+
+/// A restart completes the updates of a node.
+pub(super) fn note_restart(cluster: &mut LiveCluster, request: Request<'_>) {
+    cluster.note(Kind::Node, request.text("name"), "Restarted", request.0["text"].clone());
+    cluster.note(Kind::Node, request.text("name"), "RestartPending", Json::Null);
 }
 
 pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
@@ -113,6 +146,20 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
         "stop-service" => (Setting::Service { node, service: name }, Value::STOPPED),
         "start-type" => (Setting::StartType { node, service: name }, Value::Text(text)),
         "remove-service" => (Setting::StartType { node, service: name }, Value::None),
+        "service-account" if !request.text("resource").is_empty() => {
+            if cluster.service(&node, &name).is_ok() {
+                cluster
+                    .write(&Setting::ServiceAccount { node, service: name }, &Value::Text(text.clone()))?;
+            }
+            (
+                Setting::Other {
+                    kind: Kind::Resource,
+                    name: request.owned("resource"),
+                    key: "service-account",
+                },
+                Value::Other(json!(text)),
+            )
+        }
         "service-account" => (Setting::ServiceAccount { node, service: name }, Value::Text(text)),
         "create-key" => return cluster.create_key(&node, &key),
         "delete-key" => return cluster.delete_key(&node, &key),
@@ -132,17 +179,18 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
         ),
         "delete-file" => (Setting::File(volume?, path), Value::None),
         "rights" => (
-            Setting::Rights { volume: volume?, path, account: name },
+            Setting::Rights { volume: volume?, path, account: plain_spelling(&name) },
             Value::Text(rights_in_letters(&request.texts("rights"))),
         ),
         "updates" => {
             cluster.reach(&node)?;
             cluster.note(Kind::Node, &node, "Updates", json!(request.texts("updates")));
+            cluster.note(Kind::Node, &node, "RestartPending", json!(true));
             return Ok(());
         }
         "restart" => {
             cluster.order(&Action::NodeReboot(cluster.reach(&name)?))?;
-            cluster.note(Kind::Node, &name, "Restarted", json!(text));
+            note_restart(cluster, request);
             return Ok(());
         }
         other => return Err(Refusal(format!("there is no request `{other}`"))),

@@ -2,7 +2,9 @@
 //!
 //! The module keeps a copy of every object, and each answer brings those that changed. It decides nothing by itself.
 
+mod directory;
 mod journal;
+mod language;
 mod machines;
 pub(crate) mod module;
 mod objects;
@@ -79,19 +81,18 @@ impl Server {
     }
 
     fn carry_out(&mut self, request: &Json) -> Result<Json, Refusal> {
-        let (request, before) = (Request(request), self.cluster.simulation().transitions());
+        let request = language::in_english(&self.cluster, request);
+        let (request, before) = (Request(&request), self.cluster.simulation().transitions());
         self.cluster.simulate(|simulation| simulation.wait(request.time("elapsed").unwrap_or(Millis::ZERO)));
-        let only_reads = matches!(request.text("do"), "sync" | "sleep" | "events");
+        let only_reads = matches!(request.text("do"), "sync" | "sleep" | "events" | "accounts");
         let done = if only_reads { Ok(()) } else { requests::carry_out(&mut self.cluster, request) };
         self.events.extend(self.cluster.simulate(Simulation::take_events));
         self.events.drain(..self.events.len().saturating_sub(MOST_EVENTS));
         self.is_sent &= only_reads && self.cluster.simulation().transitions() == before;
-        done.map(|()| {
-            if request.text("do") == "events" {
-                machines::events(&self.events, request.text("on"))
-            } else {
-                Json::Null
-            }
+        done.map(|()| match request.text("do") {
+            "events" => machines::events(&self.events, request.text("on")),
+            "accounts" => directory::accounts(self.cluster.estate()),
+            _ => Json::Null,
         })
     }
 

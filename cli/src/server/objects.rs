@@ -6,9 +6,12 @@ use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::resource::{MaintenanceMode, ResourceKind};
 use callboard_sim::model::states::NodeStatus;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
+use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
+use callboard_validator::words::times::parse_time;
 use serde_json::{Map, Value as Json, json};
 
+use super::language::{Language, shown_role};
 use super::{machines, properties};
 use crate::text::sha256;
 
@@ -113,10 +116,7 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
         .chain(estate.resources.iter().map(|one| one.type_name.as_str()))
         .collect();
     for name in types {
-        add(
-            "ClusterResourceType",
-            json!({ "Name": name, "DisplayName": name.replace("Share Witness", "Share Quorum Witness") }),
-        );
+        add("ClusterResourceType", resource_type(cluster, name));
     }
     let spare = cluster.spare();
     for (number, disk) in
@@ -129,6 +129,26 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
     all
 }
 
+fn resource_type(cluster: &LiveCluster, name: &str) -> Json {
+    let mut types =
+        cluster.description().get(Kind::Estate, "")["resource-type"].as_array().into_iter().flatten();
+    let stated = types.find(|one| one["name"].as_str().is_some_and(|own| same_name(own, name)));
+    let time = |key: &str, default: u64| {
+        let value = &stated.unwrap_or(&Json::Null)[key];
+        let of_text =
+            || value.as_str().and_then(|text| text.parse().ok().or(parse_time(text).map(|time| time.0)));
+        value.as_u64().or_else(of_text).unwrap_or(default)
+    };
+    json!({
+        "Name": name,
+        "DisplayName": name.replace("Share Witness", "Share Quorum Witness"),
+        "LooksAlivePollInterval": time("looks-alive-poll-interval", 5_000),
+        "IsAlivePollInterval": time("is-alive-poll-interval", 60_000),
+        "DeadlockTimeout": time("deadlock-timeout", 300_000),
+        "PendingTimeout": 180_000,
+    })
+}
+
 fn whole(cluster: &LiveCluster) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     json!({
@@ -136,6 +156,8 @@ fn whole(cluster: &LiveCluster) -> Json {
         "Domain": cluster.description().get(Kind::Estate, "")["directory"]["domain"],
         "ClusterFunctionalLevel": build(cluster)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
+        "AvailableStorage": shown_role(cluster, AVAILABLE_STORAGE),
+        "BuiltInAccounts": Language::of(cluster).built_in_accounts(),
         "Runs": !world.working_members().is_empty(),
     })
 }
@@ -169,6 +191,7 @@ fn role(cluster: &LiveCluster, id: GroupId) -> Json {
         found => found.map_or("Unknown", |(_, of_type)| of_type),
     };
     json!({
+        "Name": shown_role(cluster, &role.name),
         "OwnerNode": estate.cluster.nodes[state.owner].name,
         "State": world.group_state(estate, id).name(),
         "GroupType": of_type,
@@ -184,7 +207,7 @@ fn resource(cluster: &LiveCluster, id: ResourceId) -> Json {
     let resource = &estate.resources[id];
     let is_witness = estate.cluster.witness.is_some_and(|witness| witness.resource == id);
     json!({
-        "OwnerGroup": estate.groups[resource.group].name,
+        "OwnerGroup": shown_role(cluster, &estate.groups[resource.group].name),
         "OwnerNode": estate.cluster.nodes[world.owner_of(estate, id)].name,
         "ResourceType": resource.type_name,
         "State": world.resources[id].state.name(),
@@ -197,7 +220,19 @@ fn resource(cluster: &LiveCluster, id: ResourceId) -> Json {
         "Dependencies": cluster.description().dependencies(&resource.name),
         "Checkpoints": resource.checkpoints.iter().map(|one| &estate.checkpoints[*one].key).collect::<Vec<_>>(),
         "Parameters": parameters(cluster, id),
+        "Partitions": partitions(cluster, &resource.name),
     })
+}
+
+/// One for each drive letter or mount point.
+fn partitions(cluster: &LiveCluster, disk: &str) -> Json {
+    let stated = cluster.description().get(Kind::Resource, disk);
+    let partition = |root: &String| {
+        let mut root = root.clone();
+        root.get_mut(..1).map(str::make_ascii_uppercase);
+        json!({ "Root": root, "FileSystem": stated["file-system"], "TotalSize": stated["total-size"] })
+    };
+    cluster.description().mount_points(disk).iter().map(partition).collect()
 }
 
 fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {

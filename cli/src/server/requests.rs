@@ -8,6 +8,7 @@ use callboard_validator::change::{
 };
 use serde_json::{Value as Json, json};
 
+use super::language::Language;
 use super::{machines, objects, properties};
 
 #[derive(Clone, Copy)]
@@ -36,6 +37,9 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
     let name = request.text("name");
     if let Some(action) = order(cluster, request)? {
         cluster.order(&action)?;
+        if matches!(request.text("do"), "shut-down" | "power-off") {
+            machines::note_restart(cluster, request);
+        }
     } else if let Some((setting, to)) = change(cluster, request)? {
         cluster.write(&setting, &to)?;
     } else {
@@ -123,7 +127,9 @@ fn change(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<(Setting
                 ("share", Value::Witness(Witness::Share(_), resource)) => {
                     Value::Witness(Witness::Share(Some(name)), resource)
                 }
-                ("share", _) => Value::Witness(Witness::Share(Some(name)), "File Share Witness".to_owned()),
+                ("share", _) => {
+                    Value::Witness(Witness::Share(Some(name)), Language::of(cluster).share_witness.to_owned())
+                }
                 ("cloud", _) => Value::Witness(Witness::Cloud, "Cloud Witness".to_owned()),
                 _ => Value::None,
             },

@@ -17,10 +17,12 @@ fn escaped(text: &str, special: &str) -> String {
 }
 
 fn quoted(text: &str, before: &str, after: &str) -> String {
-    if escaped(text, "'$`") == text {
-        format!("'{text}'")
+    // Between single quotes only the apostrophe has a meaning. Three backticks would end a code block of the check list.
+    let fence = if text.contains("```") { "`" } else { "" };
+    if escaped(text, fence) == text {
+        format!("'{}'", text.replace('\'', "''"))
     } else {
-        format!("({before}'{}'{after})", escaped(text, "'$`\\"))
+        format!("({before}'{}'{after})", escaped(text, &format!("\\{fence}")).replace('\'', "''"))
     }
 }
 

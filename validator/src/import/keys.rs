@@ -178,7 +178,11 @@ pub(super) fn read(
         Name(kind) => Setting::Text(named(kind, text)),
         _ => match key {
             "type" => Setting::text(resource_types::display_name(text).unwrap_or(text)),
-            "GroupType" => Setting::Number(i64::from(["1", "cluster"].contains(&plain(text).as_str()))),
+            "GroupType" => Setting::Number(match plain(text).as_str() {
+                "1" | "cluster" => 1,
+                "2" | "availablestorage" => 2,
+                _ => 0,
+            }),
             // Its other values follow from the witness, and their numbers differ between releases.
             "QuorumType" if number(text).is_some() => return Ok(None),
             "QuorumType" if plain(text) != "diskonly" => Setting::LeftOut,

@@ -23,6 +23,7 @@ impl Reader<'_> {
     }
 
     /// Takes out of `unknown` what has been filled in since. A list of tables stays there: it may be incomplete.
+    /// So does `directory`, which is such a list beside the name of the domain.
     fn note_what_is_stated(&mut self, tree: &mut Tree) {
         if tree.get("file").or_else(|| tree.get("folder")).is_some() {
             self.tables_with_files.insert(tree.place);
@@ -31,7 +32,7 @@ impl Reader<'_> {
             let is_open =
                 |key: &&Tree| match key.text().and_then(|key| tree.get(key)).map(|value| &value.node) {
                     Some(Node::Array(items)) => items.iter().any(|item| matches!(item.node, Node::Table(_))),
-                    stated => stated.is_none(),
+                    stated => stated.is_none() || key.text() == Some("directory"),
                 };
             let open =
                 Tree { place: *place, node: Node::Array(keys.iter().filter(is_open).cloned().collect()) };

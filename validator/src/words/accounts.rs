@@ -102,6 +102,12 @@ pub fn plain_spelling(written: &str) -> String {
     }
 }
 
+/// The SID of an account that Windows itself has, which is the same in every language.
+pub fn built_in_sid(written: &str) -> Option<&'static str> {
+    let english = Account::of(written).built_in()?;
+    BUILT_IN.iter().find(|names| names[0] == english).map(|names| names[1])
+}
+
 /// The accounts in a text. No name of an account has a semicolon, and only a distinguished name has commas.
 pub fn several(written: &str) -> Vec<&str> {
     match after(written.trim(), "CN=") {

@@ -43,7 +43,8 @@ internal static class Wmi
                     foreach (var parameter in r.Parameters) parameters.Properties.Add(new PSNoteProperty(parameter.Name, parameter.Value), true);
                     return Make(space, "MSCluster_Resource", Of(r), "Type", r.Type, "CoreResource", r.IsCoreResource, "RegistryCheckpoints", r.Checkpoints, "PrivateProperties", parameters);
                 });
-            case "mscluster_disk": case "mscluster_diskpartition": case "mscluster_availabledisk": case "mscluster_clustersharedvolume": return new PSObject[0];
+            case "mscluster_diskpartition": return Mirror.Resources.SelectMany(Partitions);
+            case "mscluster_disk": case "mscluster_availabledisk": case "mscluster_clustersharedvolume": return new PSObject[0];
             case "win32_computersystem":
                 return new[] { Make(space, "Win32_ComputerSystem", null, "Name", Session.Node, "DNSHostName", Session.Node,
                     "Domain", Mirror.Cluster.Domain, "PartOfDomain", true) };
@@ -64,6 +65,14 @@ internal static class Wmi
             default: throw new Refusal("Invalid class '" + name + "' in namespace '" + space + "'", "HRESULT 0x80041010", ErrorCategory.MetadataError);
         }
     }
+
+    /// A partition that is mounted in a folder has no letter as its path.
+    internal static IEnumerable<PSObject> Partitions(ClusterResource disk) => disk.Values.Each("Partitions").Select(one =>
+    {
+        string root = one.Text("Root");
+        return Make("root/MSCluster", "MSCluster_DiskPartition", null, "Path", root.Length == 2 ? root : $@"\\?\Volume{{{disk.Id}}}",
+            "MountPoints", new[] { root }, "FileSystem", one["FileSystem"], "TotalSize", one["TotalSize"]);
+    });
 
     private static IEnumerable<KeyValuePair<string, object>> Of(ClusterObject from) { return from.GetType().GetProperties().Where(p => p.Name != "Cluster" && p.Name != "ResourceType").Select(p => new KeyValuePair<string, object>(p.Name, Plain(p.Name, p.GetValue(from)))); }
 
@@ -158,6 +167,11 @@ public class GetCimAssociatedInstanceCommand : PSCmdlet
     protected override void ProcessRecord()
     {
         string type = InputObject.TypeNames[0].Split('/').Last();
+        if (type == "MSCluster_Resource" && Paths.Same(ResultClassName, "MSCluster_DiskPartition"))
+        {
+            WriteObject(Wmi.Partitions(Mirror.Resources.Get((string)InputObject.Properties["Name"].Value)), true);
+            return;
+        }
         string by = type == "MSCluster_ResourceGroup" && ResultClassName == "MSCluster_Resource" ? "OwnerGroup" : type == "MSCluster_Resource" && ResultClassName == "MSCluster_ResourceGroup" ? "Name" : null;
         object wanted = InputObject.Properties[by == "Name" ? "OwnerGroup" : "Name"].Value;
         if (by != null) WriteObject(Wmi.Instances("root/MSCluster", ResultClassName).Where(i => wanted.Equals(i.Properties[by].Value)), true);

@@ -41,7 +41,7 @@ public abstract class SimulatedCmdlet : PSCmdlet
 
 public abstract class ClusterCmdlet : SimulatedCmdlet
 {
-    protected const string AvailableStorage = "Available Storage";
+    protected static string AvailableStorage => Mirror.Cluster.Values.Text("AvailableStorage");
 
     [Parameter, ValidateNotNullOrEmpty] public virtual string Cluster { get; set; }
 

@@ -81,7 +81,7 @@ public class DriveProvider : NodeProvider, IContentCmdletProvider
     }
 
     private ContentParameters Options => DynamicParameters as ContentParameters ?? new();
-    public IContentReader GetContentReader(string path) => new Reader(TextOf(path) ?? throw NotFound(path), Options);
+    public IContentReader GetContentReader(string path) => new Reader(Paths.Same(Options.Encoding, "Byte") ? BytesOf(path) : LinesOf(TextOf(path) ?? throw NotFound(path)));
     public IContentWriter GetContentWriter(string path) => new Writer(InFolder(path), Options);
     public object GetContentReaderDynamicParameters(string path) => new ContentParameters();
     public object GetContentWriterDynamicParameters(string path) => new ContentParameters();
@@ -93,9 +93,17 @@ public class DriveProvider : NodeProvider, IContentCmdletProvider
         if (DynamicParameters is not ContentParameters && TextOf(path) != null) Change(path, () => Write(path, ""));
     }
 
-    private sealed class Reader(string text, ContentParameters options) : IContentReader
+    private string[] LinesOf(string text) => text == "" ? [] : Options.Raw ? [text] : Regex.Split(Regex.Replace(text, @"\r?\n\z", ""), @"\r?\n");
+
+    private static IEnumerable BytesOf(string path)
     {
-        private readonly Queue<string> lines = new(text == "" ? [] : options.Raw ? [text] : Regex.Split(Regex.Replace(text, @"\r?\n\z", ""), @"\r?\n"));
+        string text = TextOf(path) ?? throw NotFound(path);
+        return At(path).First().Is("Utf16") ? System.Text.Encoding.Unicode.GetBytes($"\uFEFF{text}") : System.Text.Encoding.UTF8.GetBytes(text);
+    }
+
+    private sealed class Reader(IEnumerable content) : IContentReader
+    {
+        private readonly Queue<object> lines = new(content.Cast<object>());
 
         public IList Read(long count) => Enumerable.Range(0, count > 0 ? (int)Math.Min(count, lines.Count) : lines.Count).Select(_ => lines.Dequeue()).ToArray();
         public void Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();

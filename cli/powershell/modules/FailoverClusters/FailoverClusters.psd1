@@ -19,7 +19,7 @@
         'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service'
     )
     FunctionsToExport = @(
-        'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Start-Sleep', 'Stop-Computer', 'Stop-Process',
+        'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer', 'Stop-Process',
         'Test-Connection', 'icacls.exe', 'whoami.exe', 'wusa.exe'
     )
     AliasesToExport   = '*'

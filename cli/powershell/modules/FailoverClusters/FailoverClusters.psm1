@@ -24,6 +24,7 @@ catch [ComponentModel.Win32Exception] { throw "'$program' does not start. Put ca
 catch { throw $_.Exception.GetBaseException().Message }
 $ExecutionContext.SessionState.Module.OnRemove = { $Session::Close() }
 
+[Microsoft.FailoverClusters.PowerShell.Accounts]::ReplaceTypes()
 Import-Module "$PSScriptRoot/../CimCmdlets" -Global
 . "$PSScriptRoot/Node.ps1"
 

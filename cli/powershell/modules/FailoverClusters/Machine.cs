@@ -58,7 +58,7 @@ public class Machine : ClusterObject
     public static void Restart(string computer, bool wait) =>
         Session.Ask("restart", new { name = Reached(computer), text = DateTime.UtcNow.ToString("o"), wait = wait ? SimulatedCmdlet.ToTheEnd : 0 });
 
-    public static void Stop(string computer, bool atOnce) => Session.Ask(atOnce ? "power-off" : "shut-down", new { name = Reached(computer) });
+    public static void Stop(string computer, bool atOnce) => Session.Ask(atOnce ? "power-off" : "shut-down", new { name = Reached(computer), text = DateTime.UtcNow.ToString("o") });
 
     public static void Update(string id, bool install)
     {

@@ -108,6 +108,17 @@ function Get-WindowsFeature {
     }
 }
 
+function Select-Xml {
+    # The cmdlet opens its files with .NET, which does not see the drives of a node.
+    $files = @($args | Where-Object { $_ -is [string] -and $_ -match '^[C-Z]:\\' })
+    if ($files) {
+        $rest = @($args | Where-Object { $_ -isnot [string] -or $_ -notmatch '^([C-Z]:\\|-(Literal)?Path:?$)' })
+        Get-Content -Raw -Path $files | Microsoft.PowerShell.Utility\Select-Xml @rest
+    }
+    elseif ($MyInvocation.ExpectingInput) { $input | Microsoft.PowerShell.Utility\Select-Xml @args }
+    else { Microsoft.PowerShell.Utility\Select-Xml @args }
+}
+
 function whoami.exe {
     if ($args -notcontains '/groups') { "$env:COMPUTERNAME\administrator" }
     elseif ($Session::Is('not-elevated')) { 'Mandatory Label\Medium Mandatory Level  Label  S-1-16-8192' }

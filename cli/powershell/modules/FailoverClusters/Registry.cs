@@ -15,10 +15,19 @@ namespace Microsoft.FailoverClusters.PowerShell;
 public class RegistryItem(string node, string path)
 {
     internal const string Hive = "HKEY_LOCAL_MACHINE";
+    private const string Version = @"SOFTWARE\Microsoft\Windows NT\CurrentVersion";
+    private const string RebootPending = @"SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending";
+
+    private static readonly Dictionary<string, string> Variables = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["ProgramFiles"] = @"C:\Program Files", ["ProgramW6432"] = @"C:\Program Files", ["SystemDrive"] = "C:", ["SystemRoot"] = @"C:\Windows", ["windir"] = @"C:\Windows",
+    };
 
     private Fields Host => Mirror.Machines.Get(node).Values;
-    private IEnumerable<string> Keys => Host.Texts("Keys").Concat(["SOFTWARE", "SYSTEM"]);
-    private IEnumerable<Fields> Entries => Host.Each("Entries").Where(one => Paths.Same(one.Text("Key"), path));
+    private IEnumerable<string> Keys => Host.Texts("Keys").Concat([Version, @"SOFTWARE\Classes\AppID", @"SOFTWARE\Wow6432Node\Microsoft", "SYSTEM"])
+        .Concat(Host.Is("RestartPending") ? [RebootPending] : []);
+    private Fields Build => new() { ["Key"] = Version, ["Name"] = "CurrentBuildNumber", ["Type"] = "String", ["Text"] = $"{Mirror.Nodes[node].Values["BuildNumber"]}" };
+    private IEnumerable<Fields> Entries => Host.Each("Entries").Append(Build).Where(one => Paths.Same(one.Text("Key"), path)).DistinctBy(one => one.Text("Name"));
     private Fields Entry(string name) => Entries.FirstOrDefault(one => Paths.Same(one.Text("Name"), name ?? ""));
 
     internal bool Exists => Keys.Any(key => Paths.IsAtOrBelow(key, path));
@@ -41,6 +50,8 @@ public class RegistryItem(string node, string path)
         RegistryValueKind.QWord => BitConverter.ToInt64(Convert.FromHexString(text)),
         RegistryValueKind.Binary => Convert.FromHexString(text),
         RegistryValueKind.MultiString => text == "" ? new string[0] : text.Split('\n'),
+        RegistryValueKind.ExpandString when options == RegistryValueOptions.None =>
+            Regex.Replace(text, "%(\\w+)%", found => Variables.GetValueOrDefault(found.Groups[1].Value, found.Value)),
         _ => text,
     };
 
@@ -133,7 +144,7 @@ public class RegistryProvider : NodeProvider, IDynamicPropertyCmdletProvider
     public void RenameProperty(string path, string from, string to) => MoveProperty(path, from, path, to);
     public void CopyProperty(string from, string name, string to, string toName) => Change(to, () => Copy(Existing(from), name, Existing(to), toName));
     public void MoveProperty(string from, string name, string to, string toName) => Change(to, () => { Copy(Existing(from), name, Existing(to), toName); Key(from).DeleteValue(name); });
-    private static void Copy(RegistryItem from, string name, RegistryItem to, string toName) => to.SetValue(toName, from.GetValue(name) ?? throw from.Missing(name), from.GetValueKind(name));
+    private static void Copy(RegistryItem from, string name, RegistryItem to, string toName) => to.SetValue(toName, from.GetValue(name, null, RegistryValueOptions.DoNotExpandEnvironmentNames) ?? throw from.Missing(name), from.GetValueKind(name));
 
     public object SetPropertyDynamicParameters(string path, PSObject value) => new ValueKindParameter();
     public object GetPropertyDynamicParameters(string path, Collection<string> names) => null;

@@ -10,7 +10,12 @@ namespace Microsoft.FailoverClusters.PowerShell;
 [Flags]
 public enum FileSystemRights { ReadData = 0x1, Write = 0x116, Read = 0x20089, ReadAndExecute = 0x200A9, Modify = 0x301BF, Synchronize = 0x100000, FullControl = 0x1F01FF }
 
-public record AccessRule(string IdentityReference, FileSystemRights FileSystemRights, string AccessControlType = "Allow", bool IsInherited = false);
+public record AccessRule(NTAccount IdentityReference, FileSystemRights FileSystemRights, bool IsInherited)
+{
+    public string AccessControlType => "Allow";
+    public string InheritanceFlags => "ContainerInherit, ObjectInherit";
+    public string PropagationFlags => "None";
+}
 
 public static class Rights
 {
@@ -23,8 +28,16 @@ public static class Rights
     private static IEnumerable<Fields> Grants(string path) =>
         DriveProvider.Exists(path) ? DriveProvider.At(path).Where(one => one.ContainsKey("Account")) : throw NodeProvider.NotFound(path);
 
-    internal static AccessRule[] Of(string path) => Grants(path).Select(grant => new AccessRule(grant.Text("Account"),
-        grant.Text("Rights").Split(',').Aggregate(FileSystemRights.Synchronize, (all, one) => all | Letters.GetValueOrDefault(one)))).ToArray();
+    /// Those of the folder, then those that it inherits from each folder above it.
+    private static IEnumerable<(Fields Grant, bool IsInherited)> Entries(string path)
+    {
+        foreach (var grant in Grants(path)) yield return (grant, false);
+        for (string above = Paths.Parent(path); above != ""; above = Paths.Parent(above))
+            foreach (var grant in Grants(above)) yield return (grant, true);
+    }
+
+    internal static AccessRule[] Of(string path) => Entries(path).Select(one => new AccessRule(new(one.Grant.Text("Account")),
+        one.Grant.Text("Rights").Split(',').Aggregate(FileSystemRights.Synchronize, (all, letters) => all | Letters.GetValueOrDefault(letters)), one.IsInherited)).ToArray();
 
     /// Knows /grant, /grant:r and /remove. Gives the rights afterwards.
     public static string[] Icacls(string[] arguments)
@@ -36,11 +49,14 @@ public static class Rights
             bool removes = option.StartsWith("/remove");
             int colon = removes ? argument.Length : argument.LastIndexOf(':');
             if (option == "" || argument.StartsWith('/') || colon < 0) throw new Refusal($"The simulated icacls does not know {argument}.");
-            string name = argument[..colon];
-            string kept = option == "/grant" ? Grants(path).FirstOrDefault(one => Paths.Same(one.Text("Account"), name))?.Text("Rights") : "";
+            string sid = Accounts.SidOf(argument[..colon].TrimStart('*'));
+            // An account keeps the spelling that the folder has for it.
+            var old = Grants(path).FirstOrDefault(one => Accounts.SidOf(one.Text("Account")) == sid);
+            string name = old?.Text("Account") ?? Accounts.BuiltInName(sid) ?? argument[..colon].TrimStart('*');
+            string kept = option == "/grant" ? old?.Text("Rights") : "";
             Session.Ask("rights", new { path, name, rights = $"{kept}{argument[colon..]}".Split(':', ',', '(', ')') });
         }
-        return Grants(path).Select(grant => $"{path} {grant.Text("Account")}:(OI)(CI)({grant.Text("Rights")})").ToArray();
+        return Entries(path).Select(one => $"{path} {one.Grant.Text("Account")}:{(one.IsInherited ? "(I)" : "")}(OI)(CI)({one.Grant.Text("Rights")})").ToArray();
     }
 }
 

@@ -26,7 +26,10 @@ public class NodeService(string machine, string name)
 
     internal static IEnumerable<NodeService> All() => Machine.Local.Values.Each("Services").Select(one => new NodeService(Session.Node, one.Text("Name")));
 
-    internal void Ask(string verb, string text = null) => Machine.On<Fields>([machine], () => [Session.Ask(verb, new { name, text })]);
+    internal void Ask(string verb, string text = null) => Machine.On<Fields>([machine], () => [Session.Ask(verb, new { name, text, resource = EngineOf })]);
+
+    /// The resource of a failover cluster instance, whose account is the same on all nodes.
+    private string EngineOf => Machine.On([machine], All).Any(one => one.Name == name) && Mirror.Resources[Facts.Text("Resource")] is { Type: "SQL Server" } engine ? engine.Name : null;
 
     public void Start()
     {

@@ -28,7 +28,17 @@ pub(crate) struct Conditions {
 
 pub(super) fn of_each(steps: &[Step], workloads: &Workloads) -> Vec<Conditions> {
     let mut history = History::default();
-    steps.iter().map(|step| history.advance(step, workloads)).collect()
+    let mut all: Vec<Conditions> = steps.iter().map(|step| history.advance(step, workloads)).collect();
+    // The undo of a later drain moves no role back, so the undo of a resume may find any displaced role.
+    let is_resume = |change: &Change| (&change.from, &change.to) == (&Value::PAUSED, &Value::UP);
+    for (_, conditions) in steps.iter().zip(&mut all).filter(|(step, _)| step.changes.iter().any(is_resume)) {
+        for condition in &mut conditions.before_undo {
+            if let Condition::OnlyRoles { roles, .. } = condition {
+                roles.extend(history.displaced.iter().cloned());
+            }
+        }
+    }
+    all
 }
 
 /// Effects of earlier steps on the conditions of later ones.

@@ -9,7 +9,8 @@ use super::Draft;
 use super::section::Section;
 use crate::import::inventory::{Setting, Thing};
 use crate::import::record::Kind;
-use crate::words::names::{after, folded};
+use crate::words::accounts::{Account, plain_spelling};
+use crate::words::names::{after, folded, same_name};
 
 /// Of a whole domain, only the accounts are kept that can matter to the cluster.
 const MOST_UNRELATED: usize = 500;
@@ -30,6 +31,7 @@ impl Draft<'_> {
         self.sections.push(directory);
         let (accounts, own) = (self.inventory.all(Kind::Account), self.own_accounts());
         if accounts.is_empty()
+            || self.lacks_a_service_account()
             || !accounts
                 .iter()
                 .all(|one| DELEGATION.iter().chain(&["service-principal-name"]).all(|key| one.has(key)))
@@ -55,6 +57,15 @@ impl Draft<'_> {
             section.put("user-account-control", Setting::List(flags(account)));
             self.sections.push(section);
         }
+    }
+
+    /// Whether a service logs on as an account of the domain that no file has.
+    fn lacks_a_service_account(&self) -> bool {
+        self.inventory.all(Kind::Service).into_iter().any(|service| {
+            let account = plain_spelling(service.text("account").unwrap_or_default());
+            !same_name(Account::of(&account).domain, service.owner())
+                && matches!(NetworkIdentity::of(&account), NetworkIdentity::Account(name) if self.inventory.get(Kind::Account, &[&name]).is_none())
+        })
     }
 
     fn own_accounts(&self) -> BTreeSet<String> {

@@ -200,6 +200,18 @@ impl<'a> Draft<'a> {
         if path.to_lowercase().ends_with(".xml") {
             return Vec::new();
         }
+        let rules = file.text("Rights").unwrap_or_default().lines();
+        let heirs: BTreeSet<&str> = rules
+            .filter_map(|rule| {
+                Some(rule.strip_suffix(", Inherited")?.strip_prefix("Allow ")?.rsplit_once(": ")?.0)
+            })
+            .collect();
+        if !heirs.is_empty() {
+            self.notes.remarks.push(format!(
+                "`{path}` inherits rights of {}: a plan can add to these, but not take them away",
+                Vec::from_iter(heirs).join(", ")
+            ));
+        }
         let grants = grants(file.text("Rights").unwrap_or_default()).unwrap_or_else(|| {
             self.notes.skip(&file.at, format!("the permissions of `{path}`, which deny somebody"));
             BTreeMap::new()

@@ -11,6 +11,7 @@ use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
 
 const CORE_GROUP: &str = "Cluster Group";
+const AVAILABLE_STORAGE: &str = "Available Storage";
 
 /// An estate has a resource only in a role.
 pub(super) fn is_placed(resource: &Thing) -> bool {
@@ -49,9 +50,14 @@ impl<'a> Draft<'a> {
                 .for_each(|(key, fact)| skip(&fact.at, &format!("`{key} = {}` of ", fact.value)));
         }
         resources.sort_by_cached_key(|one| one.text("group").map(folded));
-        let core =
-            self.core_group(&resources).filter(|_| inventory.get(Kind::Group, &[CORE_GROUP]).is_none());
-        let is_core = |name: Option<&str>| core.zip(name).is_some_and(|(core, name)| same_name(core, name));
+        // An estate has the English names of the two roles that every cluster has.
+        let translated =
+            [(CORE_GROUP, self.core_group(&resources)), (AVAILABLE_STORAGE, self.group_of_type(2))];
+        let english = |role: &str| {
+            let (name, _) =
+                translated.iter().find(|(_, real)| real.is_some_and(|real| same_name(real, role)))?;
+            inventory.get(Kind::Group, &[name]).is_none().then_some(*name)
+        };
         let of_databases: BTreeSet<String> = resources
             .iter()
             .filter(|one| type_of(one) == Some(ResourceType::AvailabilityGroup))
@@ -59,9 +65,9 @@ impl<'a> Draft<'a> {
             .collect();
         for role in inventory.all(Kind::Group) {
             let mut section = Section::of("[[group]]", role);
-            if is_core(Some(role.name())) {
-                section.put_text("name", Some(CORE_GROUP));
-                section.put_text("real-name", core);
+            if let Some(name) = english(role.name()) {
+                section.put_text("name", Some(name));
+                section.put_text("real-name", Some(role.name()));
             }
             if of_databases.contains(&folded(role.name())) {
                 section.put("preferred-owners", Setting::LeftOut);
@@ -78,8 +84,8 @@ impl<'a> Draft<'a> {
         let spare = spare_addresses(&resources);
         for resource in &resources {
             let mut section = self.resource(resource, spare.contains(resource.name()));
-            if is_core(resource.text("group")) {
-                section.put_text("group", Some(CORE_GROUP));
+            if let Some(name) = resource.text("group").and_then(english) {
+                section.put_text("group", Some(name));
             }
             let files = contents.take(&Holder::Disk(folded(resource.name())), &mut section);
             self.sections.extend([section].into_iter().chain(files));
@@ -92,14 +98,14 @@ impl<'a> Draft<'a> {
         self.add_checkpoints();
     }
 
+    fn group_of_type(&self, group_type: i64) -> Option<&'a str> {
+        let mut roles = self.inventory.all(Kind::Group).into_iter();
+        roles.find(|role| role.number("GroupType") == Some(group_type)).map(Thing::name)
+    }
+
     /// Its name is in the language of the server.
     fn core_group(&self, resources: &[&'a Thing]) -> Option<&'a str> {
         let inventory = self.inventory;
-        let by_type = inventory
-            .all(Kind::Group)
-            .into_iter()
-            .find(|role| role.number("GroupType") == Some(1))
-            .map(Thing::name);
         let by_name = || inventory.get(Kind::Resource, &[inventory.cluster()?.text("ClusterNameResource")?]);
         let by_witness = || {
             resources.iter().copied().find(|one| {
@@ -108,7 +114,7 @@ impl<'a> Draft<'a> {
                         == Some(one.name())
             })
         };
-        by_type.or_else(|| by_name().or_else(by_witness)?.text("group"))
+        self.group_of_type(1).or_else(|| by_name().or_else(by_witness)?.text("group"))
     }
 
     fn resource(&mut self, resource: &Thing, is_spare: bool) -> Section {

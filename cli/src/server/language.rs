@@ -1,0 +1,98 @@
+//! The names that Windows translates. An estate has the English ones, and the `real-name` of its core role tells the language.
+
+use callboard_validator::change::{AVAILABLE_STORAGE, CORE_ROLE, Kind, LiveCluster};
+use callboard_validator::words::accounts::built_in_sid;
+use callboard_validator::words::names::same_name;
+use serde_json::{Value as Json, json};
+
+/// The installation language of a server.
+pub(super) struct Language {
+    core_role: &'static str,
+    available_storage: &'static str,
+    /// The resource that `Set-ClusterQuorum` makes for a share.
+    pub(super) share_witness: &'static str,
+    /// In the order of `SIDS`.
+    accounts: [&'static str; SIDS.len()],
+}
+
+const SIDS: [&str; 8] = [
+    "S-1-1-0",
+    "S-1-5-11",
+    "S-1-5-18",
+    "S-1-5-19",
+    "S-1-5-20",
+    "S-1-5-32-544",
+    "S-1-5-32-545",
+    "S-1-5-32-562",
+];
+
+/// The first is the default.
+#[rustfmt::skip]
+static LANGUAGES: [Language; 2] = [
+    Language {
+        core_role: CORE_ROLE, available_storage: AVAILABLE_STORAGE, share_witness: "File Share Witness",
+        accounts: ["Everyone", r"NT AUTHORITY\Authenticated Users", r"NT AUTHORITY\SYSTEM", r"NT AUTHORITY\LOCAL SERVICE",
+            r"NT AUTHORITY\NETWORK SERVICE", r"BUILTIN\Administrators", r"BUILTIN\Users", r"BUILTIN\Distributed COM Users"],
+    },
+    Language {
+        core_role: "Clustergruppe", available_storage: "Verfügbarer Speicher", share_witness: "Dateifreigabenzeuge",
+        accounts: ["Jeder", r"NT-AUTORITÄT\Authentifizierte Benutzer", r"NT-AUTORITÄT\SYSTEM", r"NT-AUTORITÄT\Lokaler Dienst",
+            r"NT-AUTORITÄT\Netzwerkdienst", r"VORDEFINIERT\Administratoren", r"VORDEFINIERT\Benutzer",
+            r"VORDEFINIERT\Distributed COM-Benutzer"],
+    },
+];
+
+fn real_name<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
+    cluster.description().get(Kind::Role, role)["real-name"].as_str()
+}
+
+impl Language {
+    pub(super) fn of(cluster: &LiveCluster) -> &'static Language {
+        let core = real_name(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
+        LANGUAGES.iter().find(|language| same_name(language.core_role, core)).unwrap_or(&LANGUAGES[0])
+    }
+
+    /// The built-in accounts, by SID.
+    pub(super) fn built_in_accounts(&self) -> Json {
+        SIDS.into_iter().zip(self.accounts).collect()
+    }
+
+    /// Spells an account as an access list shows it.
+    pub(super) fn account<'a>(&self, account: &'a str) -> &'a str {
+        let position = built_in_sid(account).and_then(|sid| SIDS.iter().position(|known| *known == sid));
+        position.map_or(account, |at| self.accounts[at])
+    }
+}
+
+/// Spells an account as the StartName of a service, which is the same in every language
+/// (learn.microsoft.com/windows/win32/services/networkservice-account).
+pub(super) fn start_name(account: &str) -> &str {
+    match built_in_sid(account) {
+        Some("S-1-5-19") => r"NT AUTHORITY\LocalService",
+        Some("S-1-5-20") => r"NT AUTHORITY\NetworkService",
+        _ => account,
+    }
+}
+
+/// The name that Windows shows for a role of the estate.
+pub(super) fn shown_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
+    let translated = || (role == AVAILABLE_STORAGE).then(|| Language::of(cluster).available_storage);
+    real_name(cluster, role).or_else(translated).unwrap_or(role)
+}
+
+/// The same request with the estate's names of roles.
+pub(super) fn in_english(cluster: &LiveCluster, request: &Json) -> Json {
+    let verb = request["do"].as_str().unwrap_or_default();
+    let is_about_role = verb.ends_with("-role")
+        || ["move", "preferred-owners"].contains(&verb)
+        || request["of"] == "ClusterGroup";
+    let (field, mut translated) = (if is_about_role { "name" } else { "role" }, request.clone());
+    if let Some(shown) = request[field].as_str().filter(|shown| cluster.role(shown).is_err())
+        && let Some(role) = [CORE_ROLE, AVAILABLE_STORAGE]
+            .into_iter()
+            .find(|role| same_name(shown_role(cluster, role), shown))
+    {
+        translated[field] = json!(role);
+    }
+    translated
+}
