@@ -4,6 +4,7 @@
 //!
 //! * [`run::run`]: simulates a scenario; [`run::Run::verdict`] says whether everything that it expects held.
 //! * [`chain::play`]: simulates a what-if.
+//! * [`verdict::Assessment`]: says what a run means, for every outcome of its random choices.
 //! * [`live::Simulation`]: takes one order after the other, and goes on when the estate changes.
 //! * [`sweep::explore`]: looks for faults that break what an estate promises.
 //! * [`sample::simulated_run::RunSimulator`]: draws failures and repairs over years.
@@ -27,6 +28,7 @@ pub mod sample;
 pub mod second_hop;
 pub mod sweep;
 pub mod trade_off;
+pub mod verdict;
 pub mod world;
 
 // Paths that programs use.

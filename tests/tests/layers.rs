@@ -8,6 +8,7 @@ use callboard_tests::workspace;
 /// The folders and files of `sim/src`, from the top down.
 const SIM: &[&str] = &[
     "live",
+    "verdict",
     "trade_off",
     "impact",
     "sweep",

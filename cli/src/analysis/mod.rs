@@ -2,6 +2,7 @@
 
 pub mod counter_example;
 pub mod difference;
+pub(crate) mod findings;
 pub mod lessons;
 pub mod outcome;
 pub(crate) mod sampling;

@@ -1,8 +1,11 @@
 //! What became of a scenario: it was simulated, or its estate cannot exist; and whether that was expected.
 
 use callboard_sim::choices::Seeded;
+use callboard_sim::choices::Stated;
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::{self, Run, Verdict};
+use callboard_sim::verdict::Assessment;
+use callboard_validator::finding::Finding;
 
 use callboard_validator::check::{Refusal, Rehearsal, Stage, judge_findings, stage};
 use callboard_validator::files::Files;
@@ -150,4 +153,16 @@ fn play(rehearsal: Rehearsal, seed: Option<u64>) -> Played {
         Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
     };
     Played { rehearsal, run }
+}
+
+impl Played {
+    /// The meaning of the run, which was simulated with this seed.
+    pub(crate) fn assess(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
+        let scenario = &self.rehearsal.scenario;
+        let suspects = super::findings::suspect_roles(&scenario.estate, findings);
+        match seed {
+            None => Assessment::of_run(scenario, &self.run, &mut Stated::new(&scenario.choices), &suspects),
+            Some(seed) => Assessment::of_run(scenario, &self.run, &mut Seeded::new(seed), &suspects),
+        }
+    }
 }

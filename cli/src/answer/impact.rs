@@ -1,56 +1,42 @@
-//! The answer to "what happens if": which roles are offline, for how long, whether they come back, and who must act.
+//! Words for the assessment of a run: which roles are offline, for how long, whether they come back, and who must act.
 
 use std::collections::BTreeSet;
 
 use callboard_sim::clients::{self, Answer as ClientAnswer};
-use callboard_sim::due::{self, Due};
-use callboard_sim::event::Event;
-use callboard_sim::impact::{self, Aftermath, Risk, RoleImpact};
+use callboard_sim::impact::{self, Overload, RoleImpact};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
-use callboard_sim::model::ids::{GroupId, NodeId};
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
-use callboard_sim::quiescence::{self, Quiescence};
-use callboard_sim::record::RecordKind;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
+use callboard_sim::verdict::{Assessment, ClusterStop, Effects, MissingEvidence};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
 use super::wording::{self, node, resource, role};
-use super::{actions, addresses, flaws, membership, obstacles, risks, standing, timeline, unknown};
-use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
+use super::{actions, doubts, membership, obstacles, risks, standing, timeline};
+use crate::output::answer::{AnswerV1, RoleV1, TableV1};
+use crate::output::reasons::ReasonV1;
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
 
 const MOST_ROWS: usize = 10;
-/// Of reasons, clients and promises so many are spelled out.
-const MOST_TOLD: usize = 2;
+/// Maximum reasons, orders, requests or overloads that are listed.
+const MAX_LISTED: usize = 2;
 
-/// A run, with all that is known about it.
+/// A run with its assessment.
 pub(super) struct Simulated<'a> {
     pub(super) path: &'a str,
     pub(super) scenario: &'a Scenario,
-    /// What was done, in order.
+    /// The steps, in order.
     pub(super) steps: Vec<(SimTime, &'a Action)>,
     pub(super) before: &'a World,
     pub(super) run: &'a Run,
-    pub(super) aftermath: &'a Aftermath,
+    pub(super) assessment: &'a Assessment,
     pub(super) findings: &'a [Finding],
-}
-
-/// What `--fail-on` can ask about.
-#[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Harm {
-    /// Clients can't use something at the end, or an order was not carried out.
-    pub(crate) offline: bool,
-    pub(crate) wrong: bool,
-    pub(crate) at_risk: bool,
-    pub(crate) unknown: bool,
-    /// Even the harm that the run shows rests on an unknown fact.
-    pub(super) is_open: bool,
 }
 
 impl Simulated<'_> {
@@ -58,18 +44,8 @@ impl Simulated<'_> {
         self.scenario.in_force(self.run.last.estate)
     }
 
-    /// The nodes on which a role starts, other than the one that had it.
-    pub(super) fn new_owners(&self, role: GroupId) -> impl Iterator<Item = NodeId> {
-        self.aftermath
-            .owners
-            .get(&role)
-            .into_iter()
-            .flat_map(|owners| owners.iter())
-            .filter(move |node| *node != self.before.groups[role].owner)
-    }
-
-    pub(super) fn is_unfinished(&self) -> bool {
-        self.run.given_up || quiescence::of(&self.run.last) == Quiescence::UnderWay
+    pub(super) fn lost_nodes(&self) -> NodeSet {
+        self.before.working_members().difference(self.run.last.working_members())
     }
 
     /// Whether somebody brings something online after the first step.
@@ -80,50 +56,43 @@ impl Simulated<'_> {
             .any(|(_, action)| matches!(action, Action::OnlineGroup(_) | Action::OnlineResource(_)))
     }
 
-    /// A role whose services are offline throughout does not "come back" when its disks and names do.
-    fn is_idle(&self, hit: &RoleImpact) -> bool {
-        impact::services(self.estate(), hit.role)
-            .iter()
-            .all(|one| !hit.resources.contains(one) && !self.run.last.serving(self.estate(), *one))
-    }
-
-    pub(super) fn answer(&self) -> (AnswerV1, Harm) {
-        let mut roles = impact::roles(self.estate(), self.run);
-        roles.retain(|hit| hit.offline.is_none() || !self.is_idle(hit));
+    pub(super) fn answer(&self) -> AnswerV1 {
+        let (estate, assessment) = (self.estate(), self.assessment);
+        let run = &assessment.effects;
         let mut draft = Draft {
             of: self,
-            roles: &roles,
+            run,
+            roles: &run.roles,
             answer: AnswerV1::new(String::new()),
             effects: Vec::new(),
-            harm: Harm::default(),
         };
-        // The worst first: the first effect completes the first sentence.
-        if !unknown::lacks_votes(self.estate()) {
-            draft.effects.extend(membership::coin_toss(self, &mut draft.answer, &mut draft.harm));
-        } else if self.run.last.working_members().is_empty() {
-            (draft.harm.is_open, draft.harm.unknown) = (true, true);
-            draft.effects.push("it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states".to_owned());
-        }
+        // The worst comes first: the first effect completes the first sentence.
+        draft.add_temporary_stop();
+        let lead = doubts::lead(estate, assessment);
+        let before_effects = draft.effects.len() + usize::from(lead.is_some());
+        draft.effects.extend(lead);
+        doubts::add_chance(&mut draft.answer, estate, assessment);
         draft.add_lost_roles();
         draft.add_wrong_configurations();
-        draft.add_refusals();
+        draft.add_failed_orders();
         draft.add_lost_access();
-        draft.effects.extend(flaws::after_moves(self, &mut draft.answer, &mut draft.harm));
-        if let Some(effect) = unknown::roles_without_resources(self) {
-            draft.harm.unknown = true;
-            draft.effects.push(effect);
-        }
+        draft.effects.extend(doubts::add_missing_evidence(self, &mut draft.answer));
         draft.add_interruptions();
+        if draft.effects.len() == before_effects && run.cluster_stop.is_none() && run.requests.is_empty() {
+            draft.effects.push("no role is interrupted".to_owned());
+        }
+        draft.add_cluster_name();
+        draft.add_failed_attempts();
         draft.add_overloads();
         draft.add_requests();
         draft.add_risks();
         membership::add_overlaps(self, &mut draft.answer);
         membership::add_unknown_checks(self, &mut draft.answer);
-        addresses::add_changes(self, &mut draft.answer, &mut draft.harm);
+        draft.add_new_addresses();
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
-        unknown::add_needed(self, &roles, &mut draft.answer, &mut draft.harm);
+        doubts::add_unread(&mut draft.answer, estate, assessment);
         draft.add_limits();
         draft.finish()
     }
@@ -131,11 +100,11 @@ impl Simulated<'_> {
 
 struct Draft<'a> {
     of: &'a Simulated<'a>,
+    run: &'a Effects,
     roles: &'a [RoleImpact],
     answer: AnswerV1,
-    /// What comes of it, as clauses.
+    /// The consequences, as clauses.
     effects: Vec<String>,
-    harm: Harm,
 }
 
 impl Draft<'_> {
@@ -175,23 +144,38 @@ impl Draft<'_> {
         }
     }
 
-    /// When the cluster itself brings back a role that is offline at the end.
+    /// The time at which the cluster itself brings back a role that is offline at the end.
     fn back_at(&self, hit: &RoleImpact) -> Option<Millis> {
-        hit.resources.iter().try_fold(Millis::ZERO, |latest, one| {
-            Some(latest.max(Millis(self.of.aftermath.back_later.get(one)?.0)))
-        })
+        let lost = self.run.lost.iter().find(|lost| lost.impact.role == hit.role)?;
+        lost.back_at.map(|at| Millis(at.0))
     }
 
     fn owner(&self, hit: &RoleImpact) -> String {
         node(self.of.estate(), self.of.run.last.groups[hit.role].owner)
     }
 
+    fn add_temporary_stop(&mut self) {
+        let Some(ClusterStop::Until(at)) = self.run.cluster_stop else { return };
+        let assessment = self.of.assessment;
+        let is_certain = !assessment.effects.aftermath.by_coin_toss && !assessment.harm_is_uncertain;
+        self.effects.push(format!(
+            "the whole cluster {} for lack of quorum, and runs again {} after the start",
+            if is_certain { "stops" } else { "can stop" },
+            duration(Millis(at.0))
+        ));
+    }
+
     fn add_lost_roles(&mut self) {
-        let lost = self.roles.iter().filter(|hit| hit.offline.is_none());
-        let (later, for_good): (Vec<&RoleImpact>, Vec<&RoleImpact>) =
-            lost.clone().partition(|hit| self.back_at(hit).is_some());
-        let stops =
-            self.of.run.last.working_members().is_empty() && !self.of.before.working_members().is_empty();
+        let lost = |is_back: bool| -> Vec<&RoleImpact> {
+            self.run
+                .lost
+                .iter()
+                .filter(|lost| lost.back_at.is_some() == is_back)
+                .map(|lost| &lost.impact)
+                .collect()
+        };
+        let (later, for_good) = (lost(true), lost(false));
+        let stops = self.run.cluster_stop == Some(ClusterStop::Lasting);
         if self.of.run.given_up {
             self.effects.push("the cluster keeps changing state and never becomes stable".to_owned());
         }
@@ -214,11 +198,9 @@ impl Draft<'_> {
                 duration(latest)
             ));
         }
-        self.harm.offline = stops || lost.clone().next().is_some();
-        let mut reasons: Vec<(String, String)> = lost
-            .filter(|_| !self.of.is_unfinished())
-            .take(MOST_TOLD)
-            .map(|hit| obstacles::of_role(self.of, hit))
+        let (estate, gone) = (self.of.estate(), self.of.lost_nodes());
+        let mut reasons: Vec<(String, String)> = (self.run.lost.iter().take(MAX_LISTED))
+            .filter_map(|lost| Some(obstacles::of_role(estate, lost.impact.role, lost.cause.as_ref()?, gone)))
             .collect();
         reasons.dedup();
         for (why, to_do) in reasons {
@@ -229,27 +211,17 @@ impl Draft<'_> {
 
     fn add_wrong_configurations(&mut self) {
         let estate = self.of.estate();
-        for (service, (on, effective)) in &self.of.aftermath.wrong_starts {
-            self.harm.wrong = true;
-            self.effects.push(format!(
-                "{} comes online on {} with the wrong configuration: {}",
-                resource(estate, *service),
-                node(estate, *on),
-                wording::configuration(effective.name())
+        for (service, (on, effective)) in &self.run.aftermath.wrong_starts {
+            self.effects.push(wording::wrong_start(estate, *service, *on, *effective));
+        }
+        if self.run.is_wrong() {
+            self.answer.to_do.push(format!(
+                "Correct the configuration first; the cluster will show no error. Start with: callboard validate {}",
+                argument(self.of.path)
             ));
         }
-        for (service, gap) in &self.of.aftermath.unknown_starts {
-            self.harm.unknown = true;
-            self.answer.unknown.push(unknown::configuration(estate, *service, *gap));
-        }
-        if self.harm.wrong {
-            self.answer.to_do.push(format!("Correct the configuration first; the cluster will show no error. Start with: callboard validate {}", argument(self.of.path)));
-        }
-        for intended in estate
-            .intended
-            .iter()
-            .filter(|one| ssis::stale(estate, &self.of.run.last, one.resource) == Some(true))
-        {
+        let is_stale = |service| ssis::stale(estate, &self.of.run.last, service) == Some(true);
+        for intended in estate.intended.iter().filter(|one| is_stale(one.resource)) {
             self.answer.sentences.push(format!(
                 "{} would load a different configuration at its next restart.",
                 resource(estate, intended.resource)
@@ -257,15 +229,13 @@ impl Draft<'_> {
         }
     }
 
-    fn add_refusals(&mut self) {
-        for refusal in obstacles::refusals(self.of).into_iter().take(MOST_TOLD) {
-            self.harm.offline = true;
-            self.effects.push(if refusal.why.is_empty() {
-                refusal.what
-            } else {
-                format!("{}, because {}", refusal.what, refusal.why)
-            });
-            self.answer.to_do.extend(refusal.to_do);
+    fn add_failed_orders(&mut self) {
+        let mut orders: Vec<_> =
+            self.run.failed_orders.iter().map(|one| obstacles::of_order(self.of.estate(), one)).collect();
+        orders.dedup();
+        for (clause, to_do) in orders.into_iter().take(MAX_LISTED) {
+            self.effects.push(clause);
+            self.answer.to_do.extend(to_do);
         }
     }
 
@@ -280,19 +250,11 @@ impl Draft<'_> {
         }
     }
 
-    /// Clients who are locked out although everything is online.
+    /// Clients who are refused although everything is online.
     fn add_lost_access(&mut self) {
-        let first = self.of.scenario.in_force(self.of.before.estate);
-        let mut lost = impact::lost_access((first, self.of.before), (self.of.estate(), &self.of.run.last));
-        let is_explained = self.harm.offline || self.harm.wrong || self.harm.unknown;
-        lost.retain(|told| {
-            !is_explained
-                || !matches!(told.verdict, clients::Verdict::Unavailable | clients::Verdict::WrongStore)
-        });
-        if !lost.is_empty() {
-            self.harm.offline = true;
-            self.effects
-                .push(format!("afterwards {}", list(lost.iter().map(|told| self.client(told)), "and")));
+        if !self.run.lost_access.is_empty() {
+            let clients = list(self.run.lost_access.iter().map(|told| self.client(told)), "and");
+            self.effects.push(format!("afterwards {clients}"));
             self.answer
                 .to_do
                 .push("To see what would give the client access, run `callboard hop`.".to_owned());
@@ -329,114 +291,103 @@ impl Draft<'_> {
         self.effects.push(effect);
     }
 
+    fn add_cluster_name(&mut self) {
+        let Some(own) = self.run.offline_cluster_name.map(|one| resource(self.of.estate(), one)) else {
+            return;
+        };
+        let clause = format!("the cluster can't be reached by its name: {own} is offline");
+        match self.effects.last_mut().filter(|_| self.roles.is_empty()) {
+            Some(last) => *last += &format!(", but {clause}"),
+            None => self.effects.push(clause),
+        }
+        self.answer.to_do.push(format!("Connect to a node to manage the cluster, and bring {own} online."));
+    }
+
+    fn add_failed_attempts(&mut self) {
+        // A failed order names the same failure.
+        let attempts = self.run.failed_attempts.iter().filter(|_| self.run.failed_orders.is_empty());
+        for failure in attempts.take(MAX_LISTED) {
+            self.answer
+                .sentences
+                .push(format!("On the way, {}.", obstacles::failure(self.of.estate(), failure)));
+        }
+    }
+
     fn add_overloads(&mut self) {
         let estate = self.of.estate();
-        for (_, overload) in self.of.aftermath.overloads.iter().take(MOST_TOLD) {
-            self.answer.sentences.push(format!(
-                "{} is overloaded: {} {} {} {}, and its capacity is {}.",
-                node(estate, overload.node),
+        let load = |overload: &Overload| {
+            format!(
+                "{} {} {} {}, and its capacity is {}",
                 list(overload.resources.iter().map(|one| resource(estate, *one)), "and"),
                 agree(overload.resources.len(), "needs", "need"),
                 overload.load,
                 overload.unit,
                 overload.capacity
-            ));
+            )
+        };
+        let certain = self.run.aftermath.overloads.iter().map(|(_, overload)| (overload, "is overloaded"));
+        let possible = self.of.assessment.possible_overloads.iter().take(1);
+        let possible = possible.map(|overload| (overload, "is overloaded if Windows picks it at random"));
+        for (overload, is) in certain.chain(possible).take(MAX_LISTED) {
+            self.answer.sentences.push(format!("{} {is}: {}.", node(estate, overload.node), load(overload)));
         }
     }
 
-    /// The last answer to each request of a client.
     fn add_requests(&mut self) {
-        let mut last: Vec<&ClientAnswer> = Vec::new();
-        for record in self.of.run.trace.iter().rev() {
-            if let RecordKind::ClientAnswered { answer, .. } = &record.what
-                && !last.iter().any(|later| (later.client, later.request) == (answer.client, answer.request))
-            {
-                last.push(answer);
-            }
-        }
-        last.sort_by_key(|told| told.verdict == clients::Verdict::Allowed);
-        for told in last.into_iter().take(MOST_TOLD) {
-            self.effects.push(self.client(told));
-            if told.verdict.is_refusal() {
-                self.harm.offline = true;
-            } else if told.verdict == clients::Verdict::Unknown {
-                self.harm.unknown = true;
-                let (estate, world) = (self.of.estate(), &self.of.run.last);
-                self.answer.unknown.extend(estate.intended.iter().filter_map(|one| {
-                    Some(unknown::configuration(
-                        estate,
-                        one.resource,
-                        ssis::gap(estate, world, one.resource)?,
-                    ))
-                }));
-            } else if let Some(on) = told.node.filter(|_| told.dcom_not_stated) {
-                self.harm.unknown = true;
-                self.answer.unknown.push(format!(
-                    "who has DCOM access on {}; state it as `dcom-access`",
-                    node(self.of.estate(), on)
-                ));
-            }
-        }
+        let clauses: Vec<String> =
+            self.run.requests.iter().take(MAX_LISTED).map(|told| self.client(told)).collect();
+        self.effects.extend(clauses);
     }
 
     fn add_risks(&mut self) {
-        // A failure that was asked about is no further one.
-        let is_further =
-            |risk: &&Risk| risk.lasts || self.of.steps.iter().all(|(_, action)| **action != risk.fault);
-        let (estate, found) = (
-            self.of.estate(),
-            &self
-                .of
-                .aftermath
-                .risks
-                .iter()
-                .filter(is_further)
-                .filter(|risk| !risk.stops_cluster || !unknown::lacks_votes(self.of.estate()))
-                .cloned()
-                .collect::<Vec<_>>(),
-        );
+        let (estate, found) = (self.of.estate(), &self.run.aftermath.risks);
         let needs_repair = |(_, action): &(_, &Action)| {
             !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
         };
         let until =
             if self.of.steps.iter().any(needs_repair) { "Until that is repaired" } else { "Afterwards" };
-        self.harm.at_risk |= !found.is_empty();
         self.answer.risks = found.iter().map(|risk| risks::data(estate, risk)).collect();
-        self.answer.sentences.splice(1..1, risks::sentences(estate, found, until));
+        // The unlucky case of a random choice belongs to the effects before it.
+        let at = 1 + usize::from(self.of.assessment.chance.as_ref().is_some_and(|one| one.worse.is_some()));
+        let at = at.min(self.answer.sentences.len());
+        self.answer.sentences.splice(at..at, risks::sentences(estate, found, until));
     }
 
-    /// An interruption that is still to come when the simulation ends.
+    /// Source: Microsoft, "Configure a listener for an Always On availability group".
+    fn add_new_addresses(&mut self) {
+        let moved = &self.run.readdressed;
+        let is_unregistered =
+            self.run.missing_evidence.iter().any(|one| matches!(one, MissingEvidence::Registration(_)));
+        if !moved.is_empty() && !is_unregistered {
+            self.answer.sentences.push(format!(
+                "{} {} another address. Clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True.",
+                list(moved.iter().map(|one| resource(self.of.estate(), *one)), "and"),
+                agree(moved.len(), "gets", "each get")
+            ));
+        }
+    }
+
     fn add_failbacks(&mut self) {
-        let estate = self.of.estate();
-        let waiting = |due: &Due| match due.event {
-            Event::FailbackWindowOpened(group)
-                if estate.groups[group]
-                    .preferred_owners
-                    .iter()
-                    .any(|node| self.of.run.last.is_alive(*node)) =>
-            {
-                Some(role(estate, group))
-            }
-            _ => None,
-        };
-        let roles: Vec<String> = due::all(estate, &self.of.run.last).iter().filter_map(waiting).collect();
-        if !roles.is_empty() {
+        if !self.run.pending_failbacks.is_empty() {
             self.answer.sentences.push(format!(
                 "In the next failback window the cluster moves {} back, with another outage.",
-                list(roles, "and")
+                list(self.run.pending_failbacks.iter().map(|one| role(self.of.estate(), *one)), "and")
             ));
         }
     }
 
     fn add_promises_and_packages(&mut self) {
         let (estate, run) = (self.of.estate(), self.of.run);
-        let broken = self.of.aftermath.broken_promises.iter().map(|promise| wording::promise(&promise.text));
-        if broken.len() > 0 {
-            self.answer.sentences.push(format!(
-                "Broken {}: {}.",
-                agree(broken.len(), "promise", "promises"),
-                broken.collect::<Vec<_>>().join("; ")
-            ));
+        let stated = &self.of.scenario.estate;
+        let lists = [
+            (&self.run.aftermath.broken, ""),
+            (&self.of.assessment.promises_at_risk, " after another random choice"),
+        ];
+        for (broken, when) in lists.into_iter().filter(|(broken, _)| !broken.is_empty()) {
+            let promises: Vec<String> =
+                broken.iter().map(|one| wording::promise(stated, &stated.promises[*one])).collect();
+            let noun = agree(promises.len(), "promise", "promises");
+            self.answer.sentences.push(format!("Broken {noun}{when}: {}.", promises.join("; ")));
         }
         let packages: BTreeSet<String> =
             run.lost_work().map(|(_, package, _)| name(&estate.packages[package])).collect();
@@ -449,7 +400,7 @@ impl Draft<'_> {
         let ended: BTreeSet<_> =
             run.outages.iter().filter(|outage| outage.to.is_none()).map(|outage| outage.resource).collect();
         standing::add_problems(&mut self.answer, estate, &run.last, &|one| {
-            !ended.contains(&one) && !self.of.aftermath.wrong_starts.contains_key(&one)
+            !ended.contains(&one) && !self.run.aftermath.wrong_starts.contains_key(&one)
         });
     }
 
@@ -490,17 +441,7 @@ impl Draft<'_> {
 
     fn add_limits(&mut self) {
         let estate = self.of.estate();
-        if self.of.is_unfinished() {
-            self.harm.unknown = true;
-            self.answer
-                .unknown
-                .push("how it ends; the cluster is still changing when the simulation stops".to_owned());
-        }
-        self.answer.assumed = self
-            .of
-            .run
-            .assumptions
-            .iter()
+        self.answer.assumed = (self.of.assessment.assumptions.iter())
             .map(|one| wording::assumption(estate, *one))
             .chain(wording::assumed_times(estate, self.of.run))
             .collect();
@@ -515,8 +456,8 @@ impl Draft<'_> {
         self.answer.basis = wording::simulated_from(self.of.path);
     }
 
-    fn finish(self) -> (AnswerV1, Harm) {
-        let Draft { of, mut answer, effects, harm, .. } = self;
+    fn finish(self) -> AnswerV1 {
+        let Draft { of, mut answer, effects, .. } = self;
         // A request changes nothing, and its answer says what was asked.
         let steps = actions::paired(&of.steps);
         let causes: Vec<&Action> =
@@ -531,13 +472,8 @@ impl Draft<'_> {
         answer
             .sentences
             .splice(..1, [first].into_iter().chain(effects.iter().skip(1).map(|effect| sentence(effect))));
-        answer.verdict = Some(match harm {
-            Harm { is_open: true, .. } => Verdict::Unknown,
-            Harm { offline: true, .. } | Harm { wrong: true, .. } => Verdict::No,
-            Harm { unknown: true, .. } => Verdict::Unknown,
-            Harm { at_risk: true, .. } => Verdict::YesIf,
-            _ => Verdict::Yes,
-        });
-        (answer, harm)
+        answer.verdict = Some(of.assessment.verdict.into());
+        answer.reasons = ReasonV1::all(of.estate(), of.assessment);
+        answer
     }
 }

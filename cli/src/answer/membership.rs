@@ -1,30 +1,13 @@
-//! What a split, a coin toss or an unknown health check adds to an answer.
+//! Sentences about a split cluster, and about health checks that callboard does not know.
 
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
-use super::impact::{Harm, Simulated};
+use super::impact::Simulated;
 use super::wording::{nodes, resource, role};
 use crate::output::answer::AnswerV1;
 use crate::text::phrases::{duration, list};
-
-/// It goes before all other effects: they are only one of two outcomes.
-pub(super) fn coin_toss(of: &Simulated<'_>, answer: &mut AnswerV1, harm: &mut Harm) -> Option<String> {
-    if !of.aftermath.by_coin_toss {
-        return None;
-    }
-    (answer.by_coin_toss, harm.unknown, harm.at_risk) = (true, true, true);
-    answer.unknown.push(
-        "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0"
-            .to_owned(),
-    );
-    answer
-        .to_do
-        .push("Give the cluster a witness that works, so that quorum does not depend on chance.".to_owned());
-    let luck = if of.run.last.working_members().is_empty() { "unlucky" } else { "lucky" };
-    Some(format!("a coin toss decides whether the whole cluster stops. What follows is the {luck} case"))
-}
 
 pub(super) fn add_overlaps(of: &Simulated<'_>, answer: &mut AnswerV1) {
     let (estate, overlaps) = (of.estate(), &of.run.overlaps);

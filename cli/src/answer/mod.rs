@@ -1,10 +1,10 @@
 //! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
 
 mod actions;
-mod addresses;
 
 pub(crate) mod compare;
 pub(crate) mod diff;
+mod doubts;
 pub(crate) mod explain;
 pub(crate) mod findings;
 pub(crate) mod flaws;

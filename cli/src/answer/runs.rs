@@ -1,8 +1,7 @@
 //! The answer of `run`: whether it goes as the files expect, and what happens.
 
-use callboard_sim::choices::{Seeded, Stated};
-use callboard_sim::impact::Aftermath;
 use callboard_sim::judge::Judgement;
+use callboard_sim::verdict::Assessment;
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 use callboard_validator::finding::{Report, Severity};
@@ -27,7 +26,10 @@ pub(crate) fn of(outcomes: &[Outcome], unreadable: &[(String, Report)], seed: Op
 
 fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     let mut answer = match &outcome.course {
-        Course::Played(played) => what_happens(&outcome.path, played, seed, &outcome.report.findings),
+        Course::Played(played) => {
+            let findings = &outcome.report.findings;
+            what_happens(&outcome.path, played, &played.assess(seed, findings), findings)
+        }
         Course::Refused(_) => AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned()),
     };
     let (all, failures) = (outcome.judgements().len(), failures(outcome));
@@ -66,25 +68,14 @@ fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     answer
 }
 
-fn what_happens(path: &str, played: &Played, seed: Option<u64>, findings: &[Finding]) -> AnswerV1 {
+fn what_happens(path: &str, played: &Played, assessment: &Assessment, findings: &[Finding]) -> AnswerV1 {
     let (scenario, run) = (&played.rehearsal.scenario, &played.run);
-    let aftermath = match seed {
-        None => Aftermath::of_run(scenario, run, &mut Stated::new(&scenario.choices)),
-        Some(seed) => Aftermath::of_run(scenario, run, &mut Seeded::new(seed)),
-    };
     let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
-    let (answer, _) = Simulated {
-        path,
-        scenario,
-        steps,
-        before: &World::new(scenario),
-        run,
-        aftermath: &aftermath,
-        findings,
-    }
-    .answer();
+    let answer =
+        Simulated { path, scenario, steps, before: &World::new(scenario), run, assessment, findings }
+            .answer();
     let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
-    AnswerV1 { verdict: None, table, ..answer }
+    AnswerV1 { verdict: None, reasons: Vec::new(), table, ..answer }
 }
 
 /// Each expectation that is not met, with the place where it is written.

@@ -24,8 +24,9 @@ pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: 
         );
     }
     unknown::add_all(answer, estate);
-    flaws::add_unseen(answer, &report.findings);
-    flaws::add_errors(answer, path, estate, &report.findings, &|_| true);
+    flaws::add_unsimulated(answer, &report.findings);
+    flaws::add_first_error(answer, estate, &report.findings, &|_| true);
+    flaws::advise_validate(answer, path, &report.findings);
 }
 
 /// The same as sentences that name no path, for a result that is stored and merged elsewhere.

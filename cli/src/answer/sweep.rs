@@ -217,6 +217,6 @@ fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {
                 ),
                 false => "not even without a fault".to_owned(),
             };
-        answer.sentences.push(format!("- {}: {when}.", wording::promise(&stated.text)));
+        answer.sentences.push(format!("- {}: {when}.", wording::promise(estate, stated)));
     }
 }

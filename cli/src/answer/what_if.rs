@@ -3,56 +3,52 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::chain::{Chain, ChainOutcome};
-use callboard_sim::impact::Aftermath;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::{Action, Settable};
+use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::Report;
 use callboard_validator::words::names::same_name;
 
 use super::flaws;
-pub(crate) use super::impact::Harm;
 use super::impact::Simulated;
 use super::wording::nodes;
-use crate::output::answer::{AnswerV1, Verdict};
+use crate::output::answer::AnswerV1;
 use crate::text::phrases::{argument, name};
 
 pub(crate) fn of(
     path: &str,
     chain: &Chain,
     played: &ChainOutcome,
-    aftermath: &Aftermath,
+    assessment: &Assessment,
     report: &Report,
-) -> (AnswerV1, Harm) {
-    let scenario = &chain.scenario;
+) -> AnswerV1 {
+    let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&played.starts);
     let steps = script.iter().map(|step| (step.at, &step.action)).collect();
-    let simulated = Simulated {
-        path,
-        scenario,
-        steps,
-        before: &played.before,
-        run: &played.run,
-        aftermath,
-        findings: &report.findings,
-    };
-    let (mut answer, harm) = simulated.answer();
-    let gone = played.before.working_members().difference(played.run.last.working_members());
-    if answer.verdict == Some(Verdict::Yes) {
+    let simulated =
+        Simulated { path, scenario, steps, before: &played.before, run: &played.run, assessment, findings };
+    let mut answer = simulated.answer();
+    let (estate, effects, gone) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
+    if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
         answer.sentences.push(
             "One more failure of a node or the witness would cost no more roles than it does today."
                 .to_owned(),
         );
     }
     if answer.to_do.is_empty() && !gone.is_empty() {
-        let more = if harm.unknown || simulated.is_helped() { "" } else { " The roles need no help." };
-        answer.to_do.push(format!("Bring {} back.{more}", nodes(&scenario.estate, gone)));
+        let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.is_helped();
+        let more = if needs_no_help { " The roles need no help." } else { "" };
+        answer.to_do.push(format!("Bring {} back.{more}", nodes(estate, gone)));
     }
-    let estate = &scenario.estate;
     let hit: BTreeSet<_> =
         played.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
-    flaws::add_errors(&mut answer, path, estate, &report.findings, &|role| hit.contains(&role));
+    flaws::add_first_error(&mut answer, estate, findings, &|role| hit.contains(&role));
+    // The advice for a wrong configuration leads to `validate` already.
+    if !effects.is_wrong() {
+        flaws::advise_validate(&mut answer, path, findings);
+    }
     answer.sentences.extend(script.iter().find_map(|step| which_is_meant(estate, &step.action)));
-    (answer, harm)
+    answer
 }
 
 /// Of an order that fits both a role and the resource of the same name.

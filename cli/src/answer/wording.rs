@@ -4,9 +4,13 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::assumptions::{AllowedValues, Assumption};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::expectation::{ConfigurationPattern, Subject};
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::run::Run;
+use callboard_sim::ssis::Effective;
+use callboard_sim::states::ResourceState;
 
 use crate::text::phrases::{duration, host, list, name};
 
@@ -81,22 +85,48 @@ pub(super) fn configuration(effective: &str) -> &str {
     }
 }
 
-/// A promise, whose text is made of the words of the file.
-pub(super) fn promise(text: &str) -> String {
-    const WORDS: [(&str, &str); 9] = [
-        ("-msdb", " packages in msdb"),
-        ("-file-system", " packages in the folder"),
-        ("is as-intended", "is online as intended"),
-        ("once at rest", "in the end"),
-        ("any-one-loss", "losing a node"),
-        ("any-two-losses", "losing two nodes"),
-        ("any-losses", "losing nodes"),
-        ("any-one-fault", "one fault"),
-        ("any-two-faults", "two faults"),
-    ];
-    WORDS
-        .iter()
-        .fold(states(text.trim_start_matches("promise: ")), |text, (word, plain)| text.replace(word, plain))
+/// The start of a service with a wrong configuration, as a clause.
+pub(super) fn wrong_start(estate: &Estate, service: ResourceId, on: NodeId, effective: Effective) -> String {
+    format!(
+        "{} comes online on {} with the wrong configuration: {}",
+        resource(estate, service),
+        node(estate, on),
+        configuration(effective.name())
+    )
+}
+
+/// A promise in plain words.
+pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
+    let condition = |condition: &Condition| match condition {
+        Condition::Can { client, request } => {
+            format!("{} can {}", estate.clients[*client].name, super::actions::request(estate, *request))
+        }
+        Condition::Is(expected) => match expected.subject {
+            Subject::Resource(service)
+                if estate.intended(service).is_some()
+                    && expected.pattern.state == ResourceState::Online.name()
+                    && expected.pattern.node.is_none()
+                    && expected.pattern.configuration == ConfigurationPattern::AsIntended =>
+            {
+                format!("{} is online as intended", estate.resources[service].name)
+            }
+            _ => states(&expected.text),
+        },
+    };
+    let after = match (promise.after.only_losses, promise.after.most) {
+        (true, Some(1)) => "losing a node",
+        (true, Some(2)) => "losing two nodes",
+        (true, None) => "losing nodes",
+        (false, Some(1)) => "one fault",
+        (false, Some(2)) => "two faults",
+        (false, None) => "any faults",
+        _ => promise.after.word,
+    };
+    let limit = promise.within.map_or("in the end".to_owned(), |within| format!("within {within}"));
+    format!(
+        "{} {limit} after {after}",
+        promise.conditions.iter().map(condition).collect::<Vec<_>>().join(" and ")
+    )
 }
 
 /// `disk-challenge-wait = 6 s`.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use crate::analysis::findings::FindingChanges;
 use crate::analysis::outcome::Course;
 use crate::analysis::outcome::{Outcome, Terms};
 use crate::answer;
@@ -59,10 +60,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (a, b) = (inputs::estate(&args.a, io)?, inputs::estate(&args.b, io)?);
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
-    let mut unseen = answer::flaws::Unseen::default();
+    let mut unseen = FindingChanges::default();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
         (Compared::Estate(of_a, in_a), Compared::Estate(of_b, in_b)) => {
-            unseen = answer::flaws::Unseen::between((&of_a, &in_a), (&of_b, &in_b));
+            unseen = FindingChanges::between((&of_a, &in_a), (&of_b, &in_b));
             services.extend(
                 of_a.groups
                     .ids()
@@ -83,7 +84,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let result =
         DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
     let mut answer = answer::diff::of(&result, &|name| services.contains(name));
-    unseen.add_to(&mut answer, &result);
+    answer::flaws::add_changes(&mut answer, &unseen, &result);
     args.view.write(
         args.format,
         &answer,

@@ -3,11 +3,13 @@
 use std::io::{BufWriter, Write};
 use std::path::PathBuf;
 
+use crate::analysis::findings;
 use callboard_sim::chain::{self, Chain, ChainOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
-use callboard_sim::impact::Aftermath;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
+use callboard_sim::verdict::{Assessment, Concerns, Options};
 use callboard_validator::asked::RequestedAction;
+use callboard_validator::finding::Report;
 use callboard_validator::what_if::Question;
 use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
 use clap::ValueEnum;
@@ -68,7 +70,7 @@ enum Concern {
     Wrong,
     /// One more failure would cost a role, or worse.
     AtRisk,
-    /// A fact decides that nobody stated.
+    /// The result depends on a missing fact or a random choice.
     Unknown,
 }
 
@@ -95,15 +97,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
     let played = play(&chain, &verbs, args.seed)?;
-    let aftermath = match args.seed {
-        _ if args.format == LinesFormat::Lines && args.fail_on.is_empty() => Aftermath::default(),
-        None => Aftermath::of_chain(&mut chain, &played, &mut Nominal),
-        Some(seed) => Aftermath::of_chain(&mut chain, &played, &mut Seeded::new(seed)),
-    };
+    let is_needed = args.format != LinesFormat::Lines || !args.fail_on.is_empty();
+    let assessment = is_needed.then(|| assess(&mut chain, &played, args.seed, &report, false));
     drop(progress);
-    let (answer, harm) = answer::what_if::of(&name, &chain, &played, &aftermath, &report);
     let requested = asked(&verbs, &chain, &played);
-    if let Some(format) = args.format.of_answer() {
+    if let Some((format, assessment)) = args.format.of_answer().zip(assessment.as_ref()) {
+        let answer = answer::what_if::of(&name, &chain, &played, assessment, &report);
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::section((&chain, &requested, &played), &answer.risks, name, out)
         };
@@ -126,13 +125,31 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         _ => {}
     }
     out.flush()?;
-    let is_shown = |concern: &Concern| match concern {
-        Concern::Offline => harm.offline,
-        Concern::Wrong => harm.wrong,
-        Concern::AtRisk => harm.at_risk || harm.offline || harm.wrong,
-        Concern::Unknown => harm.unknown,
+    let is_shown = |concerns: Concerns| {
+        args.fail_on.iter().any(|concern| match concern {
+            Concern::Offline => concerns.offline,
+            Concern::Wrong => concerns.wrong,
+            Concern::AtRisk => concerns.at_risk,
+            Concern::Unknown => concerns.unknown,
+        })
     };
-    Ok(if args.fail_on.iter().any(is_shown) { Exit::Failed } else { Exit::Ok })
+    Ok(if assessment.is_some_and(|one| is_shown(one.concerns())) { Exit::Failed } else { Exit::Ok })
+}
+
+/// The meaning of a run that was simulated with this seed.
+pub(super) fn assess(
+    chain: &mut Chain,
+    played: &ChainOutcome,
+    seed: Option<u64>,
+    report: &Report,
+    skips_risks: bool,
+) -> Assessment {
+    let suspects = findings::suspect_roles(&chain.scenario.estate, &report.findings);
+    let options = Options { suspects: &suspects, skips_risks };
+    match seed {
+        None => Assessment::of_chain(chain, played, &mut Nominal, options),
+        Some(seed) => Assessment::of_chain(chain, played, &mut Seeded::new(seed), options),
+    }
 }
 
 /// Shows the right order to somebody who began with the verb.

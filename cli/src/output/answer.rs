@@ -1,18 +1,24 @@
 //! `answer/1`: what a command found, in short. Text, `--format brief` and JSON all show this one object.
 
+use callboard_sim::verdict;
 use schemars::JsonSchema;
 use serde::Serialize;
+
+use super::reasons::ReasonV1;
 
 /// The answer to a question.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
 pub struct AnswerV1 {
     /// `answer/1`.
     pub schema: &'static str,
-    /// Whether the cluster gets through it. Only `what-if` has one.
+    /// Whether the cluster gets through it. Only `what-if` and `plan` have one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verdict: Option<Verdict>,
     /// The answer, then what else matters, the worst first.
     pub sentences: Vec<String>,
+    /// The reasons for the verdict, the worst first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub reasons: Vec<ReasonV1>,
     /// The roles that are interrupted, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub roles: Vec<RoleV1>,
@@ -42,10 +48,21 @@ pub enum Verdict {
     Yes,
     /// Everything works afterwards, provided that nothing in `risks` fails too.
     YesIf,
-    /// A fact decides that nobody stated, or the simulation ended before the cluster was stable.
+    /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster was stable.
     Unknown,
     /// Clients can't use what they could use before, a wrong configuration comes online, or the cluster refuses.
     No,
+}
+
+impl From<verdict::Verdict> for Verdict {
+    fn from(verdict: verdict::Verdict) -> Verdict {
+        match verdict {
+            verdict::Verdict::Yes => Verdict::Yes,
+            verdict::Verdict::YesIf => Verdict::YesIf,
+            verdict::Verdict::Unknown => Verdict::Unknown,
+            verdict::Verdict::No => Verdict::No,
+        }
+    }
 }
 
 impl Verdict {

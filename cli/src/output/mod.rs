@@ -15,6 +15,7 @@ pub mod lesson;
 pub mod overlaps;
 pub mod placement;
 pub(crate) mod plan;
+pub mod reasons;
 pub(crate) mod redact;
 pub mod runs;
 pub mod sample;

@@ -1,12 +1,10 @@
-//! What only a second look at a run shows: its promises, its weak moments, and what comes back later.
+//! The results that need every state of a run: promises, wrong configurations, overloads, and later recovery.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::coin_toss::{self, Tosses};
-use super::next_failure::{self, Risk};
 use super::overload::{self, Overload};
+use super::risk::Risk;
 use super::roles::{is_used, wrong_configurations};
-use crate::chain::{Chain, ChainOutcome};
 use crate::decisions::ssis::{self, Effective, Gap};
 use crate::engine::step::step_into;
 use crate::history::record::{Detail, RecordKind, Step};
@@ -16,21 +14,21 @@ use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
-use crate::model::verb::Verb;
 use crate::run::{Run, step_limit};
-use crate::world::choices::Stated;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 use crate::world::{ResourceState, World};
 
 /// How long the cluster's own retries are waited for.
-const PATIENCE: Millis = Millis::hours(6);
+const RETRY_TIMEOUT: Millis = Millis::hours(6);
 
-/// A run, looked at again.
+/// The results of observing every state of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Aftermath {
     /// The promises of the estate that cover its faults and are broken.
     pub broken_promises: Vec<Judgement>,
+    /// The same promises, by their position in the estate.
+    pub broken: BTreeSet<usize>,
     /// Each SSIS service that starts with a wrong configuration, at any time: where, and with which.
     pub wrong_starts: BTreeMap<ResourceId, (NodeId, Effective)>,
     /// Each SSIS service that starts with a configuration that the estate doesn't show.
@@ -41,36 +39,21 @@ pub struct Aftermath {
     pub back_later: BTreeMap<ResourceId, SimTime>,
     /// The nodes on which resources of each role come online.
     pub owners: BTreeMap<GroupId, NodeSet>,
-    /// What must not fail meanwhile.
+    /// The failures that would cost a role meanwhile.
     pub risks: Vec<Risk>,
     /// Whether it depends on a coin toss for a vote that the cluster runs at the end.
     pub by_coin_toss: bool,
-    /// The nodes that stop being members at some time.
-    lost: NodeSet,
 }
 
 impl Aftermath {
-    /// Of a what-if, given choices like those that it was simulated with. The chain is as it was afterwards: it is lent so that
-    /// a large estate need not be copied.
-    pub fn of_chain(chain: &mut Chain, played: &ChainOutcome, choices: &mut impl Choices) -> Aftermath {
-        let script = chain.script(&played.starts);
-        let lent = (std::mem::replace(&mut chain.scenario.script, script), chain.scenario.horizon);
-        let (mut aftermath, outcomes) = Aftermath::of(&mut chain.scenario, &played.run, choices);
-        for (before, later) in outcomes.iter().filter_map(|states| states.split_first()) {
-            next_failure::add_risks(&mut aftermath.risks, &mut chain.scenario, before, later);
-        }
-        (chain.scenario.script, chain.scenario.horizon) = lent;
-        aftermath
-    }
-
-    /// Of the run of a scenario, given choices like those that it was simulated with. It has no risks: a scenario says
-    /// itself what fails next.
-    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> Aftermath {
-        Aftermath::of(&mut scenario.clone(), run, choices).0
-    }
-
-    /// With the states of the run, and those of the other outcomes of its coin tosses.
-    fn of(scenario: &mut Scenario, run: &Run, choices: &mut impl Choices) -> (Aftermath, Vec<Vec<World>>) {
+    /// Simulates a run again, given its script and choices like its own. The horizon of the scenario is replaced.
+    ///
+    /// Also returns the state before each moment at which a step is due or a node is back, and the last state.
+    pub(crate) fn observe(
+        scenario: &mut Scenario,
+        run: &Run,
+        choices: &mut impl Choices,
+    ) -> (Aftermath, Vec<World>) {
         let mut aftermath = Aftermath::default();
         if run.given_up {
             return (aftermath, Vec::new());
@@ -85,30 +68,10 @@ impl Aftermath {
             }
         }
         scenario.horizon = run.last.now;
-        let mut tosses = Tosses::of(choices);
-        let mut states = vec![aftermath.replay(scenario, &mut tosses)];
-        let any_returns = scenario.script.iter().any(|step| step.action.verb() == Verb::NodeStart)
-            || !run.last.working_members().is_empty();
-        let deciding = tosses
-            .otherwise
-            .iter()
-            .filter(|(voters, _)| coin_toss::may_decide(*voters, aftermath.lost.len() as usize, any_returns));
-        states.extend(
-            deciding.map(|(_, decisions)| Aftermath::default().replay(scenario, &mut Stated::new(decisions))),
-        );
-        scenario.horizon = SimTime(u64::MAX);
-        let stops = |states: &Vec<World>| {
-            states
-                .last()
-                .is_some_and(|last| next_failure::at_rest(scenario, last).working_members().is_empty())
-        };
-        aftermath.by_coin_toss = states[1..].iter().any(|other| stops(other) != stops(&states[0]));
-        scenario.horizon = run.last.now + PATIENCE;
-        aftermath.wait(scenario, run);
+        let states = aftermath.replay(scenario, choices);
         (aftermath, states)
     }
 
-    /// Simulates the run again. Gives the state before each moment at which a line is due or a node is back, and the last.
     fn replay(&mut self, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
         let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
         let mut promises = PromiseWatch::of(scenario);
@@ -121,11 +84,9 @@ impl Aftermath {
             {
                 states.push(world.clone());
             }
-            let members = world.alive();
             if !step_into(scenario, &mut world, choices, &mut told) {
                 break;
             }
-            self.lost = self.lost.union(members.difference(world.alive()));
             let estate = scenario.in_force(world.estate);
             promises.iter_mut().for_each(|watch| watch.observe(estate, &world));
             overload::note_peaks(&mut self.overloads, estate, &world);
@@ -136,17 +97,23 @@ impl Aftermath {
                 self.wrong_starts.insert(*resource, (world.owner_of(estate, *resource), *effective));
             }
         }
-        self.broken_promises = promises
-            .into_iter()
-            .map(|watch| watch.conclude(world.now))
-            .filter(|promise| promise.at.is_some())
-            .collect();
+        for watch in promises {
+            let (position, judgement) = (watch.position, watch.conclude(world.now));
+            if judgement.at.is_some() {
+                self.broken.insert(position);
+                self.broken_promises.push(judgement);
+            }
+        }
         states.push(world);
         states
     }
 
-    /// Lets the cluster go on by itself.
-    fn wait(&mut self, scenario: &Scenario, run: &Run) {
+    /// Lets the cluster go on by itself after a run. The horizon of the scenario is replaced.
+    pub(crate) fn wait(&mut self, scenario: &mut Scenario, run: &Run) {
+        if run.given_up {
+            return;
+        }
+        scenario.horizon = run.last.now + RETRY_TIMEOUT;
         let (mut world, mut told) = (run.last.clone(), Step::telling(Detail::Nothing));
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
         let estate = scenario.in_force(world.estate);

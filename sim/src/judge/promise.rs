@@ -118,6 +118,8 @@ impl Faults {
 #[derive(Debug, Clone)]
 pub(crate) struct PromiseWatch<'a> {
     promise: &'a Promise,
+    /// The position of the promise in the estate.
+    pub(crate) position: usize,
     scenario: &'a Scenario,
     limit: Option<SimTime>,
     /// Whether everything has come to rest after the last fault.
@@ -132,12 +134,21 @@ impl<'a> PromiseWatch<'a> {
     /// Those of the estate's promises that cover the faults of a scenario.
     pub(crate) fn of(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
         let faults = Faults::of(scenario);
-        let covers = |promise: &&Promise| promise.after.covers(faults.count, faults.only_losses);
-        let promises = scenario.estate.promises.iter().filter(covers);
+        let covers =
+            |(_, promise): &(usize, &Promise)| promise.after.covers(faults.count, faults.only_losses);
+        let promises = scenario.estate.promises.iter().enumerate().filter(covers);
         promises
-            .map(|promise| {
+            .map(|(position, promise)| {
                 let limit = promise.within.map(|within| faults.last + within);
-                PromiseWatch { promise, scenario, limit, rested: false, missing: None, broken: None }
+                PromiseWatch {
+                    promise,
+                    position,
+                    scenario,
+                    limit,
+                    rested: false,
+                    missing: None,
+                    broken: None,
+                }
             })
             .collect()
     }

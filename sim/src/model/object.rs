@@ -3,7 +3,7 @@
 use super::ids::*;
 
 /// A thing of an estate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
 pub enum Object {
     Cluster,

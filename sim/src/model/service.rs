@@ -21,6 +21,8 @@ pub struct Service {
     pub account: String,
     /// SCM recovery action "restart the service" and its delay (`wsfc:W-GS-08`).
     pub recovery: Option<super::time::Millis>,
+    /// Whether it is only taken as installed, because the services of its node were not read.
+    pub is_assumed: bool,
 }
 
 /// As whom a service acts on the network (`delegation:D-37`).

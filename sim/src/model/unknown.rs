@@ -5,7 +5,7 @@ use super::ids::GroupId;
 use super::object::Object;
 
 /// A key whose value nobody knows.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnknownFact {
     /// Whose key it is.
     pub of: Object,

@@ -283,6 +283,7 @@ impl Lowering<'_, '_> {
                     start_type,
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
+                    is_assumed: self.survey.assumed_services.contains(&(node, service.name.value.clone())),
                 });
             }
         }

@@ -45,6 +45,7 @@ impl Survey {
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             every_node: Owners::default(),
+            assumed_services: BTreeSet::new(),
             unknown: BTreeSet::new(),
             listed: BTreeSet::new(),
             node_names: Names::default(),

@@ -117,6 +117,8 @@ pub struct Survey {
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     every_node: Owners,
+    /// The services that are only taken as installed, by node and name.
+    pub(crate) assumed_services: BTreeSet<(usize, String)>,
     /// The keys that `unknown` lists.
     pub(crate) unknown: BTreeSet<(unknown::Table, &'static str)>,
     /// Where the estate lists files or folders, if only as an empty list.

@@ -93,7 +93,7 @@ impl Survey {
     }
 
     /// A node whose services were not read is simulated with those that the resources run.
-    fn assume_installed(&self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
+    fn assume_installed(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
         let unread: Vec<usize> =
             (0..document.node.len()).filter(|node| self.is_unknown(Table::Node(*node), "service")).collect();
         if unread.is_empty() {
@@ -108,11 +108,12 @@ impl Survey {
             reader.report("SYN008", "service", self.place, message).help("list the services of each node");
             return;
         }
-        for node in unread {
-            let Located { value: node, place } = &mut document.node[node];
+        for index in unread {
+            let Located { value: node, place } = &mut document.node[index];
             let stated: BTreeSet<String> =
                 node.service.iter().filter_map(|one| one.value.name.text().map(folded)).collect();
             for (_, name) in wanted.iter().filter(|(name, _)| !stated.contains(*name)) {
+                self.assumed_services.extend(name.text().map(|name| (index, name.to_owned())));
                 let start_type = Field::of(Located::new("Manual".to_owned(), *place));
                 node.service.push(Located::new(
                     ServiceDocument { name: Field::clone(name), start_type, ..ServiceDocument::default() },

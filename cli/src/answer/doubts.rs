@@ -1,0 +1,151 @@
+//! Sentences for what keeps a verdict open: random choices, unread facts, and what is not simulated.
+
+use callboard_sim::model::decision::Site;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::verdict::{Assessment, Chance, Effects, Influence, MissingEvidence};
+
+use super::impact::Simulated;
+use super::wording::{self, node, resource, role};
+use super::{flaws, obstacles, unknown};
+use crate::analysis::findings;
+use crate::output::answer::AnswerV1;
+use crate::text::phrases::{agree, list, sentence};
+
+const MAX_SUSPECTS: usize = 2;
+
+/// The clause that goes before all effects, because they are only one of several outcomes.
+pub(super) fn lead(estate: &Estate, assessment: &Assessment) -> Option<String> {
+    let effects = &assessment.effects;
+    let facts = || unknown::summary(estate, assessment.deciding_facts());
+    match &assessment.chance {
+        _ if assessment.harm_is_uncertain && effects.cluster_stop.is_some() => Some(
+            "it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states"
+                .to_owned(),
+        ),
+        Some(chance) if !assessment.harm_is_uncertain => {
+            let is_lucky = chance.worse.is_some();
+            Some(format!("{}. What follows is the {} case", decides(estate, chance), if is_lucky { "lucky" } else { "unlucky" }))
+        }
+        _ => facts().map(|facts| format!("the result depends on {facts}. What follows assumes the defaults")),
+    }
+}
+
+/// A clause that says what a random choice decides.
+pub(super) fn decides(estate: &Estate, chance: &Chance) -> String {
+    let (count, roles) = (chance.roles.len(), list(chance.roles.iter().map(|one| role(estate, *one)), "and"));
+    match (chance.site, count) {
+        (Site::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
+        (_, 0) => "the result depends on the node that Windows picks at random".to_owned(),
+        _ => format!(
+            "Windows picks a node at random, and that decides whether {} {roles} {}",
+            agree(count, "role", "roles"),
+            agree(count, "works", "work")
+        ),
+    }
+}
+
+/// The first harm of a run as a clause, with what to do about it.
+pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<(String, Option<String>)> {
+    let lost = effects.lost.iter().find_map(|lost| {
+        let (why, _) = obstacles::of_role(estate, lost.impact.role, lost.cause.as_ref()?, NodeSet::EMPTY);
+        Some((format!("role {} stays offline, because {why}", role(estate, lost.impact.role)), None))
+    });
+    let wrong = || {
+        let (service, (on, effective)) = effects.aftermath.wrong_starts.first_key_value()?;
+        Some((wording::wrong_start(estate, *service, *on, *effective), None))
+    };
+    lost.or_else(wrong)
+        .or_else(|| effects.failed_orders.first().map(|order| obstacles::of_order(estate, order)))
+}
+
+/// Adds what the other outcomes of a random choice are, and how to rule them out.
+pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
+    let Some(chance) = &assessment.chance else { return };
+    if chance.site == Site::TieBreakerVote {
+        answer.by_coin_toss = true;
+        answer.unknown.push(
+            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0"
+                .to_owned(),
+        );
+        answer.to_do.push(
+            "Give the cluster a witness that works, so that quorum does not depend on chance.".to_owned(),
+        );
+        return;
+    }
+    let worse = chance.worse.as_ref().and_then(|worse| first_harm(estate, worse));
+    answer.sentences.extend(worse.map(|(harm, _)| format!("In the unlucky case {harm}.")));
+    answer
+        .unknown
+        .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
+    answer.to_do.push(
+        "Make each possible owner able to run the role, or remove the others from its possible owners."
+            .to_owned(),
+    );
+}
+
+/// Adds what the simulation can't show. Returns the clauses that are effects of the run.
+pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) -> Vec<String> {
+    let estate = of.estate();
+    let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
+    for missing in &of.assessment.effects.missing_evidence {
+        match *missing {
+            MissingEvidence::Unfinished => {
+                answer
+                    .unknown
+                    .push("how it ends; the cluster is still changing when the simulation stops".to_owned());
+            }
+            MissingEvidence::TooManyOutcomes => answer.unknown.push(
+                "whether every combination of random choices ends well; there are too many to try".to_owned(),
+            ),
+            MissingEvidence::Configuration(service, gap) => {
+                answer.unknown.push(unknown::configuration(estate, service, gap));
+            }
+            // The answer to the request says so itself.
+            MissingEvidence::Request(_) => {}
+            MissingEvidence::DcomAccess(on) => {
+                answer
+                    .unknown
+                    .push(format!("who has DCOM access on {}; state it as `dcom-access`", node(estate, on)));
+            }
+            MissingEvidence::Resources(one) => restarted.push(role(estate, one)),
+            MissingEvidence::Registration(name) => unregistered.push(resource(estate, name)),
+            MissingEvidence::Suspect(one, on) => {
+                let about = findings::unsimulated(of.findings)
+                    .filter(|it| findings::role_of(estate, it) == Some(one));
+                for finding in about.take(MAX_SUSPECTS.saturating_sub(clauses.len())) {
+                    let help = finding.help.as_ref().map(|help| help.replace('`', "\""));
+                    answer.to_do.extend(help.map(|help| sentence(&format!("first {help}"))));
+                    let (role, node) = (role(estate, one), node(estate, on));
+                    clauses.push(format!("role {role} may not work on {node}: {}", flaws::clause(finding)));
+                }
+            }
+        }
+    }
+    if let count @ 1.. = restarted.len() {
+        clauses.push(format!(
+            "{} must start again; without {} resources it is unknown whether and when",
+            list(restarted, "and"),
+            agree(count, "its", "their")
+        ));
+    }
+    if !unregistered.is_empty() {
+        answer.unknown.push(format!(
+            "whether clients find {}: the new address was not registered, so DNS has it only if RegisterAllProvidersIP is 1",
+            list(unregistered, "and")
+        ));
+    }
+    clauses
+}
+
+/// Adds the unread facts, with the way to find each out.
+pub(super) fn add_unread(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
+    let of_risks = assessment.unread.iter().filter(|one| one.influence == Influence::Risk);
+    if !assessment.effects.aftermath.risks.is_empty() {
+        let facts = unknown::summary(estate, of_risks.map(|one| one.fact));
+        answer
+            .sentences
+            .extend(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
+    }
+    unknown::add(answer, estate, &assessment.unread);
+}

@@ -1,0 +1,23 @@
+//! A further failure and its cost.
+
+use std::collections::BTreeSet;
+
+use crate::model::ids::{GroupId, NodeSet, ResourceId};
+use crate::model::verb::Action;
+
+/// A further failure that would cost a role, and that the cluster would have survived before.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Risk {
+    /// The failure.
+    pub fault: Action,
+    /// The nodes that are down or paused at that time, and are not before or after the run.
+    pub away: NodeSet,
+    /// The roles that would stay offline.
+    pub offline: BTreeSet<GroupId>,
+    /// The SSIS services that would come back with a wrong configuration.
+    pub wrong: BTreeSet<ResourceId>,
+    /// Whether the whole cluster would stop.
+    pub stops_cluster: bool,
+    /// Whether it is still so at the end of the run.
+    pub lasts: bool,
+}

@@ -1,0 +1,468 @@
+//! The verdict on a question: its run, compared with every other way in which it could have gone.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::effects::{Effects, Harm, MissingEvidence, Observed};
+use super::trial::{Trial, with_script};
+use super::unread::{self, Influence, Unread};
+use super::variants::{Variant, variants};
+use super::{Verdict, outcomes};
+use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
+use crate::impact::{Aftermath, Overload, Risk};
+use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
+use crate::model::decision::Site;
+use crate::model::fault_class::FaultClass;
+use crate::model::ids::{GroupId, NodeSet};
+use crate::model::object::Object;
+use crate::model::scenario::Scenario;
+use crate::model::time::SimTime;
+use crate::model::unknown::UnknownFact;
+use crate::run::Run;
+use crate::world::World;
+use crate::world::choices::{Choices, Nominal};
+
+/// Work budget for the other outcomes of a run, in records and resources of all runs together.
+const OUTCOME_BUDGET: usize = 1_000_000;
+/// Work budget for the further failures after those other outcomes, in the same unit.
+const RISK_BUDGET: usize = 200_000;
+const MAX_OUTCOMES: usize = 1_024;
+/// In a larger cluster only the nodes that a run touches are varied one by one.
+const MAX_NODES_VARIED: usize = 8;
+
+/// Settings of an assessment.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Options<'a> {
+    /// The roles that may not work on another node, although the simulation shows them Online there.
+    pub suspects: &'a [GroupId],
+    /// Whether further failures are left out. The verdict is then never [`Verdict::YesIf`].
+    pub skips_risks: bool,
+}
+
+/// The meaning of a run.
+#[derive(Debug, Clone)]
+pub struct Assessment {
+    /// The verdict on all outcomes together.
+    pub verdict: Verdict,
+    /// The effects of the run itself, with the risks of all outcomes.
+    pub effects: Effects,
+    /// The random choices that decide how it ends.
+    pub chance: Option<Chance>,
+    /// The unread facts that matter, the strongest influence first.
+    pub unread: Vec<Unread>,
+    /// Whether the harm of the run depends on unread facts, so that it may not happen.
+    pub harm_is_uncertain: bool,
+    /// The promises that only other outcomes break, by their position in the estate.
+    pub promises_at_risk: BTreeSet<usize>,
+    /// The overloads that only other outcomes have.
+    pub possible_overloads: Vec<Overload>,
+    /// The assumptions that decided something in the run, and the assumed behaviors that did in the other runs.
+    pub assumptions: BTreeSet<Assumption>,
+}
+
+/// Random choices that decide how a run ends.
+#[derive(Debug, Clone)]
+pub struct Chance {
+    /// [`Site::TieBreakerVote`] or [`Site::Placement`].
+    pub site: Site,
+    /// The roles that are harmed in some outcomes and not in others.
+    pub roles: BTreeSet<GroupId>,
+    /// The effects of a bad outcome; `None` if the run itself is one.
+    pub worse: Option<Box<Effects>>,
+}
+
+/// The conditions that a pipeline can fail on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Concerns {
+    /// Clients can't use something at the end of the run, or an order was not carried out.
+    pub offline: bool,
+    /// A wrong configuration comes online.
+    pub wrong: bool,
+    /// One of those two, or it takes only one more failure or bad luck.
+    pub at_risk: bool,
+    /// A missing fact or a random choice decides something.
+    pub unknown: bool,
+}
+
+impl Assessment {
+    /// Assesses a what-if, given choices like those that it was simulated with. The chain is only lent: it is the same
+    /// afterwards.
+    pub fn of_chain(
+        chain: &mut Chain,
+        played: &ChainOutcome,
+        choices: &mut impl Choices,
+        options: Options<'_>,
+    ) -> Assessment {
+        let shown = Trial::of(chain, played, choices, options.suspects, true);
+        let mut comparison = Comparison::new(&shown, played, options);
+        if comparison.wants_risks() {
+            let search = shown.add_risks(&mut comparison.risks, &mut chain.scenario);
+            comparison.assumptions.extend(search.assumptions);
+        }
+        if !played.run.given_up {
+            comparison.try_outcomes(chain);
+            comparison.try_variants(chain);
+        }
+        let script = chain.script(&played.starts);
+        let listed = with_script(&mut chain.scenario, script, |scenario| {
+            unread::not_varied(&Observed { scenario, played }, &shown.effects)
+        });
+        listed.into_iter().for_each(|one| comparison.note([one.fact], one.influence));
+        comparison.conclude(&chain.scenario)
+    }
+
+    /// Assesses the run of a scenario, given choices like those that it was simulated with. It has no risks: a scenario
+    /// says itself what fails next.
+    pub fn of_run(
+        scenario: &Scenario,
+        run: &Run,
+        choices: &mut impl Choices,
+        suspects: &[GroupId],
+    ) -> Assessment {
+        let lines = (0..=u16::MAX).take(scenario.script.len()).collect();
+        let turns = vec![Turn { start: Start::At(SimTime::START), lines }];
+        let mut chain = Chain { scenario: scenario.clone(), turns, ends: Ends::AtHorizon };
+        let played = ChainOutcome {
+            before: World::new(scenario),
+            starts: vec![SimTime::START],
+            rest: crate::decisions::quiescence::of(&run.last),
+            run: run.clone(),
+        };
+        Assessment::of_chain(&mut chain, &played, choices, Options { suspects, skips_risks: true })
+    }
+
+    /// Simulates a chain with typical choices, and assesses it.
+    pub fn simulate(
+        chain: &mut Chain,
+        options: Options<'_>,
+    ) -> Result<(ChainOutcome, Assessment), chain::Overtaken> {
+        let played = chain::play(chain, &mut Nominal)?;
+        let assessment = Assessment::of_chain(chain, &played, &mut Nominal, options);
+        Ok((played, assessment))
+    }
+
+    /// The unread facts that decide whether the run ends well.
+    pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
+        self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
+    }
+
+    /// The conditions that hold.
+    pub fn concerns(&self) -> Concerns {
+        let (offline, wrong) = (self.effects.is_offline(), self.effects.is_wrong());
+        let missing = &self.effects.missing_evidence;
+        Concerns {
+            offline,
+            wrong,
+            at_risk: offline
+                || wrong
+                || self.chance.is_some()
+                || !self.effects.aftermath.risks.is_empty()
+                || missing.iter().any(|one| matches!(one, MissingEvidence::Suspect(..))),
+            unknown: self.verdict == Verdict::Unknown || !missing.is_empty(),
+        }
+    }
+}
+
+impl Aftermath {
+    /// The aftermath of a what-if; see [`Assessment::of_chain`].
+    pub fn of_chain(chain: &mut Chain, played: &ChainOutcome, choices: &mut impl Choices) -> Aftermath {
+        Assessment::of_chain(chain, played, choices, Options::default()).effects.aftermath
+    }
+
+    /// The aftermath of the run of a scenario; see [`Assessment::of_run`].
+    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> Aftermath {
+        Assessment::of_run(scenario, run, choices, &[]).effects.aftermath
+    }
+}
+
+/// The differences between the run that is shown and the others.
+struct Comparison<'a> {
+    shown: &'a Trial,
+    played: &'a ChainOutcome,
+    options: Options<'a>,
+    /// The work of one run.
+    work: usize,
+    risk_budget: usize,
+    risks: Vec<Risk>,
+    /// The assumptions that decided something in the other runs.
+    assumptions: AssumptionSet,
+    /// The harms of the shown run that another outcome avoids at no other cost.
+    avoided_by_chance: BTreeSet<Harm>,
+    /// The same for another value of a fact, with the facts.
+    avoided_by_facts: BTreeSet<Harm>,
+    helpful_facts: Vec<UnknownFact>,
+    /// Whether some outcome ends well.
+    can_end_well: bool,
+    chance: Option<Chance>,
+    unread: BTreeMap<UnknownFact, Influence>,
+    missing_evidence: Vec<MissingEvidence>,
+    promises_at_risk: BTreeSet<usize>,
+    possible_overloads: Vec<Overload>,
+}
+
+impl<'a> Comparison<'a> {
+    fn new(shown: &'a Trial, played: &'a ChainOutcome, options: Options<'a>) -> Self {
+        Comparison {
+            shown,
+            played,
+            options,
+            work: played.run.trace.len() + played.run.last.resources.len() + 1,
+            risk_budget: RISK_BUDGET,
+            risks: Vec::new(),
+            assumptions: AssumptionSet::default(),
+            avoided_by_chance: BTreeSet::new(),
+            avoided_by_facts: BTreeSet::new(),
+            helpful_facts: Vec::new(),
+            can_end_well: shown.ends_well(),
+            chance: None,
+            unread: BTreeMap::new(),
+            missing_evidence: shown.effects.missing_evidence.clone(),
+            promises_at_risk: BTreeSet::new(),
+            possible_overloads: Vec::new(),
+        }
+    }
+
+    fn wants_risks(&self) -> bool {
+        !self.options.skips_risks && !self.played.run.given_up
+    }
+
+    fn simulate(&self, chain: &mut Chain, choices: &mut outcomes::Outcome) -> Option<Trial> {
+        Trial::simulate(
+            chain,
+            choices,
+            self.options.suspects,
+            !self.played.before.working_members().is_empty(),
+        )
+    }
+
+    fn add_risks(&mut self, trial: &Trial, scenario: &mut Scenario) {
+        if self.wants_risks() && trial.ends_well() && self.risk_budget > 0 {
+            let search = trial.add_risks(&mut self.risks, scenario);
+            self.risk_budget = self.risk_budget.saturating_sub(search.runs * self.work);
+            self.assumptions.extend(search.assumptions);
+        }
+    }
+
+    fn max_runs(&self) -> usize {
+        (OUTCOME_BUDGET / self.work).clamp(self.played.before.nodes.len(), MAX_OUTCOMES)
+    }
+
+    fn try_outcomes(&mut self, chain: &mut Chain) {
+        let tosses = outcomes::has_pick(&self.shown.decisions, Site::TieBreakerVote);
+        if !tosses && !outcomes::has_pick(&self.shown.decisions, Site::Placement) {
+            return;
+        }
+        let scenario = chain.scenario.clone();
+        let nodes_differ = outcomes::nodes_differ(&scenario.estate);
+        let is_complete = outcomes::for_each(&scenario, self.max_runs(), |choices| {
+            let Some(other) = self.simulate(chain, choices) else { return };
+            if other.decisions != self.shown.decisions && (tosses || nodes_differ) {
+                self.add_risks(&other, &mut chain.scenario);
+            }
+            self.compare_outcome(other);
+        });
+        let faults = scenario.script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
+        if !is_complete && self.chance.is_none() && (nodes_differ || faults > 1) {
+            self.missing_evidence.push(MissingEvidence::TooManyOutcomes);
+        }
+    }
+
+    fn compare_outcome(&mut self, other: Trial) {
+        let shown = self.shown;
+        self.add_side_effects(&other.effects);
+        self.assumptions.extend(other.assumptions);
+        self.can_end_well |= other.ends_well();
+        if other.harms.is_subset(&shown.harms) {
+            self.avoided_by_chance.extend(shown.harms.difference(&other.harms));
+        }
+        let is_toss = other.stops_cluster() != shown.stops_cluster();
+        if other.harms == shown.harms && !is_toss {
+            return;
+        }
+        let is_placement = !is_toss && outcomes::has_pick(&shown.decisions, Site::Placement);
+        let site = if is_placement { Site::Placement } else { Site::TieBreakerVote };
+        let chance = self.chance.get_or_insert(Chance { site, roles: BTreeSet::new(), worse: None });
+        chance.site = chance.site.min(site);
+        chance.roles.extend(differing_roles(shown, &other));
+        if shown.ends_well() && chance.worse.is_none() && (other.stops_cluster() || !other.ends_well()) {
+            chance.worse = Some(Box::new(other.effects));
+        }
+    }
+
+    /// Notes what another outcome has that changes no verdict by itself, or that can't be judged.
+    fn add_side_effects(&mut self, other: &Effects) {
+        let shown = &self.shown.effects.aftermath;
+        self.promises_at_risk.extend(other.aftermath.broken.difference(&shown.broken));
+        for (_, overload) in &other.aftermath.overloads {
+            let mut known = shown.overloads.iter().map(|(_, known)| known).chain(&self.possible_overloads);
+            if !known.any(|known| known.node == overload.node) {
+                self.possible_overloads.push(overload.clone());
+            }
+        }
+        for missing in &other.missing_evidence {
+            let is_alike =
+                |known: &MissingEvidence| std::mem::discriminant(known) == std::mem::discriminant(missing);
+            if !self.missing_evidence.iter().any(is_alike) {
+                self.missing_evidence.push(*missing);
+            }
+        }
+    }
+
+    fn try_variants(&mut self, chain: &Chain) {
+        let estate = &chain.scenario.estate;
+        if estate.unknown.is_empty() {
+            return;
+        }
+        let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
+            Object::Node(node) => Some(node),
+            _ => None,
+        });
+        let targets: NodeSet = targets.collect();
+        let singled_out = match estate.cluster.nodes.len() {
+            ..=MAX_NODES_VARIED => estate.cluster.all_nodes(),
+            _ => {
+                let used = self.shown.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
+                targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
+            }
+        };
+        for variant in variants(estate, singled_out, targets) {
+            // A wider variant adds nothing to a narrower one of the same key that decides already.
+            let is_of_nodes = matches!(variant.facts[0].of, Object::Node(_));
+            if is_of_nodes
+                && variant.facts.len() > 1
+                && variant.facts.iter().any(|fact| self.unread.get(fact) == Some(&Influence::Verdict))
+            {
+                continue;
+            }
+            let mut varied = chain.clone();
+            let scenario = &mut varied.scenario;
+            std::iter::once(&mut scenario.estate)
+                .chain(&mut scenario.later)
+                .for_each(|one| variant.apply(one));
+            self.try_variant(&variant, varied);
+        }
+    }
+
+    fn try_variant(&mut self, variant: &Variant, mut chain: Chain) {
+        let scenario = chain.scenario.clone();
+        let mut trials = Vec::new();
+        // The toss and the picks of the varied estate count too, but one pass over the nodes must do.
+        let max_runs = scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
+        outcomes::for_each(&scenario, max_runs, |choices| trials.extend(self.simulate(&mut chain, choices)));
+        let shown = self.shown;
+        for (number, other) in trials.iter().enumerate() {
+            let is_possible_anyway =
+                |role: &GroupId| self.chance.as_ref().is_some_and(|one| one.roles.contains(role));
+            let mut roles: BTreeSet<GroupId> = differing_roles(shown, other).collect();
+            let is_new = roles.iter().any(|role| !is_possible_anyway(role)) || self.chance.is_none();
+            let mut is_worse = is_new
+                && (!other.harms.is_subset(&shown.harms) || other.stops_cluster() && !shown.stops_cluster());
+            if variant.changes_who_is_hit() {
+                let more = &other.interrupted() - &shown.interrupted();
+                is_worse |= !more.is_empty();
+                roles.extend(more.iter().map(|one| scenario.estate.resources[*one].group));
+            }
+            let facts = facts_of_roles(variant, &scenario, &roles);
+            let avoided = &shown.harms - &other.harms;
+            self.can_end_well |= other.ends_well();
+            if is_worse && shown.ends_well() {
+                self.note(facts, Influence::Verdict);
+            } else if other.harms.is_subset(&shown.harms) && !avoided.is_subset(&self.avoided_by_chance) {
+                self.avoided_by_facts.extend(avoided);
+                self.helpful_facts.extend(facts);
+            } else if number == 0 && (other.harms != shown.harms || other.owners != shown.owners) {
+                let moved = shown.effects.roles.iter().map(|hit| hit.role);
+                roles.extend(moved.filter(|role| other.owners[*role] != shown.owners[*role]));
+                if !roles.is_empty() {
+                    self.note(facts_of_roles(variant, &scenario, &roles), Influence::Detail);
+                }
+            }
+        }
+        let may_be_yes = shown.ends_well() && self.chance.is_none() && self.risks.is_empty();
+        if may_be_yes && !self.unread.values().any(|influence| *influence == Influence::Verdict) {
+            trials.iter().for_each(|other| self.add_risks(other, &mut chain.scenario));
+            let roles = self.risks.iter().flat_map(|risk| risk.offline.iter().copied()).collect();
+            if !self.risks.is_empty() {
+                self.note(facts_of_roles(variant, &scenario, &roles), Influence::Risk);
+            }
+        }
+    }
+
+    fn note(&mut self, facts: impl IntoIterator<Item = UnknownFact>, influence: Influence) {
+        for fact in facts {
+            self.unread.entry(fact).and_modify(|known| *known = influence.min(*known)).or_insert(influence);
+        }
+    }
+
+    fn conclude(mut self, scenario: &Scenario) -> Assessment {
+        let shown = self.shown;
+        let is_avoidable =
+            |harm: &Harm| self.avoided_by_chance.contains(harm) || self.avoided_by_facts.contains(harm);
+        let lacks_nodes = !shown.ends_well() && unread::may_prevent_harm(&scenario.estate, &shown.effects);
+        let is_certain = !self.can_end_well && !lacks_nodes && !shown.harms.iter().all(is_avoidable);
+        let mut harm_is_uncertain =
+            !is_certain && (lacks_nodes || !self.avoided_by_facts.is_subset(&self.avoided_by_chance));
+        let votes: Vec<UnknownFact> =
+            scenario.estate.unknown.iter().copied().filter(unread::is_about_votes).collect();
+        // The toss may not exist on the real cluster, which can have a witness or other weights.
+        if !votes.is_empty() && self.chance.take_if(|chance| chance.site == Site::TieBreakerVote).is_some() {
+            harm_is_uncertain = !is_certain && !shown.ends_well();
+            self.note(votes, Influence::Verdict);
+        } else if self.risks.iter().any(|risk| risk.stops_cluster) {
+            self.note(votes, Influence::Risk);
+        }
+        let helpful = std::mem::take(&mut self.helpful_facts);
+        self.note(helpful, if is_certain { Influence::Detail } else { Influence::Verdict });
+        if is_certain {
+            // Every outcome is bad, so nothing decides the verdict.
+            self.chance = None;
+            self.unread.values_mut().for_each(|influence| *influence = Influence::Detail);
+        }
+        let mut unread: Vec<Unread> =
+            self.unread.into_iter().map(|(fact, influence)| Unread { fact, influence }).collect();
+        unread.sort_by_key(|one| one.influence);
+        let is_open = !shown.ends_well()
+            || self.chance.is_some()
+            || !self.missing_evidence.is_empty()
+            || unread.first().is_some_and(|one| one.influence == Influence::Verdict);
+        let verdict = match (is_certain, is_open, self.risks.is_empty()) {
+            (true, ..) => Verdict::No,
+            (_, true, _) => Verdict::Unknown,
+            (.., false) => Verdict::YesIf,
+            (.., true) => Verdict::Yes,
+        };
+        let mut effects = shown.effects.clone();
+        effects.missing_evidence = self.missing_evidence;
+        effects.aftermath.risks = self.risks;
+        effects.aftermath.by_coin_toss =
+            self.chance.as_ref().is_some_and(|one| one.site == Site::TieBreakerVote);
+        Assessment {
+            verdict,
+            effects,
+            chance: self.chance,
+            unread,
+            harm_is_uncertain,
+            promises_at_risk: self.promises_at_risk,
+            possible_overloads: self.possible_overloads,
+            assumptions: (self.assumptions.iter())
+                .filter(|one| matches!(one.info().domain, AllowedValues::Words(_)))
+                .chain(self.played.run.assumptions.iter().copied())
+                .collect(),
+        }
+    }
+}
+
+/// The roles that are harmed in only one of two runs.
+fn differing_roles<'a>(one: &'a Trial, other: &'a Trial) -> impl Iterator<Item = GroupId> + 'a {
+    one.harms.symmetric_difference(&other.harms).filter_map(|harm| match harm {
+        Harm::Role(role) => Some(*role),
+        _ => None,
+    })
+}
+
+/// The facts of a variant that belong to some roles; all of them if none does.
+fn facts_of_roles(variant: &Variant, scenario: &Scenario, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
+    let is_of_role =
+        |fact: &UnknownFact| fact.role(&scenario.estate).is_some_and(|role| roles.contains(&role));
+    let own: Vec<UnknownFact> = variant.facts.iter().copied().filter(is_of_role).collect();
+    if own.is_empty() { variant.facts.clone() } else { own }
+}

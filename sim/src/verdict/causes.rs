@@ -1,0 +1,170 @@
+//! The reason why a role is offline at the end of a run.
+
+use super::effects::Observed;
+use crate::decisions::placement::{self, possible_owners};
+use crate::decisions::why::{self, Because};
+use crate::history::record::RecordKind;
+use crate::impact::RoleImpact;
+use crate::model::expectation::Subject;
+use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::resource::ResourceKind;
+use crate::model::time::{Millis, SimTime};
+use crate::model::verb::{Action, Settable};
+use crate::world::reason::Reason;
+use crate::world::{MoveCause, ResourceState, World};
+
+/// The failure of a resource on a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Failure {
+    /// The resource that failed.
+    pub resource: ResourceId,
+    /// Its owner node at that time.
+    pub node: NodeId,
+    /// The recorded reason.
+    pub reason: Reason,
+    /// Whether it failed while it was coming online.
+    pub at_start: bool,
+}
+
+/// The reason why a role stays offline.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum OfflineCause {
+    /// The cluster has stopped.
+    NoQuorum,
+    /// None of these possible owners is a member of the cluster.
+    NoPossibleOwner(NodeSet),
+    /// Only these nodes could take the role, and they are paused.
+    CandidatesPaused(NodeSet),
+    /// Enforced anti-affinity rules out every node that is left.
+    AntiAffinity,
+    /// A resource hangs, and no health check notices.
+    Hung(ResourceId),
+    /// The role has no address in the subnet of the node that is left.
+    NoAddressInSubnet(NodeId),
+    /// The role could run again, but it has reached its failover threshold.
+    FailoverThreshold {
+        /// The failure that the role was not failed over for.
+        failure: Failure,
+        /// `FailoverThreshold`.
+        limit: u32,
+        /// `FailoverPeriod`.
+        period: Millis,
+    },
+    /// Resources are Failed.
+    Failed {
+        /// The latest failure.
+        failure: Failure,
+        /// The resources that are Failed at the end.
+        resources: Vec<ResourceId>,
+    },
+    /// Setting this property stops the resource.
+    StoppedBySetting(ResourceId, String),
+    /// Any other reason, as the final state shows it.
+    State(Option<Because>),
+}
+
+pub(super) fn of_role(run: &Observed<'_>, impact: &RoleImpact) -> OfflineCause {
+    let (estate, world, role) = (run.estate(), run.last(), impact.role);
+    if world.working_members().is_empty() {
+        return OfflineCause::NoQuorum;
+    }
+    let hung = || {
+        let members = &estate.groups[role].resources;
+        members.iter().copied().find(|one| world.is_hung(estate, *one)).map(OfflineCause::Hung)
+    };
+    let state = || {
+        let subjects = [Subject::Resource(impact.resources[0]), Subject::Group(role)];
+        OfflineCause::State(subjects.into_iter().flat_map(|subject| why::of(estate, world, subject)).next())
+    };
+    no_node(run, role)
+        .or_else(hung)
+        .or_else(|| failed_resources(run, role))
+        .or_else(|| stopped_by_setting(run, impact))
+        .unwrap_or_else(state)
+}
+
+pub(super) fn paused(world: &World, among: NodeSet) -> NodeSet {
+    among.iter().filter(|node| world.nodes[*node].paused).collect()
+}
+
+/// The latest failure of a resource of the role before a moment.
+pub(super) fn last_failure(run: &Observed<'_>, role: GroupId, before: Option<SimTime>) -> Option<Failure> {
+    let estate = run.estate();
+    let earlier = run.trace().iter().rev().filter(|record| before.is_none_or(|end| record.at < end));
+    earlier.filter_map(Failure::of).find(|failure| estate.resources[failure.resource].group == role)
+}
+
+impl Failure {
+    pub(super) fn of(record: &crate::history::record::Record) -> Option<Failure> {
+        let RecordKind::ResourceStateChanged { resource, from, to: ResourceState::Failed } = record.what
+        else {
+            return None;
+        };
+        let at_start = from != ResourceState::Online;
+        Some(Failure { resource, node: record.node?, reason: record.reason, at_start })
+    }
+}
+
+fn no_node(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
+    let (estate, world) = (run.estate(), run.last());
+    let (owner, owners) = (world.groups[role].owner, possible_owners(estate, role));
+    let left = owners.intersection(world.working_members());
+    if left.is_empty() {
+        return (!owners.is_empty()).then_some(OfflineCause::NoPossibleOwner(owners));
+    }
+    let was_displaced = run.lost_nodes().contains(run.before().groups[role].owner) || !left.contains(owner);
+    if was_displaced && paused(world, left) == left {
+        return Some(OfflineCause::CandidatesPaused(left));
+    }
+    let is_kept_apart = placement::forbidden(estate, world, role, owner)
+        || !left.contains(owner) && placement::choose(estate, world, role, MoveCause::NodeDown).blocked;
+    is_kept_apart.then_some(OfflineCause::AntiAffinity)
+}
+
+fn failed_resources(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
+    let (estate, world) = (run.estate(), run.last());
+    let members = estate.groups[role].resources.iter().copied();
+    let resources: Vec<ResourceId> =
+        members.filter(|one| world.resources[*one].state == ResourceState::Failed).collect();
+    let failure = last_failure(run, role, None).filter(|_| !resources.is_empty())?;
+    let owner = world.groups[role].owner;
+    let is_of_another_subnet = |one: &ResourceId| match estate.resources[*one].kind {
+        ResourceKind::IpAddress { network: Some(network) } => {
+            !estate.cluster.networks[network].nodes.contains(owner)
+        }
+        _ => false,
+    };
+    if !run.lost_nodes().is_empty() && resources.iter().any(is_of_another_subnet) {
+        return Some(OfflineCause::NoAddressInSubnet(owner));
+    }
+    // A resource that can't start reaches the threshold too, but a higher one would not help it.
+    Some(match refused_failover(run, role).filter(|_| !failure.at_start) {
+        Some(limit) => {
+            OfflineCause::FailoverThreshold { failure, limit, period: estate.groups[role].failover_period }
+        }
+        None => OfflineCause::Failed { failure, resources },
+    })
+}
+
+/// The threshold that refused the latest attempt to fail the role over.
+fn refused_failover(run: &Observed<'_>, role: GroupId) -> Option<u32> {
+    run.trace().iter().rev().find_map(|record| match record.what {
+        RecordKind::FailoverRefused { group, limit, .. } if group == role => Some(Some(limit)),
+        RecordKind::GroupMoved { group, .. } if group == role => Some(None),
+        _ => None,
+    })?
+}
+
+fn stopped_by_setting(run: &Observed<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
+    run.steps().iter().rev().find_map(|step| {
+        let Action::Set(setting) = &step.action else { return None };
+        let Settable::Resource(resource) = setting.of else { return None };
+        let stops = impact.resources.contains(&resource)
+            && run
+                .outages()
+                .iter()
+                .any(|outage| outage.resource == resource && outage.to.is_none() && outage.from >= step.at)
+            && run.steps().iter().all(|later| later.at <= step.at || matches!(later.action, Action::Set(_)));
+        stops.then(|| OfflineCause::StoppedBySetting(resource, setting.property.clone()))
+    })
+}

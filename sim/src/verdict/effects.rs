@@ -1,0 +1,364 @@
+//! The effects of one run on roles, clients and the cluster itself.
+
+use std::collections::BTreeSet;
+
+use super::causes::{self, Failure, OfflineCause};
+use super::orders::{self, FailedOrder, OrderFailure};
+use crate::chain::ChainOutcome;
+use crate::decisions::clients::{self, Answer};
+use crate::decisions::quiescence::{self, Quiescence};
+use crate::decisions::ssis::{self, Gap};
+use crate::engine::due::{self, Due};
+use crate::history::record::{Record, RecordKind};
+use crate::impact::{self, Aftermath, RoleImpact};
+use crate::model::estate::Estate;
+use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::object::Object;
+use crate::model::resource::ResourceKind;
+use crate::model::scenario::{Scenario, ScriptStep};
+use crate::model::time::SimTime;
+use crate::run::Outage;
+use crate::world::World;
+use crate::world::event::Event;
+
+/// A finished run with its script.
+pub(super) struct Observed<'a> {
+    /// The script has the moments at which the steps happened.
+    pub(super) scenario: &'a Scenario,
+    pub(super) played: &'a ChainOutcome,
+}
+
+impl Observed<'_> {
+    pub(super) fn estate(&self) -> &Estate {
+        self.scenario.in_force(self.last().estate)
+    }
+
+    pub(super) fn steps(&self) -> &[ScriptStep] {
+        &self.scenario.script
+    }
+
+    pub(super) fn before(&self) -> &World {
+        &self.played.before
+    }
+
+    pub(super) fn last(&self) -> &World {
+        &self.played.run.last
+    }
+
+    pub(super) fn trace(&self) -> &[Record] {
+        &self.played.run.trace
+    }
+
+    pub(super) fn outages(&self) -> &[Outage] {
+        &self.played.run.outages
+    }
+
+    /// The nodes that are members before the run, and not after it.
+    pub(super) fn lost_nodes(&self) -> NodeSet {
+        self.before().working_members().difference(self.last().working_members())
+    }
+
+    pub(super) fn is_unfinished(&self) -> bool {
+        self.played.run.given_up || quiescence::of(self.last()) == Quiescence::UnderWay
+    }
+}
+
+/// The effects of one run.
+#[derive(Debug, Clone, Default)]
+pub struct Effects {
+    /// The roles that are interrupted, the worst first.
+    pub roles: Vec<RoleImpact>,
+    /// Those of them that are offline at the end.
+    pub lost: Vec<LostRole>,
+    /// The stop of the whole cluster, also if it starts again.
+    pub cluster_stop: Option<ClusterStop>,
+    /// The cluster's own name, if the cluster runs at the end and can no longer be reached by it.
+    pub offline_cluster_name: Option<ResourceId>,
+    /// The orders that are refused or have no effect.
+    pub failed_orders: Vec<FailedOrder>,
+    /// Failed starts of roles that then come online on another node.
+    pub failed_attempts: Vec<Failure>,
+    /// The refusals that clients get at the end, and did not get before, although their roles are online.
+    pub lost_access: Vec<Answer>,
+    /// The last answer to each request of the script, refusals first.
+    pub requests: Vec<Answer>,
+    /// The network names that end with an address in another subnet.
+    pub readdressed: BTreeSet<ResourceId>,
+    /// The roles that wait for their failback window.
+    pub pending_failbacks: Vec<GroupId>,
+    /// The parts of the result that the simulation can't show.
+    pub missing_evidence: Vec<MissingEvidence>,
+    /// Wrong configurations, overloads, broken promises and risks.
+    pub aftermath: Aftermath,
+}
+
+/// A role that is offline at the end of a run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LostRole {
+    /// The role, and the resources that clients miss.
+    pub impact: RoleImpact,
+    /// The moment at which the cluster itself brings it back; `None` if a person must act.
+    pub back_at: Option<SimTime>,
+    /// The reason; `None` while the cluster is still changing.
+    pub cause: Option<OfflineCause>,
+}
+
+/// A stop of the whole cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClusterStop {
+    /// The cluster is down at the end.
+    Lasting,
+    /// The cluster forms again, for the last time at this moment.
+    Until(SimTime),
+}
+
+/// A part of the result that the simulation can't show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MissingEvidence {
+    /// The cluster is still changing when the simulation stops.
+    Unfinished,
+    /// The random choices have more outcomes than were tried.
+    TooManyOutcomes,
+    /// The estate does not show which configuration an SSIS service reads.
+    Configuration(ResourceId, Gap),
+    /// The estate does not show whether this client is served.
+    Request(ClientId),
+    /// The estate does not show who has DCOM access on this node.
+    DcomAccess(NodeId),
+    /// The role must start again, and its resources were not read.
+    Resources(GroupId),
+    /// The new address of this name was not registered in DNS.
+    Registration(ResourceId),
+    /// The role comes online on this node, and a rule says that it may not work there.
+    Suspect(GroupId, NodeId),
+}
+
+/// A victim of a run. Runs are compared by their sets of these.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Harm {
+    Cluster,
+    Role(GroupId),
+    Client(ClientId),
+    /// A failed order that concerns no single role.
+    Order,
+}
+
+impl Effects {
+    /// `suspects` are the roles that may not work on another node, whatever the simulation shows.
+    pub(super) fn of(run: &Observed<'_>, aftermath: Aftermath, suspects: &[GroupId]) -> Effects {
+        let mut roles = impact::roles(run.estate(), &run.played.run);
+        roles.retain(|impact| impact.offline.is_none() || !is_idle(run, impact));
+        let lost = |impact: &RoleImpact| LostRole {
+            impact: impact.clone(),
+            back_at: impact
+                .resources
+                .iter()
+                .try_fold(SimTime::START, |latest, one| Some(latest.max(*aftermath.back_later.get(one)?))),
+            cause: (!run.is_unfinished()).then(|| causes::of_role(run, impact)),
+        };
+        let mut effects = Effects {
+            lost: roles.iter().filter(|impact| impact.offline.is_none()).map(lost).collect(),
+            cluster_stop: cluster_stop(run),
+            offline_cluster_name: offline_cluster_name(run),
+            failed_orders: orders::failed(run),
+            failed_attempts: failed_attempts(run, &roles),
+            lost_access: Vec::new(),
+            requests: requests(run),
+            readdressed: run
+                .outages()
+                .iter()
+                .map(|one| one.resource)
+                .filter(|one| has_new_address(run, *one))
+                .collect(),
+            pending_failbacks: pending_failbacks(run),
+            missing_evidence: Vec::new(),
+            roles,
+            aftermath,
+        };
+        effects.lost_access = effects.lost_access(run);
+        effects.missing_evidence = effects.missing_evidence(run, suspects);
+        effects
+    }
+
+    /// Whether clients can't use something at the end, or an order was not carried out.
+    pub fn is_offline(&self) -> bool {
+        !self.lost.is_empty()
+            || self.cluster_stop == Some(ClusterStop::Lasting)
+            || !self.failed_orders.is_empty()
+            || !self.lost_access.is_empty()
+            || self.requests.iter().any(|answer| answer.verdict.is_refusal())
+    }
+
+    /// Whether a wrong configuration comes online at any time.
+    pub fn is_wrong(&self) -> bool {
+        !self.aftermath.wrong_starts.is_empty()
+    }
+
+    /// Empty exactly if the run ends well.
+    pub(super) fn harms(&self, estate: &Estate) -> BTreeSet<Harm> {
+        let of_resource = |resource: ResourceId| Harm::Role(estate.resources[resource].group);
+        let of_order = |order: &FailedOrder| match order.failure {
+            OrderFailure::DrainFailed(role)
+            | OrderFailure::NotOnlineOn(role, _)
+            | OrderFailure::DoesNotStay(role, _)
+            | OrderFailure::RoleNotOnline(role)
+            | OrderFailure::Refused(_, Object::Group(role)) => Harm::Role(role),
+            OrderFailure::ResourceNotOnline(one) | OrderFailure::Refused(_, Object::Resource(one)) => {
+                of_resource(one)
+            }
+            OrderFailure::Refused(..) | OrderFailure::DoesNotJoin(_) => Harm::Order,
+        };
+        let refusals = self.lost_access.iter().chain(&self.requests).filter(|one| one.verdict.is_refusal());
+        let mut harms: BTreeSet<Harm> = self.lost.iter().map(|lost| Harm::Role(lost.impact.role)).collect();
+        harms.extend((self.cluster_stop == Some(ClusterStop::Lasting)).then_some(Harm::Cluster));
+        harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
+        harms.extend(self.failed_orders.iter().map(of_order));
+        harms.extend(refusals.map(|answer| Harm::Client(answer.client)));
+        harms
+    }
+
+    /// The nodes on which a role starts, other than the one that owned it before.
+    pub fn new_owners(&self, before: &World, role: GroupId) -> NodeSet {
+        let owners = self.aftermath.owners.get(&role).copied().unwrap_or(NodeSet::EMPTY);
+        owners.difference(NodeSet::of(before.groups[role].owner))
+    }
+
+    fn lost_access(&self, run: &Observed<'_>) -> Vec<Answer> {
+        let first = run.scenario.in_force(run.before().estate);
+        let mut lost = impact::lost_access((first, run.before()), (run.estate(), run.last()));
+        // These two refusals only repeat an outage or a wrong configuration.
+        if !self.lost.is_empty() || !self.failed_orders.is_empty() || self.is_wrong() {
+            lost.retain(|answer| {
+                !matches!(answer.verdict, clients::Verdict::Unavailable | clients::Verdict::WrongStore)
+            });
+        }
+        lost
+    }
+
+    fn missing_evidence(&self, run: &Observed<'_>, suspects: &[GroupId]) -> Vec<MissingEvidence> {
+        let estate = run.estate();
+        let starts = self.aftermath.unknown_starts.iter();
+        let mut all: Vec<_> =
+            starts.map(|(service, gap)| MissingEvidence::Configuration(*service, *gap)).collect();
+        for answer in self.requests.iter().filter(|answer| !answer.verdict.is_refusal()) {
+            if answer.verdict == clients::Verdict::Unknown {
+                all.push(MissingEvidence::Request(answer.client));
+                all.extend(estate.intended.iter().filter_map(|one| {
+                    Some(MissingEvidence::Configuration(
+                        one.resource,
+                        ssis::gap(estate, run.last(), one.resource)?,
+                    ))
+                }));
+            } else if answer.dcom_not_stated {
+                all.extend(answer.node.map(MissingEvidence::DcomAccess));
+            }
+        }
+        all.extend(suspects.iter().filter_map(|role| {
+            Some(MissingEvidence::Suspect(*role, self.new_owners(run.before(), *role).iter().next()?))
+        }));
+        let empty = super::roles_without_resources(estate);
+        all.extend(empty.filter(|role| is_displaced(run, *role)).map(MissingEvidence::Resources));
+        all.extend(run.trace().iter().filter_map(|record| match record.what {
+            RecordKind::NameNotRegistered { resource } if self.readdressed.contains(&resource) => {
+                Some(MissingEvidence::Registration(resource))
+            }
+            _ => None,
+        }));
+        all.extend(run.is_unfinished().then_some(MissingEvidence::Unfinished));
+        let mut distinct = Vec::new();
+        for one in all {
+            if !distinct.contains(&one) {
+                distinct.push(one);
+            }
+        }
+        distinct
+    }
+}
+
+/// Whether a role leaves its owner node, or loses it.
+pub(super) fn is_displaced(run: &Observed<'_>, role: GroupId) -> bool {
+    let owner = run.before().groups[role].owner;
+    let moves =
+        |record: &Record| matches!(record.what, RecordKind::GroupMoved { group, .. } if group == role);
+    run.before().is_alive(owner) && !run.last().is_alive(owner) || run.trace().iter().any(moves)
+}
+
+/// A role whose services are offline throughout does not "come back" when its disks and names do.
+fn is_idle(run: &Observed<'_>, hit: &RoleImpact) -> bool {
+    let services = impact::services(run.estate(), hit.role);
+    services.iter().all(|one| !hit.resources.contains(one) && !run.last().serving(run.estate(), *one))
+}
+
+fn cluster_stop(run: &Observed<'_>) -> Option<ClusterStop> {
+    let mut formed = run.trace().iter().filter(|record| record.what == RecordKind::ClusterFormed);
+    // The first start of a cluster that was down before ends no stop of this run.
+    if run.before().working_members().is_empty() {
+        formed.next()?;
+    }
+    match run.last().working_members().is_empty() {
+        true => Some(ClusterStop::Lasting),
+        false => formed.next_back().map(|record| ClusterStop::Until(record.at)),
+    }
+}
+
+fn offline_cluster_name(run: &Observed<'_>) -> Option<ResourceId> {
+    let estate = run.estate();
+    let mut names = estate.network_names(estate.core_group()?);
+    names
+        .find(|name| run.before().serving(estate, *name) && !run.last().serving(estate, *name))
+        .filter(|_| !run.last().working_members().is_empty() && !run.is_unfinished())
+}
+
+/// The first failed start of each role that ends online on another node.
+fn failed_attempts(run: &Observed<'_>, roles: &[RoleImpact]) -> Vec<Failure> {
+    let estate = run.estate();
+    let mut back: BTreeSet<GroupId> =
+        roles.iter().filter(|impact| impact.offline.is_some()).map(|impact| impact.role).collect();
+    let failures = run.trace().iter().filter_map(Failure::of);
+    failures
+        .filter(|failure| {
+            let role = estate.resources[failure.resource].group;
+            failure.at_start
+                && !estate.is_alternative(failure.resource)
+                && failure.node != run.before().groups[role].owner
+                && failure.node != run.last().groups[role].owner
+                && back.remove(&role)
+        })
+        .collect()
+}
+
+fn requests(run: &Observed<'_>) -> Vec<Answer> {
+    let mut last: Vec<Answer> = Vec::new();
+    for record in run.trace().iter().rev() {
+        if let RecordKind::ClientAnswered { answer, .. } = &record.what
+            && !last.iter().any(|later| (later.client, later.request) == (answer.client, answer.request))
+        {
+            last.push(Answer::clone(answer));
+        }
+    }
+    last.sort_by_key(|answer| answer.verdict == clients::Verdict::Allowed);
+    last
+}
+
+fn has_new_address(run: &Observed<'_>, name: ResourceId) -> bool {
+    let estate = run.estate();
+    let addresses = |world: &World| -> BTreeSet<ResourceId> {
+        estate.resources[name].depends_on.providers().filter(|one| world.serving(estate, *one)).collect()
+    };
+    matches!(estate.resources[name].kind, ResourceKind::NetworkName { .. })
+        && impact::is_used(estate, name)
+        && run.last().serving(estate, name)
+        && !addresses(run.before()).is_empty()
+        && addresses(run.before()).is_disjoint(&addresses(run.last()))
+}
+
+fn pending_failbacks(run: &Observed<'_>) -> Vec<GroupId> {
+    let (estate, world) = (run.estate(), run.last());
+    let waiting = |due: &Due| match due.event {
+        Event::FailbackWindowOpened(role) => {
+            estate.groups[role].preferred_owners.iter().any(|node| world.is_alive(*node)).then_some(role)
+        }
+        _ => None,
+    };
+    due::all(estate, world).iter().filter_map(waiting).collect()
+}

@@ -1,0 +1,35 @@
+//! The verdict on a simulated run, with its reasons as data.
+//!
+//! [`Effects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random choices and for
+//! other values of the facts that were not read, and says `yes` only if all of them end well. Nothing here makes a
+//! sentence.
+
+mod assessment;
+mod causes;
+mod effects;
+mod next_failure;
+mod orders;
+mod outcomes;
+mod trial;
+mod unread;
+mod variants;
+
+pub use assessment::{Assessment, Chance, Concerns, Options};
+pub use causes::{Failure, OfflineCause};
+pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
+pub use orders::{FailedOrder, OrderCause, OrderFailure};
+pub use unread::{Influence, Unread, roles_without_resources};
+pub use variants::{Variant, variants};
+
+/// Whether the cluster gets through what was asked. The best comes first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    /// Everything works afterwards, in every outcome.
+    Yes,
+    /// The same, provided that nothing in [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.
+    YesIf,
+    /// A random choice or a missing fact decides, or something that matters is not simulated.
+    Unknown,
+    /// In every outcome clients lose something, a wrong configuration comes online, or an order fails.
+    No,
+}

@@ -1,0 +1,168 @@
+//! Orders that the cluster refuses, or accepts without reaching what was asked.
+
+use super::causes::{Failure, last_failure, paused};
+use super::effects::Observed;
+use crate::decisions::placement::{self, possible_owners};
+use crate::decisions::why::{self, Because};
+use crate::history::record::{Record, RecordKind};
+use crate::impact;
+use crate::model::expectation::Subject;
+use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::object::Object;
+use crate::model::scenario::ScriptStep;
+use crate::model::time::SimTime;
+use crate::model::verb::{Action, Verb};
+use crate::world::MoveCause;
+use crate::world::reason::Reason;
+
+/// An order that does not have the effect that was asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FailedOrder {
+    /// The way in which it fails.
+    pub failure: OrderFailure,
+    /// The reason, where the run shows one.
+    pub cause: Option<OrderCause>,
+}
+
+/// The way in which an order fails.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OrderFailure {
+    /// The order is refused.
+    Refused(Verb, Object),
+    /// A drain leaves this role behind.
+    DrainFailed(GroupId),
+    /// The role moves to this node, and does not come online there.
+    NotOnlineOn(GroupId, NodeId),
+    /// The role moves to this node, and ends on another.
+    DoesNotStay(GroupId, NodeId),
+    /// The role is not online at the end.
+    RoleNotOnline(GroupId),
+    /// The resource is not online at the end.
+    ResourceNotOnline(ResourceId),
+    /// The node is not a member of the cluster at the end.
+    DoesNotJoin(NodeId),
+}
+
+/// The reason why an order fails.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum OrderCause {
+    /// The reason that the engine recorded.
+    Recorded(Reason),
+    /// The node is not a possible owner of these resources.
+    NotAPossibleOwner(NodeId, Vec<ResourceId>),
+    /// The nodes that could take the role are paused.
+    CandidatesPaused(NodeSet),
+    /// Enforced anti-affinity rules out every other node.
+    AntiAffinity,
+    /// A resource fails.
+    Failure(Failure),
+    /// Any other reason, as the final state shows it.
+    State(Because),
+}
+
+pub(super) fn failed(run: &Observed<'_>) -> Vec<FailedOrder> {
+    let mut all = Vec::new();
+    for order in run.trace().iter().filter_map(|record| recorded(run, record)) {
+        if !all.contains(&order) {
+            all.push(order);
+        }
+    }
+    if all.is_empty() && !run.is_unfinished() {
+        all.extend(run.steps().iter().filter_map(|step| without_effect(run, step)));
+        all.dedup();
+    }
+    all
+}
+
+fn recorded(run: &Observed<'_>, record: &Record) -> Option<FailedOrder> {
+    let (failure, cause) = match record.what {
+        RecordKind::Refused { verb, object } => {
+            let asked = run.steps().iter().filter(|step| step.at == record.at);
+            let cause = asked
+                .filter(|step| step.action.target().0 == object)
+                .find_map(|step| not_a_possible_owner(run, &step.action));
+            (OrderFailure::Refused(verb, object), cause)
+        }
+        RecordKind::DrainMoveFailed { group } => (OrderFailure::DrainFailed(group), no_candidate(run, group)),
+        RecordKind::MoveNotCompleted { group, to } => (OrderFailure::NotOnlineOn(group, to), None),
+        _ => return None,
+    };
+    Some(FailedOrder { failure, cause: cause.or(Some(OrderCause::Recorded(record.reason))) })
+}
+
+fn not_a_possible_owner(run: &Observed<'_>, action: &Action) -> Option<OrderCause> {
+    let (estate, &Action::Move { group, to: Some(to) }) = (run.estate(), action) else { return None };
+    let members = estate.groups[group].resources.iter().copied();
+    let barred: Vec<ResourceId> = members
+        .filter(|one| !estate.is_alternative(*one) && !estate.resources[*one].possible_owners.contains(to))
+        .collect();
+    (!barred.is_empty()).then_some(OrderCause::NotAPossibleOwner(to, barred))
+}
+
+/// The reason why no node takes a role from a drained one, unless the role itself refuses to move.
+fn no_candidate(run: &Observed<'_>, role: GroupId) -> Option<OrderCause> {
+    let (estate, before) = (run.estate(), run.before());
+    let mut others = possible_owners(estate, role).intersection(before.working_members());
+    others.remove(before.groups[role].owner);
+    if !others.is_empty() && paused(before, others) == others {
+        return Some(OrderCause::CandidatesPaused(others));
+    }
+    placement::choose(estate, before, role, MoveCause::Drain).blocked.then_some(OrderCause::AntiAffinity)
+}
+
+/// An order that the cluster accepts, and that has not had its effect when the next step begins.
+fn without_effect(run: &Observed<'_>, step: &ScriptStep) -> Option<FailedOrder> {
+    let (estate, world) = (run.estate(), run.last());
+    let next = run.steps().iter().map(|later| later.at).find(|at| *at > step.at);
+    let is_down = |one: &ResourceId| !world.serving(estate, *one);
+    let (failure, subject) = match step.action {
+        Action::Move { group, to } => (
+            OrderFailure::DoesNotStay(group, left_again(run, group, to, step.at, next)?),
+            Subject::Group(group),
+        ),
+        // A later step may undo any other order on purpose.
+        _ if next.is_some() => return None,
+        Action::OnlineResource(one) if is_down(&one) => {
+            (OrderFailure::ResourceNotOnline(one), Subject::Resource(one))
+        }
+        Action::OnlineGroup(group) if impact::services(estate, group).iter().any(is_down) => {
+            (OrderFailure::RoleNotOnline(group), Subject::Group(group))
+        }
+        Action::NodeStart { node, .. } | Action::NodeReboot(node) if !world.is_alive(node) => {
+            (OrderFailure::DoesNotJoin(node), Subject::Node(node))
+        }
+        _ => return None,
+    };
+    let failed = match subject {
+        Subject::Group(role) => last_failure(run, role, next).map(OrderCause::Failure),
+        _ => None,
+    };
+    let cause = failed.or_else(|| why::of(estate, world, subject).into_iter().next().map(OrderCause::State));
+    Some(FailedOrder { failure, cause })
+}
+
+/// The destination of a move, if the role does not stay there. Without a stated destination, any other node will do.
+fn left_again(
+    run: &Observed<'_>,
+    role: GroupId,
+    to: Option<NodeId>,
+    start: SimTime,
+    end: Option<SimTime>,
+) -> Option<NodeId> {
+    let meanwhile =
+        run.trace().iter().filter(|record| record.at >= start && end.is_none_or(|end| record.at < end));
+    let moves: Vec<(NodeId, NodeId)> = meanwhile
+        .filter_map(|record| match record.what {
+            RecordKind::GroupMoved { group, from, to, .. } if group == role => Some((from, to)),
+            _ => None,
+        })
+        .collect();
+    let owner = match end {
+        None => run.last().groups[role].owner,
+        Some(_) => moves.last()?.1,
+    };
+    match to {
+        Some(to) => (owner != to).then_some(to),
+        None => moves.first().filter(|(origin, _)| owner == *origin).map(|(_, destination)| *destination),
+    }
+}

@@ -1,0 +1,138 @@
+//! The unread facts that matter to a run, apart from those that [`variants`](super::variants()) can simulate.
+
+use super::causes::OfflineCause;
+use super::effects::{Effects, Observed, is_displaced};
+use super::variants::{can_add_witness, is_unread, is_varied};
+use crate::model::estate::Estate;
+use crate::model::ids::GroupId;
+use crate::model::object::Object;
+use crate::model::unknown::UnknownFact;
+use crate::model::verb::Verb;
+
+/// An unread fact that matters to an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Unread {
+    /// The object and its key.
+    pub fact: UnknownFact,
+    /// The part of the answer that depends on it.
+    pub influence: Influence,
+}
+
+/// The part of an answer that depends on an unread fact. The strongest comes first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Influence {
+    /// Whether the run ends well.
+    Verdict,
+    /// Whether one more failure would cost a role.
+    Risk,
+    /// A time or a node, or a policy whose default is used.
+    Detail,
+}
+
+/// The keys that matter only to SSIS and its clients, for which [`MissingEvidence`](super::MissingEvidence) has reasons.
+const OF_SSIS: [&str; 9] =
+    ["directory", "share", "checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
+
+impl UnknownFact {
+    /// Whether it matters to the cluster itself, not only to the configuration of SSIS or to its clients.
+    pub fn concerns_clustering(&self) -> bool {
+        !OF_SSIS.contains(&self.key)
+    }
+}
+
+/// Whether it decides which votes the cluster has.
+pub(super) fn is_about_votes(fact: &UnknownFact) -> bool {
+    matches!(
+        fact.key,
+        "quorum" | "quorum-type" | "quorum-resource" | "dynamic-quorum" | "node-weight" | "node"
+    )
+}
+
+/// The roles whose resources were not read. They have no outage in a simulation, and one on the real cluster.
+pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId> {
+    let lacks_resources = is_unread(estate, Object::Cluster, "resource");
+    estate.groups.ids().filter(move |id| {
+        lacks_resources && estate.groups[*id].resources.is_empty() && is_for_clients(estate, *id)
+    })
+}
+
+fn is_for_clients(estate: &Estate, role: GroupId) -> bool {
+    !estate.groups[role].core && estate.groups[role].name != "Available Storage"
+}
+
+/// The kinds of things that a run is about.
+struct Subjects {
+    members: bool,
+    networks: bool,
+    roles: Vec<GroupId>,
+}
+
+impl Subjects {
+    fn of(run: &Observed<'_>, effects: &Effects) -> Subjects {
+        let estate = run.estate();
+        let mut subjects = Subjects {
+            members: false,
+            networks: false,
+            roles: effects.roles.iter().map(|hit| hit.role).collect(),
+        };
+        for step in run.steps() {
+            subjects.networks |= step.action.verb() == Verb::NetworkCut;
+            match step.action.target().0 {
+                Object::Cluster | Object::Node(_) | Object::Network(_) | Object::Between(..) => {
+                    subjects.members = true;
+                }
+                Object::Group(role) => subjects.roles.push(role),
+                Object::Resource(one) => {
+                    subjects.members |= estate.cluster.witness.is_some_and(|witness| witness.resource == one);
+                    subjects.roles.push(estate.resources[one].group);
+                }
+                _ => {}
+            }
+        }
+        subjects.roles.sort_unstable();
+        subjects
+    }
+}
+
+/// The facts that no variant covers: whole lists that were not read, times, and policies.
+pub(super) fn not_varied(run: &Observed<'_>, effects: &Effects) -> Vec<Unread> {
+    let estate = run.estate();
+    if estate.unknown.is_empty() {
+        return Vec::new();
+    }
+    let about = Subjects::of(run, effects);
+    let any_role_moves =
+        || estate.groups.ids().any(|role| is_for_clients(estate, role) && is_displaced(run, role));
+    let influence = |fact: &UnknownFact| match (fact.of, fact.key) {
+        (Object::Cluster, "node" | "group") => about.members.then_some(Influence::Verdict),
+        (Object::Cluster, "resource") => any_role_moves().then_some(Influence::Verdict),
+        (Object::Cluster, "network") if about.networks => Some(Influence::Verdict),
+        _ if lacks_witness_variant(estate, fact) => about.members.then_some(Influence::Verdict),
+        _ => match fact.role(estate) {
+            Some(role) => about.roles.binary_search(&role).is_ok(),
+            None => about.members,
+        }
+        .then_some(Influence::Detail)
+        .filter(|_| !is_varied(estate, fact)),
+    };
+    let facts = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
+    facts.filter_map(|fact| Some(Unread { fact: *fact, influence: influence(fact)? })).collect()
+}
+
+/// Whether nodes or a witness that the simulation can't add might prevent the harm of a run.
+pub(super) fn may_prevent_harm(estate: &Estate, effects: &Effects) -> bool {
+    let lacks_nodes = is_unread(estate, Object::Cluster, "node");
+    let lacks_votes = lacks_nodes || estate.unknown.iter().any(|fact| lacks_witness_variant(estate, fact));
+    let is_preventable = |cause: &Option<OfflineCause>| {
+        lacks_nodes
+            && matches!(cause, Some(OfflineCause::NoPossibleOwner(_) | OfflineCause::CandidatesPaused(_)))
+    };
+    lacks_votes && effects.cluster_stop.is_some()
+        || !effects.lost.is_empty() && effects.lost.iter().all(|lost| is_preventable(&lost.cause))
+}
+
+fn lacks_witness_variant(estate: &Estate, fact: &UnknownFact) -> bool {
+    matches!(fact.key, "quorum" | "quorum-resource" | "quorum-type")
+        && estate.cluster.witness.is_none()
+        && !can_add_witness(estate)
+}
