@@ -17,7 +17,7 @@ impl Rehearsal {
 
 /// Errors that a scenario need not list, because its run shows them as resources that fail. Stored scenarios simulate such
 /// estates on purpose.
-const SHOWN_BY_THE_RUN: [&str; 1] = ["CLU028"];
+const SHOWN_BY_THE_RUN: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
 /// Every expected finding is there, and nothing else at or above `fail_on`.
 pub fn judge_findings(

@@ -20,10 +20,11 @@ const NEEDS: &[(&[&str], Scope, &[&str])] = &[
     (
         &["depends-on"],
         Scope::Role,
-        &["SSIS006", "SSIS007", "SSIS027", "SSIS028", "CLU027", "CLU028", "CLU030"],
+        &["SSIS006", "SSIS007", "SSIS027", "SSIS028", "CLU027", "CLU028", "CLU030", "CLU035", "CLU036"],
     ),
     (&["possible-owners"], Scope::Role, &["CLU021", "CLU022", "CLU028", "CLU029", "SSIS005", "SSIS023"]),
     (&["type"], Scope::Role, &["CLU016", "CLU017", "CLU020", "CLU026", "CLU027", "SSIS004", "SSIS026"]),
+    (&["type"], Scope::Role, &["CLU035", "CLU036"]),
     (&["resource"], Scope::Anything, &["SSIS026"]),
     (&["quorum-resource"], Scope::Anything, &["CLU026", "CLU027"]),
     (&["service"], Scope::Anything, &["SSIS033"]),

@@ -4,19 +4,27 @@ use std::collections::{HashMap, HashSet};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use crate::words::names::after;
+use crate::words::subnets::Subnet;
 
 /// Reserved for benchmarks (RFC 2544). The ranges for documentation have only three subnets.
 const FIRST_V4: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
 /// Reserved for documentation (RFC 3849).
 const FIRST_V6: Ipv6Addr = Ipv6Addr::new(0x2001, 0xdb8, 0xffff, 0, 0, 0, 0, 0);
 
-/// Hands out addresses. Those that share a /24 or a /64 go on sharing one.
+/// Ranges whose meaning rules know: loopback, link-local and multicast. Their addresses stay in them.
+const SPECIAL: [(Ipv4Addr, u32); 3] =
+    [(Ipv4Addr::new(127, 0, 0, 0), 8), (Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
+const USUAL_PREFIX_LENGTH: u32 = 24;
+
+/// Hands out addresses. Those that share a network of the estate, else a /24 or a /64, go on sharing one.
 #[derive(Default)]
 pub(super) struct Addresses {
-    /// The subnets of the originals.
+    /// The /24 and /64 subnets of the originals.
     taken: HashSet<IpAddr>,
-    /// For each subnet: its stand-in, and how many hosts it has.
-    subnets: HashMap<IpAddr, (IpAddr, u32)>,
+    /// The subnets of the estate's networks.
+    pub(super) networks: HashSet<Subnet>,
+    /// For the first address and the size of each subnet: its stand-in, and how many hosts it has.
+    subnets: HashMap<(IpAddr, u32), (IpAddr, u32)>,
     next_subnet: u32,
 }
 
@@ -28,11 +36,23 @@ impl Addresses {
 
     /// To be asked once for each address.
     pub(super) fn stand_in(&mut self, address: IpAddr) -> IpAddr {
-        let original = subnet_of(address);
-        let (subnet, hosts) = self.subnets.entry(original).or_insert_with(|| {
+        if address.is_unspecified() || address == Ipv4Addr::BROADCAST {
+            return address;
+        }
+        let network = match address {
+            IpAddr::V4(address) => Some(self.network_of(address)),
+            IpAddr::V6(_) => None,
+        };
+        let original = network.map_or_else(|| subnet_of(address), |network| network.first.into());
+        let length = network.map_or(USUAL_PREFIX_LENGTH, |network| network.prefix_length);
+        let (subnet, hosts) = self.subnets.entry((original, length)).or_insert_with(|| {
+            if network.is_some_and(|network| SPECIAL.contains(&(network.first, length))) {
+                return (original, 0);
+            }
+            let size = 1 << USUAL_PREFIX_LENGTH.saturating_sub(length);
             loop {
-                let subnet = numbered_subnet(address, self.next_subnet);
-                self.next_subnet += 1;
+                let subnet = aligned(numbered_subnet(address, self.next_subnet.wrapping_add(size - 1)), length);
+                self.next_subnet = self.next_subnet.wrapping_add(2 * size - 1);
                 if !self.taken.contains(&subnet) {
                     return (subnet, 0);
                 }
@@ -41,11 +61,38 @@ impl Addresses {
         if address == original {
             return *subnet;
         }
-        *hosts += 1;
         match *subnet {
-            IpAddr::V4(subnet) => Ipv4Addr::from(subnet.to_bits() | *hosts).into(),
-            IpAddr::V6(subnet) => Ipv6Addr::from(subnet.to_bits() | u128::from(*hosts)).into(),
+            IpAddr::V4(subnet) if network.is_some_and(|network| address == network.last()) => {
+                Subnet::around(subnet, length).last().into()
+            }
+            IpAddr::V4(subnet) => {
+                *hosts += 1;
+                Ipv4Addr::from(subnet.to_bits() | *hosts).into()
+            }
+            IpAddr::V6(subnet) => {
+                *hosts += 1;
+                Ipv6Addr::from(subnet.to_bits() | u128::from(*hosts)).into()
+            }
         }
+    }
+
+    /// The widest known subnet around an address.
+    fn network_of(&self, address: Ipv4Addr) -> Subnet {
+        const WIDEST_NETWORK: u32 = 8;
+        let special = SPECIAL.iter().map(|(first, length)| Subnet::around(*first, *length));
+        let stated = (WIDEST_NETWORK..=32).map(|length| Subnet::around(address, length));
+        special
+            .filter(|range| range.contains(address))
+            .chain(stated.filter(|subnet| self.networks.contains(subnet)))
+            .next()
+            .unwrap_or(Subnet::around(address, USUAL_PREFIX_LENGTH))
+    }
+}
+
+fn aligned(subnet: IpAddr, prefix_length: u32) -> IpAddr {
+    match subnet {
+        IpAddr::V4(subnet) => Subnet::around(subnet, prefix_length).first.into(),
+        IpAddr::V6(_) => subnet,
     }
 }
 

@@ -64,6 +64,7 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
 
     let mut stand_ins = StandIns::avoiding(&reader.sources);
     stand_ins.note(ESTATE, file_name(name));
+    stand_ins.keep_networks_of(&tree);
     order::assign(&tree, &mut stand_ins);
     let mut by_location = HashMap::new();
     let mut file_names = HashMap::new();

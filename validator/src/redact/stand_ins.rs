@@ -6,7 +6,9 @@ use super::identifiers::{self, Addresses};
 use super::pieces::{Kind, Piece, pieces};
 use super::private_list::{PrivateList, Replacement};
 use crate::source::Sources;
+use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{after, folded};
+use crate::words::subnets::Subnet;
 
 /// The stand-ins that were given so far.
 #[derive(Default)]
@@ -31,6 +33,14 @@ impl StandIns {
             stand_ins.addresses.avoid_those_in(&source.text);
         }
         stand_ins
+    }
+
+    /// Keeps addresses inside or outside the networks of an estate, so that the copy has the same findings.
+    pub(super) fn keep_networks_of(&mut self, estate: &Tree) {
+        let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else { return };
+        self.addresses.networks.extend(networks.iter().filter_map(|network| {
+            Subnet::parse(network.get("address")?.text()?, network.get("address-mask").and_then(Tree::text))
+        }));
     }
 
     /// A text with each chosen piece replaced.

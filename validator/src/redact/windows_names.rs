@@ -41,6 +41,7 @@ const IN_THE_REGISTRY: &[&str] = &[
     "Computer", "Registry", "Wow6432Node", "CurrentControlSet", "CurrentVersion", "Services", "Parameters", "Setup", "DTSPath",
     "Default", "ServiceConfig", "ServiceConfigurationFile", "MSSQL10_50", "Providers", "SuperSocketNetLib", "LoginMode",
     "TcpPort", "AllowInProcess", "uptime_pid", "uptime_time_utc", "SQL Server Cryptographic Provider",
+    "Instance Names", "SQL", "Cluster", "ClusterName",
 ];
 
 /// Windows counts these: `Cluster Disk 3`.

@@ -26,8 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         return;
     }
     for sql in survey.of_kind(ResourceType::SqlServer) {
-        let is_disk = |one: &usize| survey.resources[*one].kind == ResourceType::PhysicalDisk;
-        if survey.providers_first(sql).iter().any(is_disk) {
+        if survey.depends_on_disk(sql) {
             continue;
         }
         let outside: Vec<_> = unused
@@ -60,8 +59,7 @@ fn unused_disks(survey: &Survey) -> Vec<usize> {
         .iter()
         .flat_map(|one| one.depends_on.providers())
         .filter_map(|provider| provider.resource);
-    let witness = survey.document.quorum.quorum_resource.text().and_then(|name| survey.resource(name));
-    let used: BTreeSet<usize> = providers.chain(witness).collect();
+    let used: BTreeSet<usize> = providers.chain(survey.quorum_resource()).collect();
     let has_volume = |disk: &usize| {
         survey.document.resource[*disk]
             .value

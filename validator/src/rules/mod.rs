@@ -82,8 +82,19 @@ mod use_network_name_without_name;
 mod version_skew;
 mod wrong_resource_type;
 mod wrong_value;
+mod invalid_address;
+mod duplicate_address;
+mod duplicate_drive_letter;
+mod duplicate_dns_name;
+mod sql_server_without_disk;
+mod disk_not_required;
+mod mount_point_without_root_disk;
+mod cluster_service_not_automatic;
+mod wording;
 
-use rule::Rule;
+use rule::{Check, Rule};
+
+use crate::finding::{Finding, Severity};
 
 /// Every rule, in code order by family. Codes are permanent: a retired rule keeps its row and is marked retired.
 pub static RULES: &[&Rule] = &[
@@ -156,6 +167,14 @@ pub static RULES: &[&Rule] = &[
     &role_without_usable_address::RULE,
     &registry_differs_between_nodes::RULE,
     &side_service_fails_the_role_over::RULE,
+    &invalid_address::RULE,
+    &duplicate_address::RULE,
+    &duplicate_drive_letter::RULE,
+    &duplicate_dns_name::RULE,
+    &sql_server_without_disk::RULE,
+    &disk_not_required::RULE,
+    &mount_point_without_root_disk::RULE,
+    &cluster_service_not_automatic::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,
@@ -178,6 +197,28 @@ pub fn by_code(code: &str) -> Option<&'static Rule> {
 /// The rule of a name, such as `double-hop`.
 pub fn by_name(name: &str) -> Option<&'static Rule> {
     RULES.iter().copied().find(|rule| rule.name.eq_ignore_ascii_case(name))
+}
+
+/// Whether a change that brings this finding must not go ahead: an error, or a warning about an end state that cannot work as
+/// it is meant.
+pub fn blocks_plan(finding: &Finding) -> bool {
+    let unworkable = [
+        &invalid_address::RULE,
+        &duplicate_address::RULE,
+        &duplicate_drive_letter::RULE,
+        &duplicate_dns_name::RULE,
+        &sql_server_without_disk::RULE,
+    ];
+    match finding.severity {
+        Severity::Error => true,
+        Severity::Warning => unworkable.iter().any(|rule| rule.code == finding.code),
+        Severity::Info => false,
+    }
+}
+
+/// Whether a rule is about the state of a cluster at one moment, such as a node that is down, and not about its configuration.
+pub fn describes_state(code: &str) -> bool {
+    by_code(code).is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_))))
 }
 
 /// The value of a property in the largest unit that keeps it exact.

@@ -8,8 +8,8 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::Place;
 use crate::survey::registry::RegistryValue;
-use crate::survey::{ResourceType, Survey, folded, keys};
-use crate::words::names::after;
+use crate::survey::{ResourceType, Survey, folded, keys, same_name};
+use crate::words::names::{self, DEFAULT_INSTANCE, after};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU029",
@@ -25,7 +25,6 @@ pub(super) static RULE: Rule = Rule {
 
 /// The key of Extensible Key Management. It is made by hand, and it counts even without values.
 const PROVIDER: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
-const INSTANCES: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL";
 const SERVICES: &str = r"SYSTEM\CurrentControlSet\Services\";
 
 /// Who reads a setting; names are folded.
@@ -33,6 +32,8 @@ const SERVICES: &str = r"SYSTEM\CurrentControlSet\Services\";
 enum ReadBy {
     EveryInstance,
     Instance(String),
+    /// An instance that neither the exports nor the estate name.
+    UnidentifiedInstance,
     Service(String),
 }
 
@@ -58,7 +59,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     && is_at_or_below(key, &keys::root_of(&checkpoint.key.value))
             })
         };
-        for read_by in readers(survey, resource) {
+        for read_by in readers(survey, resource, &settings) {
             let of_key = (read_by == ReadBy::EveryInstance)
                 .then(|| missing_provider(survey, hosts, &has_provider))
                 .flatten();
@@ -72,12 +73,15 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             for Difference { key, place, text } in
                 differences.into_iter().filter(|one| !is_replicated(one.key))
             {
+                let name = &facts.name.value;
+                let message = match read_by {
+                    ReadBy::UnidentifiedInstance => {
+                        format!("{text}, and the exports do not say whether its key belongs to `{name}`")
+                    }
+                    _ => format!("{text}, and no checkpoint of `{name}` covers it"),
+                };
                 findings
-                    .report(
-                        &facts.name.value,
-                        place,
-                        format!("{text}, and no checkpoint of `{}` covers it", facts.name.value),
-                    )
+                    .report(name, place, message)
                     .help(format!(
                         "make `{key}` the same on every possible owner, or add it as a registry checkpoint"
                     ));
@@ -136,13 +140,15 @@ fn other_value<'a>(
     })
 }
 
-fn readers(survey: &Survey, resource: usize) -> Vec<ReadBy> {
+/// The readers of a resource's settings. An instance whose key was not found may be the reader of any key that has no known one.
+fn readers(survey: &Survey, resource: usize, settings: &BTreeMap<ReadBy, Settings<'_>>) -> Vec<ReadBy> {
     let document = &survey.document.resource[resource].value;
     match survey.resources[resource].kind {
-        ResourceType::SqlServer => vec![
-            ReadBy::EveryInstance,
-            ReadBy::Instance(folded(document.instance_name.text().unwrap_or("MSSQLSERVER"))),
-        ],
+        ResourceType::SqlServer => {
+            let own = ReadBy::Instance(instance_of(survey, resource));
+            let unidentified = (!settings.contains_key(&own)).then_some(ReadBy::UnidentifiedInstance);
+            [ReadBy::EveryInstance, own].into_iter().chain(unidentified).collect()
+        }
         ResourceType::AvailabilityGroup => vec![ReadBy::EveryInstance],
         ResourceType::GenericService => {
             document.service_name.text().map(|name| ReadBy::Service(folded(name))).into_iter().collect()
@@ -151,10 +157,15 @@ fn readers(survey: &Survey, resource: usize) -> Vec<ReadBy> {
     }
 }
 
+fn instance_of(survey: &Survey, sql: usize) -> String {
+    folded(names::instance(survey.document.resource[sql].value.instance_name.text().unwrap_or_default()))
+}
+
 fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
+    let instances = instances_by_key(survey);
     let mut all: BTreeMap<ReadBy, Settings<'_>> = BTreeMap::new();
     for (node, facts) in survey.nodes.iter().enumerate() {
-        for (read_by, value) in facts.registry.iter().filter_map(|value| Some((read_by(value)?, value))) {
+        for (read_by, value) in facts.registry.iter().filter_map(|value| Some((read_by(value, &instances)?, value))) {
             all.entry(read_by)
                 .or_default()
                 .entry((value.key.to_ascii_lowercase(), value.name.to_ascii_lowercase()))
@@ -165,20 +176,57 @@ fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
     all
 }
 
-fn read_by(value: &RegistryValue) -> Option<ReadBy> {
+/// The instance that each key of SQL Server belongs to, by the key's name or the part after its dot; all names are folded.
+fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
+    let clustered = survey.of_kind(ResourceType::SqlServer).map(|sql| instance_of(survey, sql));
+    let services = survey.nodes.iter().flat_map(|node| &node.services).map(|service| &service.name.value);
+    let stand_alone = services
+        .filter(|name| after(name, "MSSQL$").is_some() || same_name(name, DEFAULT_INSTANCE))
+        .map(|name| folded(names::instance(name)));
+    let mut instances: BTreeMap<String, String> = clustered.chain(stand_alone).map(|name| (name.clone(), name)).collect();
+    for value in survey.nodes.iter().flat_map(|node| &node.registry) {
+        let Some((key, below)) = below_sql_server(&value.key) else { continue };
+        let stated = if same_name(key, "Instance Names") && same_name(below, "SQL") {
+            Some((&*value.data, folded(&value.name)))
+        } else if below.is_empty() && value.name.is_empty() {
+            Some((key, folded(&value.data)))
+        } else if same_name(below, "Cluster") && same_name(&value.name, "ClusterName") {
+            let server = survey.sql_servers().iter().find(|(_, name, _)| same_name(name, &value.data));
+            server.map(|(sql, ..)| (key, instance_of(survey, *sql)))
+        } else {
+            None
+        };
+        instances.extend(stated.filter(|(_, name)| !name.is_empty()).map(|(key, name)| (folded(key), name)));
+    }
+    instances
+}
+
+/// Splits a key of SQL Server into the key of an instance, such as `MSSQL15.SALES`, and the rest.
+fn below_sql_server(key: &str) -> Option<(&str, &str)> {
+    let software = after(key, r"SOFTWARE\")?;
+    let microsoft = after(after(software, r"Wow6432Node\").unwrap_or(software), r"Microsoft\")?;
+    // The default instance also has a key of its own beside the others.
+    let own_key = is_at_or_below(microsoft, DEFAULT_INSTANCE).then_some(microsoft);
+    let rest = after(microsoft, r"Microsoft SQL Server\").or(own_key)?;
+    Some(rest.split_once('\\').unwrap_or((rest, "")))
+}
+
+fn read_by(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Option<ReadBy> {
     if let Some(rest) = after(&value.key, SERVICES) {
         let (service, below) = rest.split_once('\\')?;
         return is_at_or_below(below, "Parameters").then(|| ReadBy::Service(folded(service)));
     }
-    let Some(rest) = after(&value.key, INSTANCES) else {
+    let Some((key, below)) = below_sql_server(&value.key) else {
         return is_at_or_below(&value.key, PROVIDER).then_some(ReadBy::EveryInstance);
     };
-    // `15.SALES\MSSQLServer`
-    let (id, below) = rest.split_once('\\')?;
-    let (release, instance) = id.split_once('.')?;
     let is_setting =
         ["MSSQLServer", "Providers", "SQLServerAgent"].iter().any(|key| is_at_or_below(below, key));
     let is_record =
         after(&value.name, "uptime_").is_some() || is_at_or_below(below, r"MSSQLServer\CurrentVersion");
-    (!release.is_empty() && is_setting && !is_record).then(|| ReadBy::Instance(folded(instance)))
+    if !is_setting || is_record {
+        return None;
+    }
+    // By default the instance ID, which follows the dot, is the name of the instance.
+    let by_id = || instances.get(&folded(key.split_once('.')?.1));
+    Some(instances.get(&folded(key)).or_else(by_id).cloned().map_or(ReadBy::UnidentifiedInstance, ReadBy::Instance))
 }

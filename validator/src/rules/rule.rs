@@ -132,6 +132,8 @@ pub enum Check {
     NeedsEstateForConfiguration,
     /// On an estate, about a registry export: without an estate it is listed as not checked.
     NeedsEstateForRegistry,
+    /// On the state in which an estate begins. A scenario sets up its states on purpose, so it is not checked.
+    State(fn(&Rehearsed<'_>, &mut Findings<'_>)),
 }
 
 impl Finding {

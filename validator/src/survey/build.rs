@@ -44,6 +44,7 @@ impl Survey {
             installed: HashMap::new(),
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
+            identifier_problems: OnceLock::new(),
             every_node: Owners::default(),
             assumed_services: BTreeSet::new(),
             unknown: BTreeSet::new(),

@@ -5,8 +5,11 @@ pub mod after;
 pub mod build;
 pub mod capacity;
 pub mod dependencies;
+mod disks;
 pub mod files;
 mod heartbeats;
+pub(crate) mod identifiers;
+mod intent;
 pub(crate) mod keys;
 pub mod paths;
 pub mod placement;
@@ -22,7 +25,7 @@ pub(crate) mod unknown;
 
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use callboard_sim::model::version::{Literals, SqlVersion, WindowsVersion};
 
@@ -116,6 +119,7 @@ pub struct Survey {
     installed: HashMap<String, Vec<(usize, usize)>>,
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
+    identifier_problems: OnceLock<identifiers::IdentifierProblems>,
     every_node: Owners,
     /// The services that are only taken as installed, by node and name.
     pub(crate) assumed_services: BTreeSet<(usize, String)>,

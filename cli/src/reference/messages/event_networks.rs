@@ -113,6 +113,7 @@ pub(super) const ENTRIES: &[Entry] = &[
         texts: &["cannot be brought online because a duplicate IP address"],
         codes: &[cluster(1049)],
         cause: "Another computer has the same address, so the resource cannot come online.",
+        rules: &["CLU032"],
         fix: "Find that computer and free the address, or give the resource another one.",
         powershell: blocks! {
             "To see the MAC address of that computer", on "a node in the same subnet": [
@@ -196,7 +197,7 @@ pub(super) const ENTRIES: &[Entry] = &[
         title: "a network name has an error",
         codes: &[cluster(1050), cluster(1051), cluster(1052), cluster(1207), cluster(1228)],
         cause: "1050: a node has the same name. 1051: its IP addresses have neither a DNS server nor NetBIOS. 1052: Windows could not add the name. 1207: its computer object could not be updated. 1228: the name could not be enabled on this node.",
-        rules: &["CLU001"],
+        rules: &["CLU001", "CLU034"],
         fix: "For 1050, choose another name. For 1051, check the DNS servers of the adapter. Otherwise read the error code, and check that the computer object is enabled and that the cluster has Full Control on it.",
         powershell: blocks! {
             "To see the computer object", on "a computer with the ActiveDirectory module": [

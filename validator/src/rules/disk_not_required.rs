@@ -1,0 +1,51 @@
+//! CLU036: SQL Server or another service should depend on each disk of its role.
+
+use std::collections::BTreeSet;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::{ResourceType, Survey};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU036",
+    name: "disk-not-required",
+    severity: Severity::Warning,
+    summary: "SQL Server or another service should depend on each disk of its role",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-DEP-07", "wsfc:W-DEP-09"],
+    page: include_str!("disk_not_required.md"),
+    harm: Harm::None("an estate does not say on which disk a database is"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for role in 0..survey.groups.len() {
+        let sql = survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
+        // An instance without any disk is CLU035's.
+        let Some(sql) = sql.filter(|sql| survey.depends_on_disk(*sql)) else { continue };
+        let required = required_by_services(survey, role);
+        for disk in survey.data_disks_in(role).into_iter().filter(|disk| !required.contains(disk)) {
+            let (name, sql_name) = (&survey.resources[disk].name, &survey.resources[sql].name);
+            let message = format!(
+                "`{}` does not depend on `{}`, so a move can take that disk away while SQL Server writes to it",
+                sql_name.value, name.value
+            );
+            findings
+                .report(&name.value, name.place, message)
+                .also(survey.document.resource[sql].value.depends_on.place(), "the dependencies of SQL Server")
+                .help("make SQL Server depend on the disk, or move the disk out of the role if it is not used");
+        }
+    }
+}
+
+/// The resources of a role that are not disks, and all that they depend on.
+fn required_by_services(survey: &Survey, role: usize) -> BTreeSet<usize> {
+    let mut open: Vec<usize> =
+        survey.resources_in(role).filter(|one| survey.resources[*one].kind != ResourceType::PhysicalDisk).collect();
+    let mut required: BTreeSet<usize> = open.iter().copied().collect();
+    while let Some(next) = open.pop() {
+        let providers = survey.resources[next].depends_on.providers().filter_map(|provider| provider.resource);
+        open.extend(providers.filter(|provider| required.insert(*provider)));
+    }
+    required
+}

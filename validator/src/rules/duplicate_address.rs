@@ -1,0 +1,25 @@
+//! CLU032: two resources must not have the same IP address.
+
+use super::wording::report_clash;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+use crate::survey::identifiers::Identifier;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU032",
+    name: "duplicate-address",
+    severity: Severity::Error,
+    summary: "two resources must not have the same IP address",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-IP-01"],
+    page: include_str!("duplicate_address.md"),
+    harm: Harm::Scenario("scenarios/validation/duplicate-address.toml"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for found in survey.identifier_problems().clashes_of(Identifier::Address) {
+        report_clash(survey, found, "give each resource a free address of its own", findings);
+    }
+}

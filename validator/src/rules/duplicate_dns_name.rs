@@ -1,0 +1,25 @@
+//! CLU034: a network name must differ from every other name, node and the cluster.
+
+use super::wording::report_clash;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+use crate::survey::identifiers::Identifier;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU034",
+    name: "duplicate-dns-name",
+    severity: Severity::Error,
+    summary: "a network name must differ from every other name, node and the cluster",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-NN-01"],
+    page: include_str!("duplicate_dns_name.md"),
+    harm: Harm::Scenario("scenarios/validation/duplicate-dns-name.toml"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for found in survey.identifier_problems().clashes_of(Identifier::DnsName) {
+        report_clash(survey, found, "give each network name a `dns-name` that no other computer has", findings);
+    }
+}

@@ -1,0 +1,75 @@
+//! CLU033: disks that can be on one node should have different drive letters.
+
+use std::collections::BTreeMap;
+
+use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+use crate::survey::identifiers::{Clash, Identifier};
+use crate::survey::unknown::Table;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU033",
+    name: "duplicate-drive-letter",
+    severity: Severity::Warning,
+    summary: "disks that can be on one node should have different drive letters",
+    grade: Grade::Derived,
+    sources: &["wsfc:W-DISK-03"],
+    page: include_str!("duplicate_drive_letter.md"),
+    harm: Harm::None("an estate does not say on which disk a database is"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for clash in survey.identifier_problems().clashes_of(Identifier::Volume) {
+        check_volume(survey, clash, findings);
+    }
+}
+
+/// Compares each disk with the first earlier one that can be on the same node.
+fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
+    let mut first_on: BTreeMap<usize, usize> = BTreeMap::new();
+    for (position, &disk) in clash.resources.iter().enumerate() {
+        let Some(role) = survey.resources[disk].group else { continue };
+        let earlier: Vec<(usize, usize)> = survey
+            .hosts_of(role)
+            .iter()
+            .map(|node| (*node, *first_on.entry(*node).or_insert(position)))
+            .filter(|(_, first)| *first != position)
+            .collect();
+        let is_together = |first: usize| are_together(survey, clash.resources[first], disk);
+        let Some(&(node, first)) = earlier.iter().find(|(_, first)| is_together(*first)).or(earlier.first()) else {
+            continue;
+        };
+        let (other, volume) = (clash.resources[first], &clash.value);
+        let [name, other_name] = [disk, other].map(|one| &survey.resources[one].name.value);
+        let wanted = [disk, other].map(|one| survey.is_meant_online(one));
+        let (severity, consequence) = if wanted.contains(&Some(false)) {
+            (Severity::Info, "so they cannot be online on one node".to_owned())
+        } else if is_together(first) {
+            let severity = if wanted.contains(&None) { Severity::Warning } else { Severity::Error };
+            (severity, "and they are on one node, so one of them does not get it".to_owned())
+        } else if [disk, other].iter().any(|one| has_unread_owners(survey, *one)) {
+            findings.not_checked(name, SkipReason::Unknown, "`possible-owners` was not read");
+            continue;
+        } else {
+            (Severity::Warning, format!("so one of them loses it when both are on `{}`", survey.nodes[node].name.value))
+        };
+        findings
+            .report(name, clash.places[position], format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"))
+            .severity(severity)
+            .also(clash.places[first], "also used here")
+            .help("give one disk another drive letter, or give their roles different possible owners");
+    }
+}
+
+/// Whether two disks are in one role, or in roles with the same stated owner.
+fn are_together(survey: &Survey, disk: usize, other: usize) -> bool {
+    let owner = |one: usize| survey.groups[survey.resources[one].group?].owner;
+    survey.shares_group(disk, other) || owner(disk).is_some() && owner(disk) == owner(other)
+}
+
+fn has_unread_owners(survey: &Survey, disk: usize) -> bool {
+    let mut members = survey.resources[disk].group.into_iter().flat_map(|role| survey.resources_in(role));
+    members.any(|one| survey.is_unknown(Table::Resource(one), "possible-owners"))
+}

@@ -1,0 +1,57 @@
+//! CLU037: a mounted volume should depend on the disk that holds its folder.
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::paths::{self, PathKind};
+use crate::survey::Survey;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU037",
+    name: "mount-point-without-root-disk",
+    severity: Severity::Warning,
+    summary: "a mounted volume should depend on the disk that holds its folder",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-DEP-03"],
+    page: include_str!("mount_point_without_root_disk.md"),
+    harm: Harm::None("the folders of mounted volumes are not simulated"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for disk in (0..survey.resources.len()).filter(|one| survey.is_data_disk(*one)) {
+        let name = &survey.resources[disk].name.value;
+        for volume in &survey.document.resource[disk].value.volumes {
+            let Some(root) = root_disk(survey, disk, &volume.value) else { continue };
+            let root_name = &survey.resources[root].name.value;
+            let (fact, help) = if !survey.shares_group(disk, root) {
+                (
+                    format!("which is in role `{}` and can be on another node", survey.group_name(root)),
+                    "put both disks into one role, and make the mounted one depend on the other",
+                )
+            } else if survey.dependencies_are_known(disk) && !survey.requires(disk, root) {
+                (
+                    "but does not depend on it, so its path can be missing while it is online".to_owned(),
+                    "make the mounted disk depend on the disk that holds its folder",
+                )
+            } else {
+                continue;
+            };
+            let message = format!("`{name}` is mounted at `{}` on `{root_name}`, {fact}", volume.value);
+            findings.report(name, volume.place, message).help(help);
+        }
+    }
+}
+
+/// The other clustered disk that holds the folder of a mount point. Of disks with the same letter it is that of the same role.
+fn root_disk(survey: &Survey, disk: usize, mount_point: &str) -> Option<usize> {
+    let path = paths::volume(mount_point);
+    let (parent, _) = path.rsplit_once('\\')?;
+    let PathKind::Disk(root) = survey.path_kind(parent) else { return None };
+    let has_parent = |one: &usize| {
+        survey.document.resource[*one].value.volumes.iter().map(|volume| paths::volume(&volume.value)).any(|volume| {
+            parent.strip_prefix(&volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
+        })
+    };
+    let in_role = || survey.resources_in(survey.resources[disk].group?).find(has_parent);
+    Some(if survey.shares_group(disk, root) { root } else { in_role().unwrap_or(root) }).filter(|root| *root != disk)
+}

@@ -1,0 +1,36 @@
+//! CLU035: SQL Server should depend on a disk, if its role has one.
+
+use super::wording::quoted;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::{ResourceType, Survey};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU035",
+    name: "sql-server-without-disk",
+    severity: Severity::Warning,
+    summary: "SQL Server should depend on a disk, if its role has one",
+    grade: Grade::Documented,
+    sources: &["wsfc:W-DEP-09"],
+    page: include_str!("sql_server_without_disk.md"),
+    harm: Harm::None("an estate does not say on which disk a database is"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for sql in survey.of_kind(ResourceType::SqlServer).filter(|sql| !survey.depends_on_disk(*sql)) {
+        let Some(role) = survey.resources[sql].group else { continue };
+        let disks = survey.data_disks_in(role);
+        if disks.is_empty() {
+            continue;
+        }
+        let name = &survey.resources[sql].name;
+        let message = format!(
+            "`{}` depends on no disk, so it can start before {} and lose its databases at a move",
+            name.value,
+            quoted(disks.iter().map(|disk| &survey.resources[*disk].name.value))
+        );
+        let place = survey.document.resource[sql].value.depends_on.place().unwrap_or(name.place);
+        findings.report(&name.value, place, message).help("make it depend on each disk that holds its files");
+    }
+}

@@ -1,0 +1,60 @@
+//! Findings and phrases that several rules share.
+
+use crate::finding::{Findings, Severity};
+use crate::source::Place;
+use crate::survey::Survey;
+use crate::survey::identifiers::{Clash, ReservedBy};
+use crate::syntax::nearest::listed;
+
+/// Names in backticks, separated by commas; of very many only the first.
+pub(super) fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
+    let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
+    match &names[..] {
+        [first, second] => format!("{first} and {second}"),
+        _ => listed(names.iter().map(String::as_str)),
+    }
+}
+
+/// Reports an address or a DNS name that is used twice.
+pub(super) fn report_clash(survey: &Survey, clash: &Clash, help: &str, findings: &mut Findings<'_>) {
+    let Clash { kind, value, reserved_by, .. } = clash;
+    let name = |resource: usize| &survey.resources[resource].name.value;
+    let all: Vec<(usize, Place)> = clash.resources.iter().copied().zip(clash.places.iter().copied()).collect();
+    let names = quoted(clash.resources.iter().map(|resource| name(*resource)));
+    let Some(&(last, place)) = all.last() else { return };
+    let (message, severity) = match reserved_by {
+        Some(computer) => {
+            let computer = match computer {
+                ReservedBy::Node(node) => format!("node `{}`", survey.nodes[*node].name.value),
+                ReservedBy::Cluster => "the cluster".to_owned(),
+            };
+            let is_needed = |one: &usize| survey.role_needs(*one, |lost| lost == *one);
+            (
+                format!("{names} cannot come online, because {computer} has the {kind} `{value}`"),
+                if clash.resources.iter().any(is_needed) { Severity::Error } else { Severity::Warning },
+            )
+        }
+        None => (
+            format!("the {kind} `{value}` is used by {names}, and only one of them can be online"),
+            severity_among_resources(survey, &clash.resources),
+        ),
+    };
+    let finding = findings.report(name(last), place, message).severity(severity).help(help);
+    for (_, place) in &all[..all.len() - 1] {
+        finding.also(*place, "also used here");
+    }
+}
+
+/// A spare that stays offline is common while a role is being replaced, and so are alternatives of which one is online.
+fn severity_among_resources(survey: &Survey, resources: &[usize]) -> Severity {
+    let wanted = resources.iter().copied().filter(|one| survey.is_meant_online(*one) != Some(false));
+    let is_core = |one: usize| survey.resources[one].group.is_some_and(|role| survey.groups[role].is_core());
+    let is_certain = |one: &usize| {
+        survey.role_needs(*one, |lost| lost == *one) || is_core(*one) && survey.is_meant_online(*one) == Some(true)
+    };
+    match (wanted.clone().nth(1), wanted.filter(is_certain).nth(1)) {
+        (None, _) => Severity::Info,
+        (Some(_), None) => Severity::Warning,
+        (Some(_), Some(_)) => Severity::Error,
+    }
+}

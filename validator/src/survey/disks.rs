@@ -1,0 +1,36 @@
+//! The disks on which a role keeps its data.
+
+use super::paths::PathKind;
+use super::{ResourceType, Survey};
+
+impl Survey {
+    /// The resource that `quorum-resource` names.
+    pub(crate) fn quorum_resource(&self) -> Option<usize> {
+        self.resource(self.document.quorum.quorum_resource.text()?)
+    }
+
+    /// Whether a resource is a disk that only its owner node can read, and not the witness.
+    pub(crate) fn is_data_disk(&self, resource: usize) -> bool {
+        let volumes = &self.document.resource[resource].value.volumes;
+        self.resources[resource].kind == ResourceType::PhysicalDisk
+            && self.quorum_resource() != Some(resource)
+            && !volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
+    }
+
+    /// The data disks of a role, except those that are kept offline.
+    pub(crate) fn data_disks_in(&self, role: usize) -> Vec<usize> {
+        let is_used = |one: &usize| self.is_data_disk(*one) && self.is_meant_online(*one) != Some(false);
+        self.resources_in(role).filter(is_used).collect()
+    }
+
+    /// Whether a resource depends on a disk, directly or not. A dependency that CLU001 rejects may be on one.
+    pub(crate) fn depends_on_disk(&self, resource: usize) -> bool {
+        let may_be_disk = |one: &usize| {
+            let facts = &self.resources[*one];
+            facts.kind == ResourceType::PhysicalDisk
+                || facts.depends_on.error.is_some()
+                || facts.depends_on.providers().any(|provider| provider.resource.is_none())
+        };
+        self.providers_first(resource).iter().any(may_be_disk)
+    }
+}

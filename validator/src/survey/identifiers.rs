@@ -1,0 +1,231 @@
+//! Addresses, DNS names and volumes: which are invalid, and which are used twice. Rules and lowering both ask here.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::net::{IpAddr, Ipv4Addr};
+
+use super::unknown::Table;
+use super::{ResourceType, Survey, folded, paths};
+use crate::document::values::Quantity;
+use crate::source::{Located, Place};
+use crate::words::names::computer;
+use crate::words::subnets::{Subnet, prefix_length};
+
+/// Everything that is wrong with the identifiers of an estate. A key that was not read contributes nothing.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct IdentifierProblems {
+    /// IP Address resources that can never come online.
+    pub(crate) invalid_addresses: Vec<(usize, AddressFlaw)>,
+    /// Identifiers with several users, whatever their states and owners are.
+    pub(crate) clashes: Vec<Clash>,
+}
+
+/// The reason why an address cannot come online.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AddressFlaw {
+    Malformed,
+    MalformedMask,
+    /// A loopback, multicast or broadcast address.
+    Reserved,
+    /// Outside the subnet of its network, or the first or last address of it.
+    NotAHostOf { network: usize, subnet: Subnet },
+    /// The resource names no network, and no network for clients has this host address.
+    InNoNetwork,
+}
+
+/// The kinds of identifiers that must be unique.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Identifier {
+    /// Unique in the network.
+    Address,
+    /// Unique in the domain.
+    DnsName,
+    /// A drive letter or mount point: unique on each node.
+    Volume,
+}
+
+/// An identifier with more than one user.
+#[derive(Debug, Clone)]
+pub(crate) struct Clash {
+    pub(crate) kind: Identifier,
+    /// The identifier as its first user writes it.
+    pub(crate) value: String,
+    /// The resources that state it, in the order of the file.
+    pub(crate) resources: Vec<usize>,
+    /// The place at which each of them states it.
+    pub(crate) places: Vec<Place>,
+    /// The computer that has this name already, so that none of the resources can get it.
+    pub(crate) reserved_by: Option<ReservedBy>,
+}
+
+/// A computer account that no role can take.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReservedBy {
+    Node(usize),
+    Cluster,
+}
+
+impl fmt::Display for Identifier {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Identifier::Address => "address",
+            Identifier::DnsName => "DNS name",
+            Identifier::Volume => "volume",
+        })
+    }
+}
+
+impl IdentifierProblems {
+    pub(crate) fn clashes_of(&self, kind: Identifier) -> impl Iterator<Item = &Clash> {
+        self.clashes.iter().filter(move |clash| clash.kind == kind)
+    }
+}
+
+impl Survey {
+    /// The invalid and the duplicate addresses, DNS names and volumes.
+    pub(crate) fn identifier_problems(&self) -> &IdentifierProblems {
+        self.identifier_problems.get_or_init(|| {
+            let client_subnets = self.client_subnets();
+            let flaw = |address| Some((address, self.address_flaw(address, client_subnets.as_deref())?));
+            IdentifierProblems {
+                invalid_addresses: self.of_kind(ResourceType::IpAddress).filter_map(flaw).collect(),
+                clashes: self.clashes(),
+            }
+        })
+    }
+
+    /// The text of a key that was read and is not empty.
+    fn read_text(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
+        let document = &self.document.resource[resource].value;
+        let field = match key {
+            "address" => &document.address,
+            "subnet-mask" => &document.subnet_mask,
+            _ => &document.dns_name,
+        };
+        let text = field.located().filter(|_| !self.is_unknown(Table::Resource(resource), key))?;
+        Some(text.map(|text| text.trim())).filter(|text| !text.value.is_empty())
+    }
+
+    fn address_flaw(&self, resource: usize, client_subnets: Option<&[(usize, Subnet)]>) -> Option<AddressFlaw> {
+        let Some(address) = parse_address(self.read_text(resource, "address")?.value) else {
+            return Some(AddressFlaw::Malformed);
+        };
+        if address.is_loopback() || address.is_multicast() || address == Ipv4Addr::BROADCAST {
+            return Some(AddressFlaw::Reserved);
+        }
+        // An address from DHCP is unspecified until the resource is online.
+        let IpAddr::V4(address) = address else { return None };
+        if address.is_unspecified() {
+            return None;
+        }
+        let prefix = self.read_text(resource, "subnet-mask").map(|mask| prefix_length(mask.value));
+        if prefix == Some(None) {
+            return Some(AddressFlaw::MalformedMask);
+        }
+        // Clusters in a cloud set OverrideAddressMatch for these three forms, which may then lie anywhere.
+        let document = &self.document.resource[resource].value;
+        let is_probed = document.probe_port.value().is_some_and(|port| *port != 0);
+        let is_unread = |key| self.is_unknown(Table::Resource(resource), key);
+        if prefix == Some(Some(32)) || is_probed || address.is_link_local() || is_unread("subnet-mask") {
+            return None;
+        }
+        let excludes = |&(network, subnet): &(usize, Subnet)| {
+            (!subnet.has_host(address)).then_some(AddressFlaw::NotAHostOf { network, subnet })
+        };
+        if let Some(name) = document.network.text().filter(|_| !is_unread("network")) {
+            let network = self.network(name)?;
+            return excludes(&(network, self.subnet_of(network)?));
+        }
+        match client_subnets? {
+            [] => None,
+            [only] => excludes(only),
+            several => several.iter().all(|one| excludes(one).is_some()).then_some(AddressFlaw::InNoNetwork),
+        }
+    }
+
+    fn subnet_of(&self, network: usize) -> Option<Subnet> {
+        let document = &self.document.network.get(network)?.value;
+        let is_read = |key| !self.is_unknown(Table::Network(network), key);
+        Subnet::parse(document.address.text()?, document.address_mask.text())
+            .filter(|_| is_read("address") && is_read("address-mask"))
+    }
+
+    /// The subnets of the networks for clients, if all of them are known.
+    fn client_subnets(&self) -> Option<Vec<(usize, Subnet)>> {
+        const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
+        if self.is_unknown(Table::Top, "network") {
+            return None;
+        }
+        let networks = self.document.network.iter().enumerate();
+        networks
+            .filter(|(_, network)| network.value.role.value().is_none_or(|role| *role == CLUSTER_AND_CLIENT))
+            .map(|(network, _)| Some((network, self.subnet_of(network)?)))
+            .collect()
+    }
+
+    fn clashes(&self) -> Vec<Clash> {
+        let mut users: BTreeMap<(Identifier, String), Clash> = BTreeMap::new();
+        for resource in 0..self.resources.len() {
+            for (kind, key, written) in self.identifiers_of(resource) {
+                let clash = users.entry((kind, key)).or_insert_with(|| Clash {
+                    kind,
+                    value: written.value.to_owned(),
+                    resources: Vec::new(),
+                    places: Vec::new(),
+                    reserved_by: None,
+                });
+                if clash.resources.last() != Some(&resource) {
+                    clash.resources.push(resource);
+                    clash.places.push(written.place);
+                }
+            }
+        }
+        let cluster = self.document.cluster.name.text().map(|name| (name, ReservedBy::Cluster));
+        let nodes = self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), ReservedBy::Node(at)));
+        for (name, owner) in cluster.into_iter().chain(nodes) {
+            let Some(clash) = users.get_mut(&(Identifier::DnsName, folded(computer(name)))) else { continue };
+            clash.reserved_by = Some(owner);
+            // One name of the core group is the cluster's own.
+            let is_core = |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
+            if let (ReservedBy::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
+                clash.resources.remove(own);
+                clash.places.remove(own);
+            }
+        }
+        let count = |clash: &Clash| clash.resources.len() + usize::from(clash.reserved_by.is_some());
+        users.into_values().filter(|clash| count(clash) > 1).collect()
+    }
+
+    /// The identifiers of a resource, each in the form in which it is compared and as it is written.
+    fn identifiers_of(&self, resource: usize) -> Vec<(Identifier, String, Located<&str>)> {
+        let facts = &self.resources[resource];
+        let is_read = |key| !self.is_unknown(Table::Resource(resource), key);
+        let dns_name = |name: Located<&str>| folded(computer(name.value));
+        match facts.kind {
+            ResourceType::IpAddress => Vec::from_iter(self.read_text(resource, "address").and_then(|written| {
+                let address = parse_address(written.value).filter(|address| !address.is_unspecified())?;
+                Some((Identifier::Address, address.to_string(), written))
+            })),
+            ResourceType::NetworkName | ResourceType::DistributedNetworkName if is_read("dns-name") => {
+                let by_default = (facts.kind == ResourceType::NetworkName)
+                    .then(|| Located::new(facts.name.value.as_str(), facts.name.place));
+                let name = self.read_text(resource, "dns-name").or(by_default);
+                Vec::from_iter(name.map(|name| (Identifier::DnsName, dns_name(name), name)))
+            }
+            ResourceType::PhysicalDisk if is_read("volumes") => {
+                let volumes = self.document.resource[resource].value.volumes.iter();
+                volumes
+                    .map(|volume| Located::new(volume.value.as_str(), volume.place))
+                    .map(|volume| (Identifier::Volume, paths::volume(volume.value), volume))
+                    .filter(|(_, path, _)| paths::has_drive(path))
+                    .collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// Parses an address; that of IPv6 may have a zone, as in `fe80::1%12`.
+fn parse_address(text: &str) -> Option<IpAddr> {
+    text.split_once('%').filter(|(address, _)| address.contains(':')).map_or(text, |(address, _)| address).parse().ok()
+}

@@ -1,0 +1,36 @@
+//! Which resources are meant to be online, and which of them a role needs.
+
+use super::unknown::Table;
+use super::{Survey, same_name};
+
+impl Survey {
+    /// Whether a resource is meant to be online; `None` if its state was not read.
+    pub(crate) fn is_meant_online(&self, resource: usize) -> Option<bool> {
+        let document = &self.document.resource[resource].value;
+        let is_offline = document.state.text().is_some_and(|state| same_name(state, "Offline"));
+        let by_state = (!self.is_unknown(Table::Resource(resource), "state")).then_some(!is_offline);
+        match document.persistent_state.value() {
+            Some(persistent) if persistent.0 => Some(true),
+            _ => by_state,
+        }
+    }
+
+    /// Whether a role of clients is certain to be unusable while the resources for which `is_lost` holds are not online.
+    /// Roles keep running without the core group, and without one address of several.
+    pub(crate) fn role_needs(&self, resource: usize, is_lost: impl Fn(usize) -> bool) -> bool {
+        let Some(role) = self.resources[resource].group.filter(|role| !self.groups[*role].is_core()) else {
+            return false;
+        };
+        let mut parts = self
+            .resources_in(role)
+            .flat_map(|one| &self.resources[one].depends_on.parts)
+            .filter(|part| part.iter().any(|provider| provider.resource == Some(resource)))
+            .peekable();
+        let is_read = |one| !self.is_unknown(Table::Resource(one), "depends-on");
+        let is_needed = match parts.peek() {
+            None => self.resources_in(role).all(is_read),
+            Some(_) => parts.any(|part| part.iter().all(|provider| provider.resource.is_some_and(&is_lost))),
+        };
+        is_needed && self.is_meant_online(resource) == Some(true)
+    }
+}
