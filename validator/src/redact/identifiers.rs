@@ -11,9 +11,8 @@ const FIRST_V4: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
 /// Reserved for documentation (RFC 3849).
 const FIRST_V6: Ipv6Addr = Ipv6Addr::new(0x2001, 0xdb8, 0xffff, 0, 0, 0, 0, 0);
 
-/// Ranges whose meaning rules know: loopback, link-local and multicast. Their addresses stay in them.
-const SPECIAL: [(Ipv4Addr, u32); 3] =
-    [(Ipv4Addr::new(127, 0, 0, 0), 8), (Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
+/// Ranges whose meaning rules know: link-local and multicast. Their addresses stay in them.
+const SPECIAL: [(Ipv4Addr, u32); 2] = [(Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
 const USUAL_PREFIX_LENGTH: u32 = 24;
 
 /// Hands out addresses. Those that share a network of the estate, else a /24 or a /64, go on sharing one.
@@ -36,9 +35,6 @@ impl Addresses {
 
     /// To be asked once for each address.
     pub(super) fn stand_in(&mut self, address: IpAddr) -> IpAddr {
-        if address.is_unspecified() || address == Ipv4Addr::BROADCAST {
-            return address;
-        }
         let network = match address {
             IpAddr::V4(address) => Some(self.network_of(address)),
             IpAddr::V6(_) => None,
@@ -51,7 +47,8 @@ impl Addresses {
             }
             let size = 1 << USUAL_PREFIX_LENGTH.saturating_sub(length);
             loop {
-                let subnet = aligned(numbered_subnet(address, self.next_subnet.wrapping_add(size - 1)), length);
+                let subnet =
+                    aligned(numbered_subnet(address, self.next_subnet.wrapping_add(size - 1)), length);
                 self.next_subnet = self.next_subnet.wrapping_add(2 * size - 1);
                 if !self.taken.contains(&subnet) {
                     return (subnet, 0);

@@ -37,7 +37,9 @@ impl StandIns {
 
     /// Keeps addresses inside or outside the networks of an estate, so that the copy has the same findings.
     pub(super) fn keep_networks_of(&mut self, estate: &Tree) {
-        let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else { return };
+        let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else {
+            return;
+        };
         self.addresses.networks.extend(networks.iter().filter_map(|network| {
             Subnet::parse(network.get("address")?.text()?, network.get("address-mask").and_then(Tree::text))
         }));

@@ -21,18 +21,27 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for &(node, service) in survey.installed(CLUSTER_SERVICE) {
-        let Some(start_type) = survey.document.node[node].value.service[service].value.start_type.located() else {
+        let Some(start_type) = survey.document.node[node].value.service[service].value.start_type.located()
+        else {
             continue;
         };
         let consequence = match start_type.value {
-            stated if same_name(stated, "Manual") => "is set to Manual, so the node stays Down after a restart until somebody starts the service",
-            stated if same_name(stated, "Disabled") => "is Disabled, so the node cannot join the cluster after a restart",
+            stated if same_name(stated, "Manual") => {
+                "is set to Manual, so the node stays Down after a restart until somebody starts the service"
+            }
+            stated if same_name(stated, "Disabled") => {
+                "is Disabled, so the node cannot join the cluster after a restart"
+            }
             _ => continue,
         };
         let name = &survey.nodes[node].name.value;
         findings
             .report(name, start_type.place, format!("the Cluster service on `{name}` {consequence}"))
-            .suggest(Edit::set(EstateTable::Nested("node", node, "service", service), "start-type", "Automatic"))
+            .suggest(Edit::set(
+                EstateTable::Nested("node", node, "service", service),
+                "start-type",
+                "Automatic",
+            ))
             .help(format!("set the startup type of {CLUSTER_SERVICE} to Automatic"));
     }
 }

@@ -20,7 +20,8 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
-        let sql = survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
+        let sql =
+            survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
         // An instance without any disk is CLU035's.
         let Some(sql) = sql.filter(|sql| survey.depends_on_disk(*sql)) else { continue };
         let required = required_by_services(survey, role);
@@ -32,19 +33,27 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&name.value, name.place, message)
-                .also(survey.document.resource[sql].value.depends_on.place(), "the dependencies of SQL Server")
-                .help("make SQL Server depend on the disk, or move the disk out of the role if it is not used");
+                .also(
+                    survey.document.resource[sql].value.depends_on.place(),
+                    "the dependencies of SQL Server",
+                )
+                .help(
+                    "make SQL Server depend on the disk, or move the disk out of the role if it is not used",
+                );
         }
     }
 }
 
 /// The resources of a role that are not disks, and all that they depend on.
 fn required_by_services(survey: &Survey, role: usize) -> BTreeSet<usize> {
-    let mut open: Vec<usize> =
-        survey.resources_in(role).filter(|one| survey.resources[*one].kind != ResourceType::PhysicalDisk).collect();
+    let mut open: Vec<usize> = survey
+        .resources_in(role)
+        .filter(|one| survey.resources[*one].kind != ResourceType::PhysicalDisk)
+        .collect();
     let mut required: BTreeSet<usize> = open.iter().copied().collect();
     while let Some(next) = open.pop() {
-        let providers = survey.resources[next].depends_on.providers().filter_map(|provider| provider.resource);
+        let providers =
+            survey.resources[next].depends_on.providers().filter_map(|provider| provider.resource);
         open.extend(providers.filter(|provider| required.insert(*provider)));
     }
     required

@@ -20,6 +20,11 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for found in survey.identifier_problems().clashes_of(Identifier::DnsName) {
-        report_clash(survey, found, "give each network name a `dns-name` that no other computer has", findings);
+        report_clash(
+            survey,
+            found,
+            "give each network name a `dns-name` that no other computer has",
+            findings,
+        );
     }
 }

@@ -38,7 +38,8 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
             .filter(|(_, first)| *first != position)
             .collect();
         let is_together = |first: usize| are_together(survey, clash.resources[first], disk);
-        let Some(&(node, first)) = earlier.iter().find(|(_, first)| is_together(*first)).or(earlier.first()) else {
+        let Some(&(node, first)) = earlier.iter().find(|(_, first)| is_together(*first)).or(earlier.first())
+        else {
             continue;
         };
         let (other, volume) = (clash.resources[first], &clash.value);
@@ -53,10 +54,17 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
             findings.not_checked(name, SkipReason::Unknown, "`possible-owners` was not read");
             continue;
         } else {
-            (Severity::Warning, format!("so one of them loses it when both are on `{}`", survey.nodes[node].name.value))
+            (
+                Severity::Warning,
+                format!("so one of them loses it when both are on `{}`", survey.nodes[node].name.value),
+            )
         };
         findings
-            .report(name, clash.places[position], format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"))
+            .report(
+                name,
+                clash.places[position],
+                format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"),
+            )
             .severity(severity)
             .also(clash.places[first], "also used here")
             .help("give one disk another drive letter, or give their roles different possible owners");

@@ -22,29 +22,43 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let is_invalid = |resource| invalid.binary_search_by_key(&resource, |(one, _)| *one).is_ok();
     for &(resource, flaw) in invalid {
         let (name, document) = (&survey.resources[resource].name, &survey.document.resource[resource].value);
-        let written = if flaw == AddressFlaw::MalformedMask { &document.subnet_mask } else { &document.address };
+        let written =
+            if flaw == AddressFlaw::MalformedMask { &document.subnet_mask } else { &document.address };
         let text = written.text().unwrap_or_default().trim();
         let free_address = "use a free address of its network".to_owned();
         let (fact, help) = match flaw {
-            AddressFlaw::Malformed => {
-                (format!("`{text}` is not an IP address"), "write the address alone, such as 192.0.2.20".to_owned())
+            AddressFlaw::Malformed => (
+                format!("`{text}` is not an IP address"),
+                "write the address alone, such as 192.0.2.20".to_owned(),
+            ),
+            AddressFlaw::MalformedMask => (
+                format!("`{text}` is not a subnet mask"),
+                "use the mask of its network, such as 255.255.255.0".to_owned(),
+            ),
+            AddressFlaw::Reserved => {
+                (format!("{text} is a loopback, multicast or broadcast address"), free_address)
             }
-            AddressFlaw::MalformedMask => {
-                (format!("`{text}` is not a subnet mask"), "use the mask of its network, such as 255.255.255.0".to_owned())
-            }
-            AddressFlaw::Reserved => (format!("{text} is a loopback, multicast or broadcast address"), free_address),
             AddressFlaw::NotAHostOf { network, subnet } => (
-                format!("{text} is not a host address of network `{}`, {subnet}", survey.networks[network].name.value),
+                format!(
+                    "{text} is not a host address of network `{}`, {subnet}",
+                    survey.networks[network].name.value
+                ),
                 format!(
                     "use a free address after {} and before {}, or name the network that has this one",
                     subnet.first,
                     subnet.last()
                 ),
             ),
-            AddressFlaw::InNoNetwork => (format!("{text} is not a host address of any client network"), free_address),
+            AddressFlaw::InNoNetwork => {
+                (format!("{text} is not a host address of any client network"), free_address)
+            }
         };
         let message = format!("`{}` cannot come online, because {fact}", name.value);
-        let severity = if survey.role_needs(resource, is_invalid) { Severity::Error } else { Severity::Warning };
-        findings.report(&name.value, written.place().unwrap_or(name.place), message).severity(severity).help(help);
+        let severity =
+            if survey.role_needs(resource, is_invalid) { Severity::Error } else { Severity::Warning };
+        findings
+            .report(&name.value, written.place().unwrap_or(name.place), message)
+            .severity(severity)
+            .help(help);
     }
 }

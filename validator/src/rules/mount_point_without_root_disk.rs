@@ -2,8 +2,8 @@
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::paths::{self, PathKind};
 use crate::survey::Survey;
+use crate::survey::paths::{self, PathKind};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU037",
@@ -48,10 +48,13 @@ fn root_disk(survey: &Survey, disk: usize, mount_point: &str) -> Option<usize> {
     let (parent, _) = path.rsplit_once('\\')?;
     let PathKind::Disk(root) = survey.path_kind(parent) else { return None };
     let has_parent = |one: &usize| {
-        survey.document.resource[*one].value.volumes.iter().map(|volume| paths::volume(&volume.value)).any(|volume| {
-            parent.strip_prefix(&volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
-        })
+        survey.document.resource[*one].value.volumes.iter().map(|volume| paths::volume(&volume.value)).any(
+            |volume| {
+                parent.strip_prefix(&volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
+            },
+        )
     };
     let in_role = || survey.resources_in(survey.resources[disk].group?).find(has_parent);
-    Some(if survey.shares_group(disk, root) { root } else { in_role().unwrap_or(root) }).filter(|root| *root != disk)
+    Some(if survey.shares_group(disk, root) { root } else { in_role().unwrap_or(root) })
+        .filter(|root| *root != disk)
 }

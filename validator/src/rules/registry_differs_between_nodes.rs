@@ -80,11 +80,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     }
                     _ => format!("{text}, and no checkpoint of `{name}` covers it"),
                 };
-                findings
-                    .report(name, place, message)
-                    .help(format!(
-                        "make `{key}` the same on every possible owner, or add it as a registry checkpoint"
-                    ));
+                findings.report(name, place, message).help(format!(
+                    "make `{key}` the same on every possible owner, or add it as a registry checkpoint"
+                ));
             }
         }
     }
@@ -165,7 +163,9 @@ fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
     let instances = instances_by_key(survey);
     let mut all: BTreeMap<ReadBy, Settings<'_>> = BTreeMap::new();
     for (node, facts) in survey.nodes.iter().enumerate() {
-        for (read_by, value) in facts.registry.iter().filter_map(|value| Some((read_by(value, &instances)?, value))) {
+        for (read_by, value) in
+            facts.registry.iter().filter_map(|value| Some((read_by(value, &instances)?, value)))
+        {
             all.entry(read_by)
                 .or_default()
                 .entry((value.key.to_ascii_lowercase(), value.name.to_ascii_lowercase()))
@@ -183,7 +183,8 @@ fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
     let stand_alone = services
         .filter(|name| after(name, "MSSQL$").is_some() || same_name(name, DEFAULT_INSTANCE))
         .map(|name| folded(names::instance(name)));
-    let mut instances: BTreeMap<String, String> = clustered.chain(stand_alone).map(|name| (name.clone(), name)).collect();
+    let mut instances: BTreeMap<String, String> =
+        clustered.chain(stand_alone).map(|name| (name.clone(), name)).collect();
     for value in survey.nodes.iter().flat_map(|node| &node.registry) {
         let Some((key, below)) = below_sql_server(&value.key) else { continue };
         let stated = if same_name(key, "Instance Names") && same_name(below, "SQL") {
@@ -228,5 +229,11 @@ fn read_by(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Optio
     }
     // By default the instance ID, which follows the dot, is the name of the instance.
     let by_id = || instances.get(&folded(key.split_once('.')?.1));
-    Some(instances.get(&folded(key)).or_else(by_id).cloned().map_or(ReadBy::UnidentifiedInstance, ReadBy::Instance))
+    Some(
+        instances
+            .get(&folded(key))
+            .or_else(by_id)
+            .cloned()
+            .map_or(ReadBy::UnidentifiedInstance, ReadBy::Instance),
+    )
 }

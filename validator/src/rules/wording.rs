@@ -19,7 +19,8 @@ pub(super) fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
 pub(super) fn report_clash(survey: &Survey, clash: &Clash, help: &str, findings: &mut Findings<'_>) {
     let Clash { kind, value, reserved_by, .. } = clash;
     let name = |resource: usize| &survey.resources[resource].name.value;
-    let all: Vec<(usize, Place)> = clash.resources.iter().copied().zip(clash.places.iter().copied()).collect();
+    let all: Vec<(usize, Place)> =
+        clash.resources.iter().copied().zip(clash.places.iter().copied()).collect();
     let names = quoted(clash.resources.iter().map(|resource| name(*resource)));
     let Some(&(last, place)) = all.last() else { return };
     let (message, severity) = match reserved_by {
@@ -50,7 +51,8 @@ fn severity_among_resources(survey: &Survey, resources: &[usize]) -> Severity {
     let wanted = resources.iter().copied().filter(|one| survey.is_meant_online(*one) != Some(false));
     let is_core = |one: usize| survey.resources[one].group.is_some_and(|role| survey.groups[role].is_core());
     let is_certain = |one: &usize| {
-        survey.role_needs(*one, |lost| lost == *one) || is_core(*one) && survey.is_meant_online(*one) == Some(true)
+        survey.role_needs(*one, |lost| lost == *one)
+            || is_core(*one) && survey.is_meant_online(*one) == Some(true)
     };
     match (wanted.clone().nth(1), wanted.filter(is_certain).nth(1)) {
         (None, _) => Severity::Info,

@@ -28,7 +28,10 @@ pub(crate) enum AddressFlaw {
     /// A loopback, multicast or broadcast address.
     Reserved,
     /// Outside the subnet of its network, or the first or last address of it.
-    NotAHostOf { network: usize, subnet: Subnet },
+    NotAHostOf {
+        network: usize,
+        subnet: Subnet,
+    },
     /// The resource names no network, and no network for clients has this host address.
     InNoNetwork,
 }
@@ -106,7 +109,11 @@ impl Survey {
         Some(text.map(|text| text.trim())).filter(|text| !text.value.is_empty())
     }
 
-    fn address_flaw(&self, resource: usize, client_subnets: Option<&[(usize, Subnet)]>) -> Option<AddressFlaw> {
+    fn address_flaw(
+        &self,
+        resource: usize,
+        client_subnets: Option<&[(usize, Subnet)]>,
+    ) -> Option<AddressFlaw> {
         let Some(address) = parse_address(self.read_text(resource, "address")?.value) else {
             return Some(AddressFlaw::Malformed);
         };
@@ -181,12 +188,14 @@ impl Survey {
             }
         }
         let cluster = self.document.cluster.name.text().map(|name| (name, ReservedBy::Cluster));
-        let nodes = self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), ReservedBy::Node(at)));
+        let nodes =
+            self.nodes.iter().zip(0..).map(|(node, at)| (node.name.value.as_str(), ReservedBy::Node(at)));
         for (name, owner) in cluster.into_iter().chain(nodes) {
             let Some(clash) = users.get_mut(&(Identifier::DnsName, folded(computer(name)))) else { continue };
             clash.reserved_by = Some(owner);
             // One name of the core group is the cluster's own.
-            let is_core = |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
+            let is_core =
+                |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
             if let (ReservedBy::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
                 clash.resources.remove(own);
                 clash.places.remove(own);
@@ -202,10 +211,12 @@ impl Survey {
         let is_read = |key| !self.is_unknown(Table::Resource(resource), key);
         let dns_name = |name: Located<&str>| folded(computer(name.value));
         match facts.kind {
-            ResourceType::IpAddress => Vec::from_iter(self.read_text(resource, "address").and_then(|written| {
-                let address = parse_address(written.value).filter(|address| !address.is_unspecified())?;
-                Some((Identifier::Address, address.to_string(), written))
-            })),
+            ResourceType::IpAddress => {
+                Vec::from_iter(self.read_text(resource, "address").and_then(|written| {
+                    let address = parse_address(written.value).filter(|address| !address.is_unspecified())?;
+                    Some((Identifier::Address, address.to_string(), written))
+                }))
+            }
             ResourceType::NetworkName | ResourceType::DistributedNetworkName if is_read("dns-name") => {
                 let by_default = (facts.kind == ResourceType::NetworkName)
                     .then(|| Located::new(facts.name.value.as_str(), facts.name.place));
@@ -227,5 +238,9 @@ impl Survey {
 
 /// Parses an address; that of IPv6 may have a zone, as in `fe80::1%12`.
 fn parse_address(text: &str) -> Option<IpAddr> {
-    text.split_once('%').filter(|(address, _)| address.contains(':')).map_or(text, |(address, _)| address).parse().ok()
+    text.split_once('%')
+        .filter(|(address, _)| address.contains(':'))
+        .map_or(text, |(address, _)| address)
+        .parse()
+        .ok()
 }

@@ -19,7 +19,8 @@ impl Subnet {
 
     /// Parses an address and its mask, or `192.0.2.0/24`.
     pub(crate) fn parse(address: &str, mask: Option<&str>) -> Option<Subnet> {
-        let (address, length) = address.split_once('/').map_or((address, None), |(address, length)| (address, Some(length)));
+        let (address, length) =
+            address.split_once('/').map_or((address, None), |(address, length)| (address, Some(length)));
         Some(Subnet::around(address.trim().parse().ok()?, prefix_length(mask.or(length)?)?))
     }
 

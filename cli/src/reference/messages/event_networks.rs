@@ -108,6 +108,24 @@ pub(super) const ENTRIES: &[Entry] = &[
         ..Entry::of(Documented, &["wsfc:14", "wsfc:W-IP-01", "wsfc:W-DEP-06"])
     },
     Entry {
+        id: "event 1047",
+        title: "an IP address or its subnet mask is invalid",
+        texts: &[
+            "cannot be brought online because the address value is invalid",
+            "cannot be brought online because the subnet mask value is invalid",
+        ],
+        codes: &[cluster(1046), cluster(1047)],
+        cause: "1046: the subnet mask of an IP Address resource is invalid. 1047: its address is.",
+        rules: &["CLU031"],
+        fix: "Give the resource a free host address of its network, and the mask of that network.",
+        powershell: blocks! {
+            "To see the address and the mask", on "any node": [
+                "Get-ClusterResource -Name 'SQL IP' | Get-ClusterParameter -Name Address, SubnetMask, Network",
+            ]
+        },
+        ..Entry::of(Documented, &["wsfc:W-IP-01"])
+    },
+    Entry {
         id: "event 1049",
         title: "an IP address is already in use",
         texts: &["cannot be brought online because a duplicate IP address"],
