@@ -19,13 +19,20 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    if !survey.name_problems.is_empty() {
+        return;
+    }
     for role in 0..survey.groups.len() {
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
         // An instance without any disk is CLU035's.
         let Some(sql) = sql.filter(|sql| survey.depends_on_disk(*sql)) else { continue };
         let required = required_by_services(survey, role);
-        for disk in survey.data_disks_in(role).into_iter().filter(|disk| !required.contains(disk)) {
+        let has_ssis = survey.resources_in(role).any(|one| survey.is_ssis(one));
+        // A disk with packages is SSIS007's.
+        let has_packages = |disk: usize| has_ssis && !survey.document.resource[disk].value.folder.is_empty();
+        let is_unused = |disk: &usize| !required.contains(disk) && !has_packages(*disk);
+        for disk in survey.data_disks_in(role).into_iter().filter(is_unused) {
             let (name, sql_name) = (&survey.resources[disk].name, &survey.resources[sql].name);
             let message = format!(
                 "`{}` does not depend on `{}`, so a move can take that disk away while SQL Server writes to it",
