@@ -64,6 +64,7 @@ mod selection;
 mod serve;
 mod settings;
 mod severities;
+mod side_by_side;
 mod suggestions;
 mod sweep;
 mod sweep_laws;

@@ -23,6 +23,8 @@ pub struct SweepResult {
     pub settings: Settings,
     /// The faults, as lines of a script.
     pub vocabulary: Scenario,
+    /// The losses of idle paths to disks that one in `vocabulary` stands for.
+    pub idle_paths: usize,
     /// What was found.
     pub found: Exploration,
     /// The counter-example of each broken promise.
@@ -57,7 +59,7 @@ pub(crate) fn under_assumptions(
         let text = patch(changed);
         let files = WithNewFile { files, name: PATCH, text: &text };
         let estate = check::check_patched(&files, path, PATCH).estate?;
-        let vocabulary = vocabulary::with_interruptions(&estate, classes).ok()?;
+        let (vocabulary, _) = vocabulary::for_sequences(&estate, classes, settings.faults).ok()?;
         let found = explore(&vocabulary, settings, stop);
         let knobs = found.knobs.iter().collect();
         Some(verdicts(&found, knobs)).filter(|_| !found.interrupted)

@@ -53,6 +53,10 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
     if !result.complete {
         answer.sentences[0].insert_str(0, "INCOMPLETE: so far, ");
         answer.sentences.push(format!("Not tried: {}.", result.not_visited.join("; ")));
+        if !swept.found.coupled.is_empty() {
+            let roles = list(swept.found.coupled.iter().map(|one| role(estate, *one)), "and");
+            answer.sentences.push(format!("The roles {roles} depend on each other, and their random outcomes have too many combinations."));
+        }
         answer.to_do.push("To try everything, raise --max-states, or narrow the question with --only, --typical or --mode settled.".to_owned());
     }
     add_promises(&mut answer, swept, result);
@@ -127,7 +131,7 @@ fn count(hits: &[Hit<'_>], cost: Cost) -> usize {
 }
 
 fn headline(swept: &SweepResult, hits: &[Hit<'_>]) -> String {
-    let faults = plural(swept.vocabulary.script.len(), "single fault");
+    let faults = plural(swept.vocabulary.script.len() + swept.idle_paths, "single fault");
     let offline = count(hits, Cost::Offline);
     let longest = hits.iter().find_map(|hit| match hit.cost {
         Cost::Outage(Reverse(time)) => Some(duration(time)),

@@ -62,6 +62,9 @@ pub struct Args {
     /// limits on memory and work
     #[arg(long, value_name = "N", default_value_t = 1_000_000)]
     max_states: usize,
+    /// Also end with exit code 1 in this case
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
+    fail_on: Vec<FailOn>,
     /// Number of threads; the result is the same (default: one per core)
     #[arg(long, value_name = "N")]
     threads: Option<usize>,
@@ -93,6 +96,13 @@ impl ValueEnum for FaultClassOption {
     fn to_possible_value(&self) -> Option<clap::builder::PossibleValue> {
         Some(clap::builder::PossibleValue::new(self.0.name()))
     }
+}
+
+/// A result that fails a pipeline, besides a broken promise.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum FailOn {
+    /// Something was skipped, or a promise is neither kept nor broken.
+    Incomplete,
 }
 
 /// A mode, as an option.
@@ -132,7 +142,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let classes = classes(args);
     let settings = settings(args, &estate);
-    let vocabulary = vocabulary(&estate, &classes, &path)?;
+    let (vocabulary, idle_paths) = vocabulary(&estate, &classes, &settings, &path)?;
     io.stop_when_interrupted();
     let progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
     let found = explore(&vocabulary, &settings, &io.stop);
@@ -154,12 +164,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(_) => counter_example::save_all(&files, &scenarios, args.force),
         None => Ok(()),
     };
-    let swept = SweepResult { path, classes, settings, vocabulary, found, examples, scenarios, varied };
+    let swept = SweepResult { path, classes, settings, vocabulary, idle_paths, found, examples, scenarios, varied };
     drop(progress);
+    let result = SweepV1::of(&swept);
     match args.format.of_answer() {
         None => render::sweep::lines(&swept, io.out)?,
         Some(format) => {
-            let result = SweepV1::of(&swept);
             let mut answer = answer::sweep::of(&swept, &result);
             answer::add_problems_of_estate(&mut answer, &swept.path, &estate, &report);
             args.view.write(
@@ -173,7 +183,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     // What was found took long: it is told even when it can't be kept.
     saved?;
-    Ok(if swept.found.broken.is_empty() { Exit::Ok } else { Exit::Failed })
+    let is_incomplete = !result.complete || result.promises.iter().any(|promise| promise.held.is_none());
+    let fails = !swept.found.broken.is_empty() || is_incomplete && args.fail_on.contains(&FailOn::Incomplete);
+    Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 
 fn classes(args: &Args) -> Vec<FaultClass> {
@@ -200,9 +212,9 @@ fn promised_faults(estate: &Estate) -> usize {
     estate.promises.iter().map(|promise| promise.after.most.unwrap_or(ANY)).max().unwrap_or(1)
 }
 
-fn vocabulary(estate: &Estate, classes: &[FaultClass], path: &str) -> Result<Scenario, Error> {
-    let scenario =
-        vocabulary::with_interruptions(estate, classes).map_err(|TooMany(count)| Error::TooMany {
+fn vocabulary(estate: &Estate, classes: &[FaultClass], settings: &Settings, path: &str) -> Result<(Scenario, usize), Error> {
+    let (scenario, left_out) =
+        vocabulary::for_sequences(estate, classes, settings.faults).map_err(|TooMany(count)| Error::TooMany {
             name: path.to_owned(),
             found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
             help: "choose some with --only",
@@ -210,7 +222,7 @@ fn vocabulary(estate: &Estate, classes: &[FaultClass], path: &str) -> Result<Sce
     if scenario.script.is_empty() {
         return Err(Error::NothingFound { name: path.to_owned(), what: "fault of these classes" });
     }
-    Ok(scenario)
+    Ok((scenario, left_out))
 }
 
 /// The counter-examples as scenarios: where each is to be written, and its text.

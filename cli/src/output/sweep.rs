@@ -47,6 +47,8 @@ pub struct SweepV1 {
     pub complete: bool,
     /// What was left out.
     pub not_visited: Vec<String>,
+    /// The coupled roles whose random outcomes had too many combinations.
+    pub coupled_roles: Vec<String>,
     /// The promises.
     pub promises: Vec<PromiseV1>,
     /// What single faults cost, the worst first.
@@ -137,15 +139,16 @@ impl SweepV1 {
             mode: mode(swept.settings.mode),
             textbook: swept.settings.textbook,
             classes: swept.classes.iter().map(|class| class.name()).collect(),
-            vocabulary: swept.vocabulary.script.len(),
+            vocabulary: swept.vocabulary.script.len() + swept.idle_paths,
             sequences: found.sequences,
             courses: found.courses,
             states: found.states,
             merged: found.merged,
-            folded: found.folded,
+            folded: found.folded + swept.idle_paths as u64,
             memory_bytes: found.memory,
             complete: found.is_complete(),
             not_visited: not_visited(swept),
+            coupled_roles: found.coupled.iter().map(|role| swept.vocabulary.estate.groups[*role].name.clone()).collect(),
             promises: (0..swept.vocabulary.estate.promises.len())
                 .map(|index| promise(swept, index))
                 .collect(),

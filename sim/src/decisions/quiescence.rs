@@ -17,7 +17,15 @@ pub enum Quiescence {
 
 /// How far a world is from rest; lines of the script that are still to come do not count.
 pub fn of(world: &World) -> Quiescence {
-    let mut due = world.queue.events().map(|event| match event {
+    let mut due = world.queue.events().map(of_event);
+    // Thousands of events may be due, and the first that is under way decides.
+    due.try_fold(Quiescence::Settled, |most, one| (one < Quiescence::UnderWay).then(|| most.max(one)))
+        .unwrap_or(Quiescence::UnderWay)
+}
+
+/// How far a world is from rest while this event is due.
+pub(crate) fn of_event(event: Event) -> Quiescence {
+    match event {
         Event::ScriptStepDue(_) => Quiescence::Settled,
         Event::RetryDue(_)
         | Event::FailbackWindowOpened(_)
@@ -25,8 +33,5 @@ pub fn of(world: &World) -> Quiescence {
         | Event::WitnessRetryDue
         | Event::PackageFinished(_) => Quiescence::Waiting,
         _ => Quiescence::UnderWay,
-    });
-    // Thousands of events may be due, and the first that is under way decides.
-    due.try_fold(Quiescence::Settled, |most, one| (one < Quiescence::UnderWay).then(|| most.max(one)))
-        .unwrap_or(Quiescence::UnderWay)
+    }
 }

@@ -1,6 +1,7 @@
 //! One run: a fault happens, and what follows is simulated moment by moment until it is at rest.
 
 use super::exhaustive::Exhaustive;
+use super::timing::Timeline;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{play_line_at, step_into};
 use crate::history::record::{Detail, RecordKind, Step};
@@ -54,6 +55,8 @@ pub struct Course<'a> {
     steps: usize,
     /// The work that it has taken, in the unit of `limits.rs`.
     pub(super) work: u64,
+    /// The events so far, if they are recorded.
+    pub(super) timeline: Option<Timeline>,
 }
 
 impl<'a> Course<'a> {
@@ -69,6 +72,7 @@ impl<'a> Course<'a> {
             told,
             steps: 0,
             work: 0,
+            timeline: None,
         }
     }
 
@@ -77,6 +81,7 @@ impl<'a> Course<'a> {
         self.world.clone_from(world);
         (self.choices, self.knobs, self.steps) = (choices, AssumptionSet::default(), 0);
         self.has_a_past = false;
+        self.timeline = None;
         self.work = 2 * STEP + world.resources.len() as u64;
     }
 
@@ -141,9 +146,13 @@ impl<'a> Course<'a> {
         if self.steps > step_limit(self.world.resources.len()) {
             return Err(Ended::Restless);
         }
+        let due = self.timeline.as_ref().and_then(|_| self.world.queue.peek());
         if step_into(self.scenario, &mut self.world, &mut self.choices, &mut self.told) {
             self.knobs.extend(self.told.assumptions);
             self.has_a_past |= self.told.found_past;
+        }
+        if let (Some(timeline), Some((_, event))) = (&mut self.timeline, due) {
+            timeline.record(&self.scenario.estate, &self.world, event);
         }
         Ok(())
     }

@@ -3,8 +3,10 @@
 //! The simulation is repeated: each time the last decision that has another option takes it, like the wheels of an
 //! odometer, until none has.
 
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::RangeInclusive;
 
+use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 use crate::world::choices::{Choices, Decision, Site};
 
@@ -13,7 +15,13 @@ use crate::world::choices::{Choices, Decision, Site};
 pub struct Exhaustive {
     /// Whether only the typical outcomes exist.
     pub textbook: bool,
+    /// The sites whose decisions are enumerated; `None` is all.
+    sites: Option<fn(Site) -> bool>,
     given: Vec<u32>,
+    /// Options by the role that they concern, for runs in which roles decide in another order than before.
+    given_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
+    /// The role that the next decision concerns.
+    role: Option<GroupId>,
     taken: Vec<Taken>,
     calls: usize,
     deviations: Vec<(usize, Decision)>,
@@ -21,15 +29,47 @@ pub struct Exhaustive {
 
 /// A decision that had several options.
 #[derive(Debug, Clone, Copy)]
-struct Taken {
+pub(super) struct Taken {
+    /// The role that it concerns; `None` is the whole cluster.
+    pub(super) role: Option<GroupId>,
     option: u32,
     options: u32,
+}
+
+/// Turns decisions into those with which the next combination begins. Returns `false`, and leaves none, after the last.
+pub(super) fn advance(decisions: &mut Vec<Taken>) -> bool {
+    while let Some(last) = decisions.pop() {
+        if last.option + 1 < last.options {
+            decisions.push(Taken { option: last.option + 1, ..last });
+            return true;
+        }
+    }
+    false
 }
 
 impl Exhaustive {
     /// Begins with these options, in the order of the decisions that have several.
     pub fn given(textbook: bool, options: &[u32]) -> Self {
         Exhaustive { textbook, given: options.to_vec(), ..Exhaustive::default() }
+    }
+
+    /// Enumerates only the decisions at some sites, and takes the typical outcome at all others.
+    pub(super) fn at_sites(sites: fn(Site) -> bool) -> Self {
+        Exhaustive { sites: Some(sites), ..Exhaustive::default() }
+    }
+
+    /// The choices of another run, in which each role begins with its part of these decisions.
+    pub(super) fn again_with(&self, decisions: impl IntoIterator<Item = Taken>) -> Self {
+        let mut again = Exhaustive { textbook: self.textbook, sites: self.sites, ..Exhaustive::default() };
+        for decision in decisions {
+            again.given_by_role.entry(decision.role).or_default().push_back(decision.option);
+        }
+        again
+    }
+
+    /// The decisions that had several options.
+    pub(super) fn taken(&self) -> &[Taken] {
+        &self.taken
     }
 
     /// Continues with these options, which begin with those that were taken so far.
@@ -65,20 +105,24 @@ impl Exhaustive {
 
     /// The next options to begin with; `None` when every combination has been taken.
     pub fn next(&self) -> Option<Exhaustive> {
-        let last = self.taken.iter().rposition(|taken| taken.option + 1 < taken.options)?;
-        let mut options: Vec<u32> = self.taken[..last].iter().map(|taken| taken.option).collect();
-        options.push(self.taken[last].option + 1);
-        Some(Exhaustive::given(self.textbook, &options))
+        let mut decisions = self.taken.clone();
+        advance(&mut decisions).then(|| Exhaustive {
+            given: decisions.iter().map(|taken| taken.option).collect(),
+            ..self.again_with([])
+        })
     }
 
-    fn take(&mut self, options: usize) -> usize {
+    fn take(&mut self, site: Site, options: usize) -> usize {
         self.calls += 1;
-        if self.textbook || options <= 1 {
+        let role = self.role.take();
+        if self.textbook || options <= 1 || self.sites.is_some_and(|is_enumerated| !is_enumerated(site)) {
             return 0;
         }
         let options = u32::try_from(options).expect("there are fewer nodes than that");
-        let option = self.given.get(self.taken.len()).map_or(0, |given| (*given).min(options - 1));
-        self.taken.push(Taken { option, options });
+        let given = self.given.get(self.taken.len()).copied();
+        let given = given.or_else(|| self.given_by_role.get_mut(&role)?.pop_front());
+        let option = given.map_or(0, |given| given.min(options - 1));
+        self.taken.push(Taken { role, option, options });
         option as usize
     }
 
@@ -92,7 +136,7 @@ impl Exhaustive {
 impl Choices for Exhaustive {
     fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
         let possible: Vec<usize> = (0..weights.len()).filter(|option| weights[*option] > 0).collect();
-        let taken = self.take(possible.len());
+        let taken = self.take(site, possible.len());
         let option = possible[taken];
         self.note(option == 0, Decision::Picked(site, option));
         option
@@ -100,10 +144,14 @@ impl Choices for Exhaustive {
 
     fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         let durations = durations(site, nominal, &range);
-        let taken = self.take(durations.len());
+        let taken = self.take(site, durations.len());
         let lasted = durations[taken];
         self.note(lasted == nominal, Decision::Lasted(site, lasted));
         lasted
+    }
+
+    fn next_concerns(&mut self, role: GroupId) {
+        self.role = Some(role);
     }
 }
 

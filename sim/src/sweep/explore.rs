@@ -139,6 +139,7 @@ impl Search {
         told.courses += found.courses;
         told.restless += found.restless;
         told.cut += found.cut;
+        told.coupled.extend(found.coupled);
         told.unvisited += found.unvisited;
         told.folded += found.folded;
         told.merged += found.merged;

@@ -2,17 +2,21 @@
 
 use super::course::{Course, Ended, FaultTiming};
 use super::encoding::Encoded;
+use super::enumeration::Enumeration;
 use super::exhaustive::Exhaustive;
 use super::judging::{Breach, Judging};
 use super::limits::{Allowance, rounded};
 use super::outcome_cache::Outcome;
 use super::path::{Link, Stage};
+use super::timing::Timeline;
 use super::visited::Visited;
 use super::weak_points::keep_worst;
 use super::weak_points::{OutageWatch, WeakPoint};
 use super::{Mode, Sweep};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::fault_class::FaultClass;
+use crate::model::ids::GroupId;
+use crate::model::time::SimTime;
 use crate::world::World;
 
 /// What was found out.
@@ -34,6 +38,8 @@ pub(super) struct Found {
     pub restless: u64,
     /// Faults of which not every outcome was simulated.
     pub cut: u64,
+    /// The coupled roles whose combinations were too many for those faults.
+    pub coupled: Vec<GroupId>,
     /// States that had been visited before.
     pub merged: u64,
     /// Faults that an interchangeable one stands for.
@@ -101,44 +107,44 @@ pub(super) fn inject_fault(
 ) -> Option<Outcome> {
     let striking =
         FaultInjection { sweep, place, fault, visited, only_losses: only_losses(sweep, place, fault) };
-    let mut seen = Visited::default();
-    let mut next = Some(Exhaustive::given(sweep.settings.textbook, &[]));
+    let is_last = place.faults + 1 == sweep.settings.faults;
+    // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
+    let side_by_side = sweep.settings.side_by_side;
     let mut courses = 0;
-    // The faults after this one have chances too.
-    let most_work = found.work + place.allowance.chance.saturating_sub(found.work) / 3;
-    let mut distinct_points = found.weak_points.len();
-    while let Some(choices) = next.take() {
-        let is_spent = courses > 0 && (found.work > most_work || seen.bytes() > sweep.limits.chance);
-        if sweep.is_stopped() || courses == sweep.settings.most_states || is_spent {
-            found.cut += 1;
-            break;
-        }
-        if found.weak_points.len() > 2 * distinct_points + sweep.watched.len() {
-            keep_worst(&mut found.weak_points);
-            distinct_points = found.weak_points.len();
-        }
-        course.begin_again(place.world, choices);
-        let breaches = found.times_broken;
-        let played = striking.play(course, &mut seen, found);
-        let is_alone = courses == 0 && course.choices.several() == 0;
-        let is_refused = played == Err(Ended::Refused) && is_alone;
-        let is_restless = played == Err(Ended::Restless);
-        if is_alone && found.times_broken == breaches {
-            let knobs = if is_refused { AssumptionSet::default() } else { course.knobs };
-            let outcome = Outcome { is_refused, is_restless, knobs, work: rounded(course.work) };
+    let mut tried = striking.try_outcomes(side_by_side && is_last, course, found, &mut courses);
+    match tried {
+        Tried::One(outcome) => {
             found.take(outcome);
             return (!course.has_a_past).then_some(outcome);
         }
-        found.restless += u64::from(is_restless);
-        found.knobs.extend(course.knobs);
-        found.work += course.work;
-        next = course.choices.next();
-        courses += 1;
+        Tried::Some(_) if side_by_side && !is_last && place.faults == 0 && !sweep.is_stopped() => {
+            // States are missing, but the cost of the single fault can still be known.
+            striking.try_outcomes(true, course, found, &mut courses);
+            tried = Tried::Some(Vec::new());
+        }
+        Tried::Some(_) | Tried::All => {}
+    }
+    if let Tried::Some(coupled) = tried {
+        found.cut += 1;
+        found.coupled.extend(coupled.into_iter().filter(|_| is_last));
     }
     found.strikes += u64::from(courses > 0);
-    found.courses += courses as u64;
+    found.courses += courses;
     None
 }
+
+/// The outcomes of a fault that were simulated.
+enum Tried {
+    /// The only one, which broke no promise.
+    One(Outcome),
+    All,
+    /// Not all, perhaps because these roles are coupled.
+    Some(Vec<GroupId>),
+}
+
+/// Encoding a state takes about as long as a run for each so many resources. Until a fault has had that many runs, their
+/// states are not merged.
+const RESOURCES_PER_RUN: usize = 32;
 
 fn only_losses(sweep: &Sweep<'_>, place: &FaultSetting<'_>, fault: u16) -> bool {
     let action = &sweep.scenario.script[usize::from(fault)].action;
@@ -154,19 +160,70 @@ struct FaultInjection<'a> {
 }
 
 impl<'a> FaultInjection<'a> {
-    /// One run, to its end or to a state from which everything has been simulated already.
-    fn play(&self, course: &mut Course<'_>, seen: &mut Visited, found: &mut Found) -> Result<(), Ended> {
+    /// Simulates one outcome after the other, up to the limits, and adds their number to `total`.
+    fn try_outcomes(&self, side_by_side: bool, course: &mut Course<'_>, found: &mut Found, total: &mut u64) -> Tried {
+        let (sweep, place) = (self.sweep, self.place);
+        let action = &sweep.scenario.script[usize::from(self.fault)].action;
+        let coupling = side_by_side.then_some(&sweep.coupling);
+        let mut outcomes = Enumeration::new(&sweep.scenario.estate, coupling, place.world, action);
+        let mut next = Some(Exhaustive::given(sweep.settings.textbook, &[]));
+        let mut courses = 0;
+        // The faults after this one have chances too.
+        let most_work = found.work + place.allowance.chance.saturating_sub(found.work) / 3;
+        let mut distinct_points = found.weak_points.len();
+        while let Some(choices) = next.take() {
+            if sweep.is_stopped() {
+                return Tried::Some(Vec::new());
+            }
+            let is_spent = courses > 0 && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
+            if courses == sweep.settings.most_states || is_spent {
+                return Tried::Some(outcomes.coupled_roles(&course.choices));
+            }
+            if found.weak_points.len() > 2 * distinct_points + sweep.watched.len() {
+                keep_worst(&mut found.weak_points);
+                distinct_points = found.weak_points.len();
+            }
+            course.begin_again(place.world, choices);
+            course.timeline = outcomes.is_side_by_side().then(Timeline::default);
+            let merges = sweep.settings.merge
+                && !outcomes.is_side_by_side()
+                && courses >= place.world.resources.len() / RESOURCES_PER_RUN;
+            let breaches = found.times_broken;
+            let played = self.play(course, merges.then_some(&mut outcomes.seen), found);
+            let is_alone = courses == 0 && course.choices.several() == 0;
+            let is_refused = played == Err(Ended::Refused) && is_alone;
+            let is_restless = played == Err(Ended::Restless);
+            if is_alone && found.times_broken == breaches {
+                let knobs = if is_refused { AssumptionSet::default() } else { course.knobs };
+                return Tried::One(Outcome { is_refused, is_restless, knobs, work: rounded(course.work) });
+            }
+            found.restless += u64::from(is_restless);
+            found.knobs.extend(course.knobs);
+            found.work += course.work;
+            next = outcomes.next(course);
+            courses += 1;
+            *total += 1;
+        }
+        Tried::All
+    }
+
+    /// One run, to its end or to a state in `seen`, from which everything has been simulated already.
+    fn play(&self, course: &mut Course<'_>, mut seen: Option<&mut Visited>, found: &mut Found) -> Result<(), Ended> {
         let estate = &self.sweep.scenario.estate;
         let watch =
             (self.place.faults == 0).then(|| OutageWatch::new(estate, &self.sweep.watched, &course.world));
         let given = course.choices.given_count();
         let at = course.strike(self.fault, self.place.strikes)?;
         let judging = Judging::after(estate, self.promises(), at);
+        let last_limit = judging.last_limit();
         self.offer(course, Stage::Struck, found);
-        let mut observed = Observed { judging, watch, given, moments: 0, rested: false };
+        let mut observed = Observed { judging, watch, given, moments: 0, rested: None };
         course.finish_moment()?;
-        while !self.observe(course, &mut observed, seen, found) && !self.sweep.is_stopped() {
+        while !self.observe(course, &mut observed, seen.as_deref_mut(), found) && !self.sweep.is_stopped() {
             course.next_moment()?;
+        }
+        if let (Some(timeline), Some(rested)) = (&mut course.timeline, observed.rested) {
+            timeline.finish(&course.world, rested, last_limit);
         }
         Ok(())
     }
@@ -176,7 +233,7 @@ impl<'a> FaultInjection<'a> {
         &self,
         course: &Course<'_>,
         observed: &mut Observed<'_>,
-        seen: &mut Visited,
+        seen: Option<&mut Visited>,
         found: &mut Found,
     ) -> bool {
         let estate = &self.sweep.scenario.estate;
@@ -187,17 +244,17 @@ impl<'a> FaultInjection<'a> {
             found.times_broken += 1;
             keep_earliest(&mut found.breaches, breach, || self.link(course, stage));
         }
-        if let Some(watch) = observed.watch.as_mut().filter(|_| !observed.rested) {
+        if let Some(watch) = observed.watch.as_mut().filter(|_| observed.rested.is_none()) {
             watch.observe(estate, &course.world);
             found.work += 2 * self.sweep.watched.len() as u64;
         }
-        if self.is_known(course, observed, seen, &mut found.work) {
+        if seen.is_some_and(|seen| self.is_known(course, observed, seen, &mut found.work)) {
             found
                 .weak_points
                 .extend(observed.watch.iter().flat_map(|watch| watch.so_far(self.fault, self.place.alike)));
             return true;
         }
-        match (at_rest, observed.rested) {
+        match (at_rest, observed.rested.is_some()) {
             (_, true) => {}
             (false, false) => self.offer(course, stage, found),
             (true, false) => {
@@ -205,7 +262,7 @@ impl<'a> FaultInjection<'a> {
                 let watch = observed.watch.as_ref();
                 let points = watch.map(|watch| watch.conclude(estate, self.fault, self.place.alike, course));
                 found.weak_points.extend(points.into_iter().flatten());
-                observed.rested = true;
+                observed.rested = Some(course.world.now);
             }
         }
         at_rest && observed.judging.is_over(course.world.queue.next_due())
@@ -264,13 +321,13 @@ impl<'a> FaultInjection<'a> {
         work: &mut u64,
     ) -> bool {
         let several = course.choices.several();
-        if !self.sweep.settings.merge || several == 0 || several < observed.given {
+        if several == 0 || several < observed.given {
             return false;
         }
         let now = course.world.now;
         let mut state = self.sweep.encoding.encode(&course.world);
         let watched = observed.watch.as_ref().map(|watch| watch.open(now));
-        state.add(&(observed.judging.remaining(now), watched, observed.rested));
+        state.add(&(observed.judging.remaining(now), watched, observed.rested.is_some()));
         *work += state.size() as u64;
         // A single run that never rests may fill the memory.
         seen.bytes() <= self.sweep.limits.chance && !seen.insert(&state, 0)
@@ -284,7 +341,8 @@ struct Observed<'a> {
     /// How many decisions this run has in common with an earlier one.
     given: usize,
     moments: u32,
-    rested: bool,
+    /// When everything first came to rest.
+    rested: Option<SimTime>,
 }
 
 /// The number beside a state: when the next fault happens, and which promises are still about it.

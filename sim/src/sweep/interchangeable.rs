@@ -6,6 +6,8 @@
 //! parts in the same condition have the same future, so that the first stands for all. Where in doubt, things are not
 //! interchangeable.
 
+use std::collections::BTreeMap;
+
 use super::course::FaultTiming;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -84,12 +86,13 @@ impl<'a> Classes<'a> {
     }
 }
 
-/// For each thing the first of those before it that it is interchangeable with.
-fn first_of_each<I: Id>(count: usize, are_twins: impl Fn(I, I) -> bool) -> Vec<I> {
-    let mut firsts: Vec<I> = Vec::new();
+/// For each thing the first of those before it that it is interchangeable with. Only things with the same key are compared.
+fn first_of_each<I: Id, K: Ord>(count: usize, key: impl Fn(I) -> K, are_twins: impl Fn(I, I) -> bool) -> Vec<I> {
+    let mut by_key: BTreeMap<K, Vec<I>> = BTreeMap::new();
     (0..count)
         .map(|index| {
             let thing = I::from_index(index);
+            let firsts = by_key.entry(key(thing)).or_default();
             match firsts.iter().find(|first| are_twins(**first, thing)) {
                 Some(first) => *first,
                 None => {

@@ -32,8 +32,12 @@ impl Judging {
 
     /// Whether nothing more can be found out once everything is at rest and this is due next.
     pub fn is_over(&self, next: Option<SimTime>) -> bool {
-        let last = self.open.iter().filter_map(|(_, limit)| *limit).max();
-        last.is_none_or(|limit| next.is_none_or(|next| next > limit))
+        self.last_limit().is_none_or(|limit| next.is_none_or(|next| next > limit))
+    }
+
+    /// The latest limit of a promise that is not broken yet.
+    pub(super) fn last_limit(&self) -> Option<SimTime> {
+        self.open.iter().filter_map(|(_, limit)| *limit).max()
     }
 
     /// A moment has passed; the state that it left holds until the next one.

@@ -2,20 +2,26 @@
 //!
 //! A driver of the one transition: it tries each fault at each state that faults before it lead to, at rest or
 //! at every moment of the recovery, takes every decision both ways, and visits each state once. [`vocabulary`] says
-//! what can go wrong, [`canonical`] which states are the same, [`interchangeable`] which faults are.
+//! what can go wrong, [`canonical`] which states are the same, [`interchangeable`] which faults are, and
+//! [`coupling`] which roles can be tried [`side_by_side`].
 
 pub mod assumptions;
 pub mod counter_example;
+pub mod coupling;
 pub mod course;
 pub mod encoding;
+mod enumeration;
 pub mod exhaustive;
 mod explore;
 mod fault_injection;
+mod idle_paths;
 pub mod interchangeable;
 pub mod judging;
 mod limits;
 mod outcome_cache;
 pub mod path;
+pub mod side_by_side;
+mod timing;
 mod trail;
 pub mod visited;
 pub mod vocabulary;
@@ -24,10 +30,11 @@ pub mod weak_points;
 // A path that programs use.
 pub use interchangeable as twins;
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::model::assumptions::AssumptionSet;
-use crate::model::ids::ResourceId;
+use crate::model::ids::{GroupId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 use encoding::Encoding;
@@ -67,6 +74,9 @@ pub struct Settings {
     pub fold: bool,
     /// Whether what the last faults came to is taken over where only a past that nothing asked for differs.
     pub remember: bool,
+    /// Whether the random outcomes of independent roles are tried side by side after the last fault, instead of in every
+    /// combination.
+    pub side_by_side: bool,
 }
 
 impl Default for Settings {
@@ -80,6 +90,7 @@ impl Default for Settings {
             merge: true,
             fold: true,
             remember: true,
+            side_by_side: true,
         }
     }
 }
@@ -104,6 +115,7 @@ pub(crate) struct Sweep<'a> {
     starts: Vec<Start>,
     watched: Vec<ResourceId>,
     twins: interchangeable::InterchangeableParts,
+    coupling: coupling::Coupling,
     encoding: Encoding<'a>,
     /// The promises that nothing has broken yet with fewer faults.
     open: Vec<bool>,
@@ -149,6 +161,8 @@ pub struct Exploration {
     pub unvisited: u64,
     /// Faults of which not every outcome was simulated.
     pub cut: u64,
+    /// The coupled roles whose combinations were too many for those faults.
+    pub coupled: BTreeSet<GroupId>,
     /// Runs that were given up because they do not come to rest.
     pub restless: u64,
     /// Whether somebody interrupted it.
@@ -205,7 +219,8 @@ pub fn explore_and_look(
     stop: &AtomicBool,
     look: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
-    play(scenario, &Settings { remember: false, ..settings.clone() }, Wanted::Everything, stop, look)
+    let settings = Settings { remember: false, side_by_side: false, ..settings.clone() };
+    play(scenario, &settings, Wanted::Everything, stop, look)
 }
 
 fn play(
@@ -231,6 +246,7 @@ fn play(
         } else {
             interchangeable::InterchangeableParts::default()
         },
+        coupling: coupling::Coupling::of(estate),
         encoding: Encoding::of(estate),
         open: vec![true; estate.promises.len()],
     };

@@ -1,5 +1,6 @@
 //! What can go wrong in an estate: the faults that a sweep tries, and that two estates are compared over.
 
+pub use super::idle_paths::IdlePaths;
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::*;
@@ -17,32 +18,60 @@ pub struct TooMany(pub usize);
 
 /// Every fault of some classes, in the order of the classes.
 pub fn faults(estate: &Estate, classes: &[FaultClass]) -> Result<Vec<Action>, TooMany> {
-    let all = FaultClass::ALL.into_iter().filter(|class| classes.contains(class));
-    let faults: Vec<Action> = all.flat_map(|class| of_class(estate, class)).collect();
-    if faults.len() > MOST_FAULTS { Err(TooMany(faults.len())) } else { Ok(faults) }
+    within_limit(lasting(estate, classes))
 }
 
 /// A scenario whose script holds them; none of them is due.
 pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
-    let faults = faults(estate, classes)?;
-    let script = faults.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect();
-    Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) })
+    as_script(estate, lasting(estate, classes))
 }
 
-/// What `callboard sweep` tries: those, a crash of each Cluster service, and as an interruption each fault that can end by
-/// itself.
+/// Those, a crash of each Cluster service, and as an interruption each fault that can end by itself.
 pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
-    let mut all = scenario(estate, classes)?;
+    as_script(estate, lasting_and_short(estate, classes))
+}
+
+/// What `callboard sweep` tries in sequences of up to so many faults, and the number of faults that it leaves out.
+///
+/// It is [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk stands for the others.
+pub fn for_sequences(estate: &Estate, classes: &[FaultClass], faults: usize) -> Result<(Scenario, usize), TooMany> {
+    let mut all = lasting_and_short(estate, classes);
+    let count = all.len();
+    if faults == 1 && classes.contains(&FaultClass::Disks) {
+        let idle = IdlePaths::of(estate);
+        all.retain(|fault| !idle.is_redundant(fault));
+    }
+    let left_out = count - all.len();
+    Ok((as_script(estate, all)?, left_out))
+}
+
+/// Every fault of some classes that lasts, however many there are.
+pub fn lasting(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
+    let all = FaultClass::ALL.into_iter().filter(|class| classes.contains(class));
+    all.flat_map(|class| of_class(estate, class)).collect()
+}
+
+fn lasting_and_short(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
+    let mut all = lasting(estate, classes);
     let nodes = |class| estate.cluster.nodes.ids().filter(move |_| classes.contains(&class));
     let freezes = nodes(FaultClass::Hangs).map(|node| Action::Fault(Fault::NodeHang(node)));
     let short = |fault: Action| {
         Some(Action::Interruption { lasts: fault.short_length(&estate.cluster)?, fault: Box::new(fault) })
     };
-    let interruptions = all.script.iter().map(|step| step.action.clone()).chain(freezes).filter_map(short);
+    let interruptions = all.iter().cloned().chain(freezes).filter_map(short);
     let more: Vec<Action> =
         nodes(FaultClass::Services).map(Action::ClusterServiceKill).chain(interruptions).collect();
-    all.script.extend(more.into_iter().map(|action| ScriptStep { at: SimTime::START, action }));
-    if all.script.len() > MOST_FAULTS { Err(TooMany(all.script.len())) } else { Ok(all) }
+    all.extend(more);
+    all
+}
+
+fn within_limit(faults: Vec<Action>) -> Result<Vec<Action>, TooMany> {
+    if faults.len() > MOST_FAULTS { Err(TooMany(faults.len())) } else { Ok(faults) }
+}
+
+fn as_script(estate: &Estate, faults: Vec<Action>) -> Result<Scenario, TooMany> {
+    let script = within_limit(faults)?.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect();
+    Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) })
 }
 
 fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {

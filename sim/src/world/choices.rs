@@ -7,6 +7,7 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
 pub use crate::model::decision::{Chosen, Decision, Site};
+use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 
 /// A source of decisions.
@@ -15,6 +16,9 @@ pub trait Choices {
     fn pick(&mut self, site: Site, weights: &[u32]) -> usize;
     /// Picks a duration within `range`; `nominal` is the typical one.
     fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
+
+    /// Announces that the next decision concerns one role. Any other decision concerns the whole cluster.
+    fn next_concerns(&mut self, _role: GroupId) {}
 
     /// Whether only typical outcomes are taken. Then a run takes what its scenario states in `[[choice]]` instead.
     fn is_textbook(&self) -> bool {
@@ -128,6 +132,10 @@ impl<C: Choices> Choices for Recording<C> {
         let lasted = self.inner.duration(site, nominal, range);
         self.decisions.push(Decision::Lasted(site, lasted));
         lasted
+    }
+
+    fn next_concerns(&mut self, role: GroupId) {
+        self.inner.next_concerns(role);
     }
 }
 

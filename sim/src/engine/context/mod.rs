@@ -185,9 +185,32 @@ impl<'a> StepContext<'a> {
         if options <= 1 { 0 } else { self.choices.pick(site, &vec![1; options]) }
     }
 
-    /// Whether something comes as it mostly does.
-    pub(crate) fn draw_likely_outcome(&mut self, site: Site, chance: Chance) -> bool {
-        chance == Chance::CERTAIN || self.choices.pick(site, &chance.weights()) == 0
+    /// A pick that concerns one role. A sweep tries those of independent roles side by side.
+    pub(crate) fn pick_for(&mut self, role: GroupId, site: Site, options: usize) -> usize {
+        if options > 1 {
+            self.choices.next_concerns(role);
+        }
+        self.pick(site, options)
+    }
+
+    /// Whether something comes for a role as it mostly does.
+    pub(crate) fn draw_likely_outcome(&mut self, role: GroupId, site: Site, chance: Chance) -> bool {
+        chance == Chance::CERTAIN || {
+            self.choices.next_concerns(role);
+            self.choices.pick(site, &chance.weights()) == 0
+        }
+    }
+
+    /// A duration that concerns one role.
+    pub(crate) fn timing_for(&mut self, role: GroupId, site: Site, timing: Timing) -> Millis {
+        match timing {
+            Timing::Fixed(value) => value,
+            Timing::Uniform(low, high) if low >= high => low,
+            Timing::Uniform(..) | Timing::Exponential(_) => {
+                self.choices.next_concerns(role);
+                self.timing(site, timing)
+            }
+        }
     }
 
     pub(crate) fn duration(&mut self, site: Site, nominal: Millis, low: Millis) -> Millis {

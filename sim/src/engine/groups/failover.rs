@@ -52,9 +52,9 @@ fn needs_help(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
         return true;
     }
-    let covered = cx.draw_likely_outcome(Site::Failover, rates.coverage);
+    let covered = cx.draw_likely_outcome(group, Site::Failover, rates.coverage);
     if !covered {
-        let wait = cx.timing(Site::ManualRestart, rates.manual_restart);
+        let wait = cx.timing_for(group, Site::ManualRestart, rates.manual_restart);
         cx.after(wait, Event::HelpArrived(group));
     }
     !covered

@@ -16,7 +16,7 @@ pub(crate) fn choose(cx: &mut StepContext<'_>, group: GroupId, cause: MoveCause)
     if cx.estate.groups[group].core && placement.candidates.len() > 1 {
         cx.assume(Assumption::CoreGroupNext);
     }
-    let drawn = if placement.draw > 1 { cx.pick(Site::Placement, placement.draw) } else { 0 };
+    let drawn = cx.pick_for(group, Site::Placement, placement.draw);
     placement.candidates.get(drawn).copied()
 }
 

@@ -105,7 +105,8 @@ fn step_down(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
             };
             cx.world.resources[resource].stalled = false;
             cx.set_resource_state(resource, ResourceState::OfflinePending, reason);
-            let time = cx.timing(Site::OfflineTime, cx.estate.resources[resource].offline_time);
+            let info = &cx.estate.resources[resource];
+            let time = cx.timing_for(info.group, Site::OfflineTime, info.offline_time);
             pending::begin(cx, resource, stuck, time, Event::OfflineCompleted(resource));
         }
     }

@@ -202,7 +202,7 @@ fn online_time(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Milli
         true => cx.assumed_time(Assumption::DiskChallengeWait),
         false => Millis::ZERO,
     };
-    (challenge, cx.timing(Site::OnlineTime, info.online_time))
+    (challenge, cx.timing_for(info.group, Site::OnlineTime, info.online_time))
 }
 
 pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId) {

@@ -140,7 +140,7 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let number = if is_sliding(cx) { sliding } else { anchored };
     start_again(cx, resource, Reason::Restart { number, threshold: info.restart_threshold });
     let starts = cx.world.resources[resource].state == ResourceState::OnlinePending;
-    if starts && !cx.draw_likely_outcome(Site::Restart, cx.estate.rates.restart_success) {
+    if starts && !cx.draw_likely_outcome(info.group, Site::Restart, cx.estate.rates.restart_success) {
         cx.world.resources[resource].broken = true;
     }
 }

@@ -8,19 +8,22 @@ use crate::model::ids::*;
 use crate::model::promise::Condition;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::storage::Volume;
+use crate::sweep::coupling::Coupling;
 use crate::world::event::Event;
 use crate::world::{ResourceWorld, World};
 
 /// For each group the first that is interchangeable with it.
 pub(super) fn twins(estate: &Estate) -> Vec<GroupId> {
+    let coupling = Coupling::of(estate);
     let keeps_to_itself: IdVec<GroupId, bool> =
-        estate.groups.ids().map(|group| keeps_to_itself(estate, group)).collect();
-    super::first_of_each(estate.groups.len(), |one, other| {
+        estate.groups.ids().map(|group| coupling.is_independent(group) && keeps_to_itself(estate, group)).collect();
+    let owner_and_size = |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
+    super::first_of_each(estate.groups.len(), owner_and_size, |one, other| {
         keeps_to_itself[one] && keeps_to_itself[other] && are_alike(estate, one, other)
     })
 }
 
-/// Whether nothing else has to do with a group, and it holds nothing that is unlike any other.
+/// Whether no promise, client or file names a group, and it holds nothing that is unlike any other.
 fn keeps_to_itself(estate: &Estate, group: GroupId) -> bool {
     let info = &estate.groups[group];
     let own = |resource: ResourceId| estate.resources[resource].group == group;
@@ -45,12 +48,9 @@ fn keeps_to_itself(estate: &Estate, group: GroupId) -> bool {
             matches!(info.kind, ResourceKind::GenericService { .. } | ResourceKind::SqlServer { .. });
         !service && info.checkpoints.is_empty()
     };
-    !info.core
-        && !info.virtual_machine
+    !info.virtual_machine
         && info.set.is_none()
         && info.failback.is_none()
-        && info.anti_affinity_class_names.is_empty()
-        && !estate.affinity_rules.iter().any(|rule| rule.groups.contains(&group))
         && !named_by_promise
         && !named_by_client
         && !holds_files
@@ -90,9 +90,11 @@ fn told(resource: &Resource, group: &Group) -> Resource {
 
 /// Of the interchangeable groups, the first that is in the same condition as each.
 pub(super) fn in_the_same_condition(estate: &Estate, twins: &[GroupId], world: &World) -> Vec<GroupId> {
-    super::first_of_each(twins.len(), |one: GroupId, other: GroupId| {
-        twins[one.index()] == twins[other.index()] && are_in_the_same_condition(estate, world, one, other)
-    })
+    super::first_of_each(
+        twins.len(),
+        |group: GroupId| twins[group.index()],
+        |one, other| are_in_the_same_condition(estate, world, one, other),
+    )
 }
 
 fn are_in_the_same_condition(estate: &Estate, world: &World, one: GroupId, other: GroupId) -> bool {

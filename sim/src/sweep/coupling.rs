@@ -1,0 +1,178 @@
+//! Which roles are coupled: a random outcome of one can change what happens to the other.
+//!
+//! This is the only place that knows. Whoever makes the engine look at a second role while it decides about one adds a link
+//! here; the law `side_by_side` fails otherwise. Three things are deliberately no link:
+//!
+//! * Priorities, drains and the end of a run only pass on *when* a role is done. `timing.rs` couples those roles in the runs
+//!   in which that time varies.
+//! * The conditions of a promise are broken one by one, so a promise that names several roles doesn't couple them.
+//! * The cluster doesn't look at load or capacity when it places a role.
+
+use std::collections::BTreeMap;
+
+use crate::model::client::NameTarget;
+use crate::model::estate::Estate;
+use crate::model::ids::*;
+use crate::model::scenario::{Action, Fault, Scenario};
+use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
+use crate::model::storage::{StoreKind, Volume};
+
+/// The roles of an estate, divided into sets of coupled ones.
+#[derive(Debug, Clone)]
+pub struct Coupling {
+    /// For each role the first role of its set; `None` in the set that every role depends on, which has the core group.
+    first: IdVec<GroupId, Option<GroupId>>,
+    /// For the first role of each set, the number of its roles.
+    sizes: IdVec<GroupId, usize>,
+}
+
+impl Coupling {
+    /// The coupling that the settings of an estate cause.
+    pub fn of(estate: &Estate) -> Coupling {
+        Coupling::from_links(estate, links(estate), estate.core_group())
+    }
+
+    /// The coupling in the run of a scenario: with every setting that its script changes, and every DLL that it makes hang.
+    pub fn of_scenario(scenario: &Scenario) -> Coupling {
+        let estate = &scenario.estate;
+        let links = std::iter::once(estate).chain(&scenario.later).flat_map(links).collect();
+        let hung = scenario.script.iter().filter_map(|step| role_with_hung_monitor(estate, &step.action));
+        Coupling::from_links(estate, links, estate.core_group().into_iter().chain(hung))
+    }
+
+    /// Whether a random outcome of one of two roles can change what happens to the other.
+    pub fn are_coupled(&self, one: GroupId, other: GroupId) -> bool {
+        self.first[one].zip(self.first[other]).is_none_or(|(one, other)| one == other)
+    }
+
+    /// Whether a role depends on nothing but the cluster itself, and nothing depends on it.
+    pub fn is_independent(&self, role: GroupId) -> bool {
+        self.first[role].is_some_and(|first| self.sizes[first] == 1)
+    }
+
+    /// The first role of a role's set; `None` if every role depends on that set.
+    pub(super) fn set_of(&self, role: GroupId) -> Option<GroupId> {
+        self.first[role]
+    }
+
+    /// Joins the roles of each link, and marks the sets of the roles that all others depend on.
+    fn from_links(estate: &Estate, links: Vec<Vec<GroupId>>, shared: impl IntoIterator<Item = GroupId>) -> Coupling {
+        let mut parents: IdVec<GroupId, GroupId> = estate.groups.ids().collect();
+        for link in links {
+            for pair in link.windows(2) {
+                let (one, other) = (root(&mut parents, pair[0]), root(&mut parents, pair[1]));
+                parents[one.max(other)] = one.min(other);
+            }
+        }
+        let shared: Vec<GroupId> = shared.into_iter().map(|role| root(&mut parents, role)).collect();
+        let first: IdVec<GroupId, Option<GroupId>> = (estate.groups.ids())
+            .map(|role| Some(root(&mut parents, role)).filter(|first| !shared.contains(first)))
+            .collect();
+        let mut sizes: IdVec<GroupId, usize> = estate.groups.iter().map(|_| 0).collect();
+        first.iter().flatten().for_each(|first| sizes[*first] += 1);
+        Coupling { first, sizes }
+    }
+}
+
+/// The root of a role in a union-find forest.
+fn root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
+    while parents[role] != role {
+        parents[role] = parents[parents[role]];
+        role = parents[role];
+    }
+    role
+}
+
+/// The role in which an action makes a DLL hang. The deadlock ends the monitor process of whichever node owns that role then,
+/// so every role depends on it.
+pub(super) fn role_with_hung_monitor(estate: &Estate, action: &Action) -> Option<GroupId> {
+    match action {
+        Action::Fault(Fault::DllHang(resource)) => Some(estate.resources[*resource].group),
+        Action::Interruption { fault, .. } => role_with_hung_monitor(estate, fault),
+        _ => None,
+    }
+}
+
+/// Lists of roles that are coupled with each other.
+fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
+    let role = |resource: ResourceId| estate.resources[resource].group;
+    let classes = (estate.groups.pairs())
+        .flat_map(|(id, group)| group.anti_affinity_class_names.iter().map(move |class| (class, id)));
+    let services = estate.resources.ids().flat_map(|resource| {
+        services_of(estate, resource).map(move |service| (service, role(resource)))
+    });
+    let registry_values = (estate.checkpoints.iter())
+        .flat_map(|checkpoint| checkpoint.covers.iter().map(|entry| (*entry, role(checkpoint.resource))));
+    let start_order = estate.group_sets.iter().flat_map(|set| {
+        set.providers.iter().map(|provider| [&set.groups[..], &estate.group_sets[*provider].groups].concat())
+    });
+    let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
+    let ssis = ssis_resources(estate).into_iter().chain(client_resources(estate)).map(role).collect();
+    (sharing(classes).chain(sharing(services)).chain(sharing(registry_values)))
+        .chain(start_order)
+        .chain(affinity)
+        .chain([ssis])
+        .collect()
+}
+
+/// For each thing, the roles that have it.
+fn sharing<T: Ord>(uses: impl Iterator<Item = (T, GroupId)>) -> impl Iterator<Item = Vec<GroupId>> {
+    let mut roles: BTreeMap<T, Vec<GroupId>> = BTreeMap::new();
+    uses.for_each(|(thing, role)| roles.entry(thing).or_default().push(role));
+    roles.into_values()
+}
+
+fn services_of(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = ServiceId> {
+    estate.cluster.nodes.ids().filter_map(move |node| estate.service_of(resource, node))
+}
+
+fn disk(volume: Volume) -> Option<ResourceId> {
+    match volume {
+        Volume::Disk(disk) => Some(disk),
+        Volume::Local(_) | Volume::Share => None,
+    }
+}
+
+/// The SSIS services, and the resources that decide which configuration they read: checkpoints and disks.
+fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
+    let is_ssis = |resource: &ResourceId| services_of(estate, *resource).any(|service| estate.is_ssis(service));
+    let locates = |entry: &EntryId| estate.configuration_entries.iter().any(|entries| entries.contains(entry));
+    let checkpoints = estate.checkpoints.iter().filter(|checkpoint| checkpoint.covers.iter().any(locates));
+    let paths = estate.configuration_paths.iter().flatten();
+    let named = paths.flat_map(|path| estate.cluster.nodes.ids().map(|node| path.on(node)));
+    let files = named.chain(estate.default_files.iter().flatten().copied());
+    (estate.resources.ids().filter(is_ssis))
+        .chain(checkpoints.map(|checkpoint| checkpoint.resource))
+        .chain(files.filter_map(|file| disk(estate.files[file].volume)))
+        .collect()
+}
+
+/// The resources that the request of a client passes besides SSIS: network names, instances with msdb, disks with packages.
+fn client_resources(estate: &Estate) -> Vec<ResourceId> {
+    if estate.clients.is_empty() {
+        return Vec::new();
+    }
+    let mut passed = Vec::new();
+    for client in estate.clients.iter() {
+        if let Some(NameTarget::NetworkName(name)) = client.connects_to.as_ref().map(|name| name.target) {
+            passed.push(name);
+        }
+    }
+    for store in estate.stores.iter() {
+        if let StoreKind::Folder { volume, .. } = store.kind {
+            passed.extend(disk(volume));
+        }
+    }
+    for content in estate.contents.iter() {
+        let ServiceConfig::Valid(configuration) = content else { continue };
+        for folder in &configuration.folders {
+            let FolderStore::SqlServer { on_node, on_network_name, .. } = &folder.store else { continue };
+            for target in on_node.iter().chain(on_network_name.iter().map(|(_, target)| target)) {
+                if let SqlTarget::Clustered { resource, .. } = target {
+                    passed.push(*resource);
+                }
+            }
+        }
+    }
+    passed
+}
