@@ -53,7 +53,8 @@ fn coupled_estate(kind: usize, genes: &[u8]) -> String {
         }
     }
     for role in ['A', 'B', 'C'] {
-        let owner = if role == 'B' && kind == 3 { "N2" } else { pick(genes, &["N1", "N1", "N1", "N1", "N2"]) };
+        let owner =
+            if role == 'B' && kind == 3 { "N2" } else { pick(genes, &["N1", "N1", "N1", "N1", "N2"]) };
         text += &format!("[[group]]\nname = '{role}'\nowner-node = '{owner}'\n");
         text += match kind {
             0 if role != 'C' => "anti-affinity-class-names = ['apart']\n",
@@ -62,7 +63,17 @@ fn coupled_estate(kind: usize, genes: &[u8]) -> String {
         };
         let service = if role == 'B' && kind == 3 { 'A' } else { role };
         text += &format!("[[resource]]\nname = '{role} disk'\ntype = 'Physical Disk'\ngroup = '{role}'\n");
-        text += pick(genes, &["", "", "", "", "possible-owners = ['N1', 'N3']\n", "online-time = { uniform = ['1s', '40s'] }\n"]);
+        text += pick(
+            genes,
+            &[
+                "",
+                "",
+                "",
+                "",
+                "possible-owners = ['N1', 'N3']\n",
+                "online-time = { uniform = ['1s', '40s'] }\n",
+            ],
+        );
         text += &format!(
             "[[resource]]\nname = '{role} service'\ntype = 'Generic Service'\ngroup = '{role}'\nservice-name = '{service}'\ndepends-on = ['{role} disk']\n"
         );
@@ -97,7 +108,8 @@ fn results(scenario: &Scenario, found: &Exploration) -> (Vec<Option<usize>>, Vec
 
 /// Compares a sweep with plain enumeration, and returns whether it needed fewer runs.
 fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
-    let Some(plain) = explore_completely(scenario, &Settings { side_by_side: false, ..settings.clone() }) else {
+    let Some(plain) = explore_completely(scenario, &Settings { side_by_side: false, ..settings.clone() })
+    else {
         return false;
     };
     let found = explore(scenario, settings, &AtomicBool::new(false));
@@ -157,7 +169,11 @@ fn a_client_couples_ssis_with_the_instance_that_it_serves() {
     let estate = estate_with(&text, files.into());
     let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
     assert!(Coupling::of(&estate).are_coupled(role("SQLG"), role("ISG")));
-    assert!(!is_shorter(&vocabulary::scenario(&estate, &[FaultClass::Nodes]).unwrap(), &Settings::default(), &text));
+    assert!(!is_shorter(
+        &vocabulary::scenario(&estate, &[FaultClass::Nodes]).unwrap(),
+        &Settings::default(),
+        &text
+    ));
 }
 
 /// So many roles with one disk each on the first of so many nodes.
@@ -173,21 +189,30 @@ fn crowded(nodes: usize, roles: usize, role: &str) -> Estate {
 
 #[test]
 fn every_independent_role_visits_every_node_in_as_many_runs_as_there_are_nodes() {
-    let script = vec![ScriptStep { at: SimTime(60_000), action: Action::NodePowerOff(NodeId::from_index(0)) }];
+    let script =
+        vec![ScriptStep { at: SimTime(60_000), action: Action::NodePowerOff(NodeId::from_index(0)) }];
     let scenario = Scenario { script, horizon: SimTime(600_000), ..Scenario::of_nothing(crowded(5, 10, "")) };
     let (mut runs, mut places) = (0, BTreeSet::new());
-    let tried = each_outcome(&Coupling::of_scenario(&scenario), |site| site == Site::Placement, 100, |choices| {
-        let last = run(&scenario, choices).last;
-        places.extend(last.groups.pairs().map(|(role, state)| (role, state.owner)));
-        runs += 1;
-    });
+    let tried = each_outcome(
+        &Coupling::of_scenario(&scenario),
+        |site| site == Site::Placement,
+        100,
+        |choices| {
+            let last = run(&scenario, choices).last;
+            places.extend(last.groups.pairs().map(|(role, state)| (role, state.owner)));
+            runs += 1;
+        },
+    );
     assert_eq!((tried, runs, places.len()), (Ok(()), 4, 40));
 }
 
 #[test]
 fn a_sweep_that_coupling_cuts_short_names_the_roles() {
-    let scenario = vocabulary::scenario(&crowded(9, 6, "anti-affinity-class-names = ['apart']"), &[FaultClass::Nodes]).unwrap();
-    let found = explore(&scenario, &Settings { most_states: 50, ..Settings::default() }, &AtomicBool::new(false));
+    let scenario =
+        vocabulary::scenario(&crowded(9, 6, "anti-affinity-class-names = ['apart']"), &[FaultClass::Nodes])
+            .unwrap();
+    let found =
+        explore(&scenario, &Settings { most_states: 50, ..Settings::default() }, &AtomicBool::new(false));
     assert!(!found.is_complete());
     assert_eq!(found.coupled.len(), 6);
 }
@@ -201,7 +226,9 @@ fn the_idle_paths_that_are_left_out_cost_nothing() {
     assert_eq!((left_out, none, all.script.len() - fewer.script.len()), (12, 0, 12));
     let costs = |scenario: &Scenario| -> Vec<_> {
         let found = explore(scenario, &Settings::default(), &AtomicBool::new(false));
-        let named = found.weak_points.iter().map(|point| (scenario.script[usize::from(point.fault)].action.clone(), point.resource, point.outage));
+        let named = found.weak_points.iter().map(|point| {
+            (scenario.script[usize::from(point.fault)].action.clone(), point.resource, point.outage)
+        });
         named.collect()
     };
     assert_eq!(costs(&fewer), costs(&all));

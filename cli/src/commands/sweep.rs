@@ -164,7 +164,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(_) => counter_example::save_all(&files, &scenarios, args.force),
         None => Ok(()),
     };
-    let swept = SweepResult { path, classes, settings, vocabulary, idle_paths, found, examples, scenarios, varied };
+    let swept =
+        SweepResult { path, classes, settings, vocabulary, idle_paths, found, examples, scenarios, varied };
     drop(progress);
     let result = SweepV1::of(&swept);
     match args.format.of_answer() {
@@ -212,12 +213,19 @@ fn promised_faults(estate: &Estate) -> usize {
     estate.promises.iter().map(|promise| promise.after.most.unwrap_or(ANY)).max().unwrap_or(1)
 }
 
-fn vocabulary(estate: &Estate, classes: &[FaultClass], settings: &Settings, path: &str) -> Result<(Scenario, usize), Error> {
+fn vocabulary(
+    estate: &Estate,
+    classes: &[FaultClass],
+    settings: &Settings,
+    path: &str,
+) -> Result<(Scenario, usize), Error> {
     let (scenario, left_out) =
-        vocabulary::for_sequences(estate, classes, settings.faults).map_err(|TooMany(count)| Error::TooMany {
-            name: path.to_owned(),
-            found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
-            help: "choose some with --only",
+        vocabulary::for_sequences(estate, classes, settings.faults).map_err(|TooMany(count)| {
+            Error::TooMany {
+                name: path.to_owned(),
+                found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
+                help: "choose some with --only",
+            }
         })?;
     if scenario.script.is_empty() {
         return Err(Error::NothingFound { name: path.to_owned(), what: "fault of these classes" });

@@ -148,7 +148,11 @@ impl SweepV1 {
             memory_bytes: found.memory,
             complete: found.is_complete(),
             not_visited: not_visited(swept),
-            coupled_roles: found.coupled.iter().map(|role| swept.vocabulary.estate.groups[*role].name.clone()).collect(),
+            coupled_roles: found
+                .coupled
+                .iter()
+                .map(|role| swept.vocabulary.estate.groups[*role].name.clone())
+                .collect(),
             promises: (0..swept.vocabulary.estate.promises.len())
                 .map(|index| promise(swept, index))
                 .collect(),

@@ -56,7 +56,11 @@ impl Coupling {
     }
 
     /// Joins the roles of each link, and marks the sets of the roles that all others depend on.
-    fn from_links(estate: &Estate, links: Vec<Vec<GroupId>>, shared: impl IntoIterator<Item = GroupId>) -> Coupling {
+    fn from_links(
+        estate: &Estate,
+        links: Vec<Vec<GroupId>>,
+        shared: impl IntoIterator<Item = GroupId>,
+    ) -> Coupling {
         let mut parents: IdVec<GroupId, GroupId> = estate.groups.ids().collect();
         for link in links {
             for pair in link.windows(2) {
@@ -98,9 +102,10 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
     let role = |resource: ResourceId| estate.resources[resource].group;
     let classes = (estate.groups.pairs())
         .flat_map(|(id, group)| group.anti_affinity_class_names.iter().map(move |class| (class, id)));
-    let services = estate.resources.ids().flat_map(|resource| {
-        services_of(estate, resource).map(move |service| (service, role(resource)))
-    });
+    let services = estate
+        .resources
+        .ids()
+        .flat_map(|resource| services_of(estate, resource).map(move |service| (service, role(resource))));
     let registry_values = (estate.checkpoints.iter())
         .flat_map(|checkpoint| checkpoint.covers.iter().map(|entry| (*entry, role(checkpoint.resource))));
     let start_order = estate.group_sets.iter().flat_map(|set| {
@@ -135,8 +140,10 @@ fn disk(volume: Volume) -> Option<ResourceId> {
 
 /// The SSIS services, and the resources that decide which configuration they read: checkpoints and disks.
 fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
-    let is_ssis = |resource: &ResourceId| services_of(estate, *resource).any(|service| estate.is_ssis(service));
-    let locates = |entry: &EntryId| estate.configuration_entries.iter().any(|entries| entries.contains(entry));
+    let is_ssis =
+        |resource: &ResourceId| services_of(estate, *resource).any(|service| estate.is_ssis(service));
+    let locates =
+        |entry: &EntryId| estate.configuration_entries.iter().any(|entries| entries.contains(entry));
     let checkpoints = estate.checkpoints.iter().filter(|checkpoint| checkpoint.covers.iter().any(locates));
     let paths = estate.configuration_paths.iter().flatten();
     let named = paths.flat_map(|path| estate.cluster.nodes.ids().map(|node| path.on(node)));

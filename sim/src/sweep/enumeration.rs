@@ -30,8 +30,20 @@ pub(super) struct Enumeration<'a> {
 }
 
 impl<'a> Enumeration<'a> {
-    pub(super) fn new(estate: &'a Estate, coupling: Option<&'a Coupling>, world: &'a World, fault: &'a Action) -> Self {
-        Enumeration { estate, world, fault, sets: coupling.map(SideBySide::new), round: None, seen: Visited::default() }
+    pub(super) fn new(
+        estate: &'a Estate,
+        coupling: Option<&'a Coupling>,
+        world: &'a World,
+        fault: &'a Action,
+    ) -> Self {
+        Enumeration {
+            estate,
+            world,
+            fault,
+            sets: coupling.map(SideBySide::new),
+            round: None,
+            seen: Visited::default(),
+        }
     }
 
     /// Whether the next run is one side by side, and needs a timeline.

@@ -161,7 +161,13 @@ struct FaultInjection<'a> {
 
 impl<'a> FaultInjection<'a> {
     /// Simulates one outcome after the other, up to the limits, and adds their number to `total`.
-    fn try_outcomes(&self, side_by_side: bool, course: &mut Course<'_>, found: &mut Found, total: &mut u64) -> Tried {
+    fn try_outcomes(
+        &self,
+        side_by_side: bool,
+        course: &mut Course<'_>,
+        found: &mut Found,
+        total: &mut u64,
+    ) -> Tried {
         let (sweep, place) = (self.sweep, self.place);
         let action = &sweep.scenario.script[usize::from(self.fault)].action;
         let coupling = side_by_side.then_some(&sweep.coupling);
@@ -175,7 +181,8 @@ impl<'a> FaultInjection<'a> {
             if sweep.is_stopped() {
                 return Tried::Some(Vec::new());
             }
-            let is_spent = courses > 0 && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
+            let is_spent =
+                courses > 0 && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
             if courses == sweep.settings.most_states || is_spent {
                 return Tried::Some(outcomes.coupled_roles(&course.choices));
             }
@@ -208,7 +215,12 @@ impl<'a> FaultInjection<'a> {
     }
 
     /// One run, to its end or to a state in `seen`, from which everything has been simulated already.
-    fn play(&self, course: &mut Course<'_>, mut seen: Option<&mut Visited>, found: &mut Found) -> Result<(), Ended> {
+    fn play(
+        &self,
+        course: &mut Course<'_>,
+        mut seen: Option<&mut Visited>,
+        found: &mut Found,
+    ) -> Result<(), Ended> {
         let estate = &self.sweep.scenario.estate;
         let watch =
             (self.place.faults == 0).then(|| OutageWatch::new(estate, &self.sweep.watched, &course.world));

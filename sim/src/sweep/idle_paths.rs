@@ -24,16 +24,19 @@ impl IdlePaths {
     /// Finds them.
     pub fn of(estate: &Estate) -> IdlePaths {
         let hosts = hosts(estate);
-        let redundant = estate.resources.iter().map(|disk| {
-            disk.possible_owners.difference(hosts[disk.group]).iter().skip(1).collect()
-        });
+        let redundant = estate
+            .resources
+            .iter()
+            .map(|disk| disk.possible_owners.difference(hosts[disk.group]).iter().skip(1).collect());
         IdlePaths { redundant: redundant.collect() }
     }
 
     /// Whether a fault is the loss of an idle path that another one stands for.
     pub fn is_redundant(&self, fault: &Action) -> bool {
         match fault {
-            Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => self.redundant[*disk].contains(*node),
+            Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => {
+                self.redundant[*disk].contains(*node)
+            }
             Action::Interruption { fault, .. } => self.is_redundant(fault),
             _ => false,
         }
@@ -46,15 +49,24 @@ fn hosts(estate: &Estate) -> IdVec<GroupId, NodeSet> {
     let (starts, restless, are_more) = first_starts(&scenario, false, MAX_STARTS);
     let coupling = Coupling::of(estate);
     // A retry or a failback may move a role, and with it those that are coupled with it.
-    let mut may_move: Vec<Option<GroupId>> =
-        starts.iter().flat_map(|start| start.world.queue.events()).map(|event| role_of(estate, event)).collect();
+    let mut may_move: Vec<Option<GroupId>> = starts
+        .iter()
+        .flat_map(|start| start.world.queue.events())
+        .map(|event| role_of(estate, event))
+        .collect();
     may_move.sort_unstable();
     may_move.dedup();
     let stays = |role: GroupId| {
-        restless == 0 && !are_more && may_move.iter().all(|moving| moving.is_some_and(|moving| !coupling.are_coupled(moving, role)))
+        restless == 0
+            && !are_more
+            && may_move.iter().all(|moving| moving.is_some_and(|moving| !coupling.are_coupled(moving, role)))
     };
     let of_role = |role: GroupId| match stays(role) {
-        true => starts.iter().map(|start| start.world.groups[role].owner).chain([estate.groups[role].owner_node]).collect(),
+        true => starts
+            .iter()
+            .map(|start| start.world.groups[role].owner)
+            .chain([estate.groups[role].owner_node])
+            .collect(),
         false => estate.cluster.all_nodes(),
     };
     estate.groups.ids().map(of_role).collect()

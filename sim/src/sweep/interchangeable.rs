@@ -87,7 +87,11 @@ impl<'a> Classes<'a> {
 }
 
 /// For each thing the first of those before it that it is interchangeable with. Only things with the same key are compared.
-fn first_of_each<I: Id, K: Ord>(count: usize, key: impl Fn(I) -> K, are_twins: impl Fn(I, I) -> bool) -> Vec<I> {
+fn first_of_each<I: Id, K: Ord>(
+    count: usize,
+    key: impl Fn(I) -> K,
+    are_twins: impl Fn(I, I) -> bool,
+) -> Vec<I> {
     let mut by_key: BTreeMap<K, Vec<I>> = BTreeMap::new();
     (0..count)
         .map(|index| {

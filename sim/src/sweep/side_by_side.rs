@@ -78,7 +78,8 @@ impl<'a> SideBySide<'a> {
         let mut by_set = self.by_set(run);
         let of_the_cluster = by_set.remove(&None).unwrap_or_default();
         let mut next = Vec::new();
-        for (set, mut decisions) in by_set.into_iter().filter_map(|(set, decisions)| Some((set?, decisions))) {
+        for (set, mut decisions) in by_set.into_iter().filter_map(|(set, decisions)| Some((set?, decisions)))
+        {
             if !self.finished.contains(&set) && advance(&mut decisions) {
                 next.append(&mut decisions);
             } else {

@@ -116,7 +116,8 @@ impl RoundTimes {
     pub(super) fn awaited(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
         let priority = |role: &GroupId| estate.groups[*role].priority;
         let Some(highest) = self.varying.iter().map(priority).max() else { return Vec::new() };
-        let is_awaited = is_drained || self.end_matters() || self.lowest.is_some_and(|lowest| lowest < highest);
+        let is_awaited =
+            is_drained || self.end_matters() || self.lowest.is_some_and(|lowest| lowest < highest);
         self.varying.iter().copied().filter(|role| is_awaited && priority(role) == highest).collect()
     }
 

@@ -34,7 +34,11 @@ pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Sce
 /// What `callboard sweep` tries in sequences of up to so many faults, and the number of faults that it leaves out.
 ///
 /// It is [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk stands for the others.
-pub fn for_sequences(estate: &Estate, classes: &[FaultClass], faults: usize) -> Result<(Scenario, usize), TooMany> {
+pub fn for_sequences(
+    estate: &Estate,
+    classes: &[FaultClass],
+    faults: usize,
+) -> Result<(Scenario, usize), TooMany> {
     let mut all = lasting_and_short(estate, classes);
     let count = all.len();
     if faults == 1 && classes.contains(&FaultClass::Disks) {
@@ -70,7 +74,8 @@ fn within_limit(faults: Vec<Action>) -> Result<Vec<Action>, TooMany> {
 }
 
 fn as_script(estate: &Estate, faults: Vec<Action>) -> Result<Scenario, TooMany> {
-    let script = within_limit(faults)?.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect();
+    let script =
+        within_limit(faults)?.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect();
     Ok(Scenario { script, horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) })
 }
 

@@ -15,9 +15,13 @@ use crate::world::{ResourceWorld, World};
 /// For each group the first that is interchangeable with it.
 pub(super) fn twins(estate: &Estate) -> Vec<GroupId> {
     let coupling = Coupling::of(estate);
-    let keeps_to_itself: IdVec<GroupId, bool> =
-        estate.groups.ids().map(|group| coupling.is_independent(group) && keeps_to_itself(estate, group)).collect();
-    let owner_and_size = |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
+    let keeps_to_itself: IdVec<GroupId, bool> = estate
+        .groups
+        .ids()
+        .map(|group| coupling.is_independent(group) && keeps_to_itself(estate, group))
+        .collect();
+    let owner_and_size =
+        |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
     super::first_of_each(estate.groups.len(), owner_and_size, |one, other| {
         keeps_to_itself[one] && keeps_to_itself[other] && are_alike(estate, one, other)
     })
