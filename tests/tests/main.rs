@@ -71,6 +71,7 @@ mod sweep_laws;
 mod texts;
 mod too_much;
 mod transcripts;
+mod verdict_laws;
 mod versions;
 mod what_if;
 mod words;

@@ -8,6 +8,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::assumptions::{Combination, Varied, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
+use callboard_sim::verdict::SweepEvidence;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
@@ -27,6 +28,8 @@ pub struct SweepResult {
     pub idle_paths: usize,
     /// What was found.
     pub found: Exploration,
+    /// The unread facts that it depends on.
+    pub evidence: SweepEvidence,
     /// The counter-example of each broken promise.
     pub examples: Vec<CounterExample>,
     /// The text of the scenario file of each.

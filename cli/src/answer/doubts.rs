@@ -1,9 +1,14 @@
 //! Sentences for what keeps a verdict open: random choices, unread facts, and what is not simulated.
 
+use crate::output::reasons::{ReasonKind, ReasonV1};
 use callboard_sim::model::decision::Site;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::verdict::{Assessment, Chance, Effects, Influence, MissingEvidence};
+use callboard_sim::model::unknown::UnknownFact;
+use callboard_sim::verdict::{
+    Assessment, Chance, Effects, Influence, MissingEvidence, SweepEvidence, roles_without_resources,
+    unread_facts,
+};
 
 use super::impact::Simulated;
 use super::wording::{self, node, resource, role};
@@ -45,18 +50,18 @@ pub(super) fn decides(estate: &Estate, chance: &Chance) -> String {
     }
 }
 
-/// The first harm of a run as a clause, with what to do about it.
-pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<(String, Option<String>)> {
+/// The first harm of a run, as a clause.
+pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<String> {
     let lost = effects.lost.iter().find_map(|lost| {
         let (why, _) = obstacles::of_role(estate, lost.impact.role, lost.cause.as_ref()?, NodeSet::EMPTY);
-        Some((format!("role {} stays offline, because {why}", role(estate, lost.impact.role)), None))
+        Some(format!("role {} stays offline, because {why}", role(estate, lost.impact.role)))
     });
     let wrong = || {
         let (service, (on, effective)) = effects.aftermath.wrong_starts.first_key_value()?;
-        Some((wording::wrong_start(estate, *service, *on, *effective), None))
+        Some(wording::wrong_start(estate, *service, *on, *effective))
     };
     lost.or_else(wrong)
-        .or_else(|| effects.failed_orders.first().map(|order| obstacles::of_order(estate, order)))
+        .or_else(|| effects.failed_orders.first().map(|order| obstacles::of_order(estate, order).0))
 }
 
 /// Adds what the other outcomes of a random choice are, and how to rule them out.
@@ -74,7 +79,7 @@ pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &As
         return;
     }
     let worse = chance.worse.as_ref().and_then(|worse| first_harm(estate, worse));
-    answer.sentences.extend(worse.map(|(harm, _)| format!("In the unlucky case {harm}.")));
+    answer.sentences.extend(worse.map(|harm| format!("In the unlucky case {harm}.")));
     answer
         .unknown
         .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
@@ -148,4 +153,34 @@ pub(super) fn add_unread(answer: &mut AnswerV1, estate: &Estate, assessment: &As
             .extend(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
     }
     unknown::add(answer, estate, &assessment.unread);
+}
+
+/// Says first of all that the result of a sweep depends on unread facts.
+pub(crate) fn qualify_sweep(answer: &mut AnswerV1, estate: &Estate, evidence: &SweepEvidence) {
+    let Some(facts) = unknown::summary(estate, evidence.deciding_facts()) else { return };
+    let mut lead = format!("The result is unknown: it depends on {facts}.");
+    let empty: Vec<String> = roles_without_resources(estate).map(|one| role(estate, one)).collect();
+    if let count @ 1.. = empty.len() {
+        lead += &format!(
+            " Without {} resources, nothing is simulated of {}.",
+            agree(count, "its", "their"),
+            list(empty, "and")
+        );
+    }
+    answer.sentences[0].insert_str(0, "With the defaults: ");
+    answer.sentences.insert(0, lead);
+    let reason = |fact: UnknownFact| ReasonV1::new(ReasonKind::MissingFact, fact.key).about(estate, fact.of);
+    answer.reasons.extend(evidence.deciding_facts().map(reason));
+}
+
+/// Says that a comparison took the defaults for facts that can change its result.
+pub(crate) fn qualify_comparison(answer: &mut AnswerV1, path: &str, estate: &Estate) {
+    let mut unread = unread_facts(estate);
+    unread.retain(|one| one.influence == Influence::Verdict);
+    if let Some(facts) = unknown::summary(estate, unread.iter().map(|one| one.fact)) {
+        answer.sentences.insert(1, format!("The real result may differ: {path} has {facts}."));
+        unknown::add(answer, estate, &unread);
+        answer.unknown.sort();
+        answer.unknown.dedup();
+    }
 }

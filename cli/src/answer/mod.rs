@@ -4,7 +4,7 @@ mod actions;
 
 pub(crate) mod compare;
 pub(crate) mod diff;
-mod doubts;
+pub(crate) mod doubts;
 pub(crate) mod explain;
 pub(crate) mod findings;
 pub(crate) mod flaws;
@@ -25,4 +25,4 @@ mod unknown;
 pub(crate) mod what_if;
 pub(crate) mod wording;
 
-pub(crate) use standing::{add_problems_of_estate, caveats};
+pub(crate) use standing::{add_problems_of_estate, add_problems_with, caveats};

@@ -82,7 +82,7 @@ fn what_happens(path: &str, played: &Played, assessment: &Assessment, findings: 
 fn failures(outcome: &Outcome) -> Vec<String> {
     let failure = |(number, judgement): (usize, &Judgement)| {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
-        let expected = match judgement.text.split_once(": ") {
+        let expected = match judgement.key_and_expectation() {
             Some(("final", state)) => format!("that {state} at the end"),
             Some(("by", state)) => format!("that {state}"),
             Some(("never", state)) => format!("that at no time {state}"),
@@ -91,11 +91,7 @@ fn failures(outcome: &Outcome) -> Vec<String> {
             }
             _ => format!("`{}`", judgement.text),
         };
-        states(&format!(
-            "{}{line} expects {expected}. Found: {}",
-            outcome.path,
-            judgement.detail.trim_start_matches("at the end: ")
-        ))
+        states(&format!("{}{line} expects {expected}. Found: {}", outcome.path, judgement.observed()))
     };
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }

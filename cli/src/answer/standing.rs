@@ -5,6 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
+use callboard_sim::verdict::{Unread, unread_facts};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
@@ -15,6 +16,17 @@ use crate::text::phrases::{agree, list};
 
 /// Adds the errors of an estate, and what doesn't work in it as it stands.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
+    add_problems_with(answer, path, estate, report, &unread_facts(estate));
+}
+
+/// The same for a command that has found out which of the unread facts decide.
+pub(crate) fn add_problems_with(
+    answer: &mut AnswerV1,
+    path: &str,
+    estate: &Estate,
+    report: &Report,
+    unread: &[Unread],
+) {
     let world = World::new(&Scenario::of_nothing(estate.clone()));
     add_problems(answer, estate, &world, &|_| true);
     for service in estate.intended.iter().map(|intended| intended.resource) {
@@ -23,7 +35,7 @@ pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: 
                 .map(|gap| unknown::configuration(estate, service, gap)),
         );
     }
-    unknown::add_all(answer, estate);
+    unknown::add(answer, estate, unread);
     flaws::add_unsimulated(answer, &report.findings);
     flaws::add_first_error(answer, estate, &report.findings, &|_| true);
     flaws::advise_validate(answer, path, &report.findings);

@@ -10,6 +10,7 @@ use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::ssis::Gap;
 use callboard_sim::telling::object_name;
 use callboard_sim::verdict::{Influence, Unread};
+use callboard_validator::keys::reading_command;
 
 use super::wording::{node, resource};
 use crate::output::answer::AnswerV1;
@@ -18,12 +19,6 @@ use crate::text::phrases::{list, name};
 /// The keys on which it depends whether the cluster keeps running.
 const OF_QUORUM: [&str; 6] =
     ["quorum", "quorum-type", "quorum-resource", "dynamic-quorum", "node-weight", "node"];
-
-/// All parameters would include the key of a cloud witness.
-const COLLECTOR: &str = "collect.ps1, run on each node (callboard import --collector)";
-/// SQL Server decides where an availability group may go.
-const REPLICAS: &str = "SELECT g.name, replica_server_name, availability_mode_desc, failover_mode_desc \
-FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id";
 
 pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> String {
     let to_do = match gap {
@@ -36,26 +31,19 @@ pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> S
     format!("which configuration {} reads; {to_do}", resource(estate, service))
 }
 
-/// For an answer about the whole estate.
-pub(super) fn add_all(answer: &mut AnswerV1, estate: &Estate) {
-    let decides = |key| OF_QUORUM.contains(&key) || ["possible-owners", "depends-on"].contains(&key);
-    let unread = |fact: &UnknownFact| Unread {
-        fact: *fact,
-        influence: if decides(fact.key) { Influence::Verdict } else { Influence::Detail },
-    };
-    let all: Vec<Unread> =
-        estate.unknown.iter().filter(|fact| fact.concerns_clustering()).map(unread).collect();
-    add(answer, estate, &all);
-}
-
 /// Adds one line for each key, the strongest influence first.
 pub(crate) fn add(answer: &mut AnswerV1, estate: &Estate, facts: &[Unread]) {
-    let mut by_key: BTreeMap<(Influence, &str, &str), Vec<String>> = BTreeMap::new();
+    let mut by_key: BTreeMap<(Influence, &str, Option<&str>), Vec<String>> = BTreeMap::new();
     for Unread { fact, influence } in facts {
-        by_key.entry((*influence, fact.key, command(estate, fact))).or_default().push(owner(estate, fact));
+        by_key
+            .entry((*influence, fact.key, reading_command(estate, fact)))
+            .or_default()
+            .push(owner(estate, fact));
     }
     answer.unknown.extend(by_key.into_iter().map(|((_, key, command), of)| {
-        format!("`{key}` of {}; import the output of: {command}", list(of, "and"))
+        let to_do =
+            command.map_or("state it in the estate".to_owned(), |it| format!("import the output of: {it}"));
+        format!("`{key}` of {}; {to_do}", list(of, "and"))
     }));
 }
 
@@ -72,37 +60,6 @@ pub(crate) fn summary(estate: &Estate, facts: impl Iterator<Item = UnknownFact>)
 
 fn owner(estate: &Estate, fact: &UnknownFact) -> String {
     if fact.of == Object::Cluster { "the cluster".to_owned() } else { name(&object_name(estate, fact.of)) }
-}
-
-/// The command that shows a fact.
-fn command(estate: &Estate, fact: &UnknownFact) -> &'static str {
-    match (fact.key, fact.of) {
-        ("depends-on", _) => "Get-ClusterResource | Get-ClusterResourceDependency | Format-List *",
-        ("possible-owners", Object::Resource(one)) if estate.resources[one].is_availability_group() => {
-            REPLICAS
-        }
-        ("possible-owners", _) => "Get-ClusterResource | Get-ClusterOwnerNode | Format-List *",
-        ("preferred-owners", _) => "Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *",
-        ("quorum" | "quorum-type" | "quorum-resource", _) => "Get-ClusterQuorum | Format-List *",
-        ("service", _) => COLLECTOR,
-        ("nodes" | "subnet", _) => "Get-ClusterNetworkInterface | Format-List *",
-        (
-            "network"
-            | "address"
-            | "service-name"
-            | "dns-name"
-            | "instance-name"
-            | "virtual-server-name"
-            | "lease-timeout"
-            | "share-path",
-            Object::Resource(_),
-        ) => COLLECTOR,
-        ("resource", _) | (_, Object::Resource(_)) => "Get-ClusterResource | Format-List *",
-        ("group", _) | (_, Object::Group(_)) => "Get-ClusterGroup | Format-List *",
-        ("node", _) | (_, Object::Node(_)) => "Get-ClusterNode | Format-List *",
-        ("network", _) | (_, Object::Network(_)) => "Get-ClusterNetwork | Format-List *",
-        _ => "Get-Cluster | Format-List *",
-    }
 }
 
 /// For a plan: the facts of the roles that it touches, and of the votes if it touches those. Tells whether one may decide.

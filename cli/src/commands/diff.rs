@@ -61,9 +61,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
     let mut unseen = FindingChanges::default();
+    let mut with_unread = Vec::new();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
         (Compared::Estate(of_a, in_a), Compared::Estate(of_b, in_b)) => {
             unseen = FindingChanges::between((&of_a, &in_a), (&of_b, &in_b));
+            let both =
+                [(&a, &of_a), (&b, &of_b)].into_iter().filter(|(_, estate)| !estate.unknown.is_empty());
+            with_unread.extend(both.map(|(path, estate)| (path.clone(), estate.clone())));
             services.extend(
                 of_a.groups
                     .ids()
@@ -84,6 +88,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let result =
         DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
     let mut answer = answer::diff::of(&result, &|name| services.contains(name));
+    for (path, estate) in with_unread.iter().rev() {
+        answer::doubts::qualify_comparison(&mut answer, path, estate);
+    }
     answer::flaws::add_changes(&mut answer, &unseen, &result);
     args.view.write(
         args.format,

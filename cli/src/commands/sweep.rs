@@ -8,10 +8,12 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MOST_FAULTS, TooMany};
 use callboard_sim::sweep::{Mode, Settings, explore};
+use callboard_sim::verdict::SweepEvidence;
 use clap::ValueEnum;
 
 use super::playable;
 use crate::analysis::counter_example;
+use crate::analysis::findings::suspect_roles;
 use crate::analysis::sweep::{SweepResult, under_assumptions};
 use crate::answer;
 use crate::commands::options::view::{LinesFormat, View, sections};
@@ -157,6 +159,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         false => None,
     };
+    let suspects = suspect_roles(&estate, &report.findings);
+    let evidence = SweepEvidence::of(&vocabulary, &settings, &found, &suspects, &io.stop);
     let of = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
     let examples: Vec<CounterExample> = found.broken.iter().map(of).collect();
     let (files, scenarios) = scenarios(args, &path, &examples, io);
@@ -164,15 +168,26 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(_) => counter_example::save_all(&files, &scenarios, args.force),
         None => Ok(()),
     };
-    let swept =
-        SweepResult { path, classes, settings, vocabulary, idle_paths, found, examples, scenarios, varied };
+    let swept = SweepResult {
+        path,
+        classes,
+        settings,
+        vocabulary,
+        idle_paths,
+        found,
+        evidence,
+        examples,
+        scenarios,
+        varied,
+    };
     drop(progress);
     let result = SweepV1::of(&swept);
     match args.format.of_answer() {
         None => render::sweep::lines(&swept, io.out)?,
         Some(format) => {
             let mut answer = answer::sweep::of(&swept, &result);
-            answer::add_problems_of_estate(&mut answer, &swept.path, &estate, &report);
+            answer::doubts::qualify_sweep(&mut answer, &estate, &swept.evidence);
+            answer::add_problems_with(&mut answer, &swept.path, &estate, &report, &swept.evidence.unread);
             args.view.write(
                 format,
                 &answer,

@@ -108,6 +108,16 @@ impl PlacementV1 {
             moves: moves.collect(),
         }
     }
+
+    /// Corrects the order for a cause that stops the whole cluster: no node takes over.
+    pub(crate) fn skip_all_without_quorum(&mut self) {
+        self.drawn_from = 0;
+        for node in self.nodes.iter_mut().filter(|node| node.place.is_some()) {
+            (node.verdict, node.place) = ("skipped", None);
+            node.why = vec!["it loses quorum".to_owned()];
+            node.rules = graded(&["wsfc:W-Q-01"]);
+        }
+    }
 }
 
 fn otherwise(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> OtherwiseV1 {

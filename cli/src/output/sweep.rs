@@ -2,7 +2,6 @@
 
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::promise::Promise;
-use callboard_sim::promise::rests_on_unknown;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::ssis::Effective;
 use callboard_sim::sweep::Mode;
@@ -208,14 +207,7 @@ fn promise(swept: &SweepResult, index: usize) -> PromiseV1 {
         promise: stated.text.clone(),
         held: match broken {
             Some(_) => Some(false),
-            None if swept
-                .found
-                .starts
-                .iter()
-                .any(|start| rests_on_unknown(&swept.vocabulary.estate, &start.world, stated)) =>
-            {
-                None
-            }
+            None if swept.evidence.open_promises.contains(&index) => None,
             None => whole.then_some(true),
         },
         tried,

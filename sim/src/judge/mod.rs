@@ -28,6 +28,20 @@ pub struct Judgement {
     pub detail: String,
 }
 
+impl Judgement {
+    /// The key of `[expect]` that it belongs to, and the expectation as it stands there.
+    pub fn key_and_expectation(&self) -> Option<(&str, &str)> {
+        self.text.split_once(": ")
+    }
+
+    /// The observed state alone, for a sentence that has said when it was expected.
+    pub fn observed(&self) -> &str {
+        self.detail.strip_prefix(AT_THE_END).unwrap_or(&self.detail)
+    }
+}
+
+const AT_THE_END: &str = "at the end: ";
+
 impl From<&JudgedFinding> for Judgement {
     fn from(judged: &JudgedFinding) -> Self {
         let JudgedFinding { text, held, detail } = judged;
@@ -240,7 +254,7 @@ fn judge_last(estate: &Estate, world: &World, expected: &StateExpectation) -> Ju
         text: expected.text.clone(),
         held: matches(estate, world, expected),
         at: Some(world.now),
-        detail: format!("at the end: {}", state_text(estate, world, expected.subject)),
+        detail: format!("{AT_THE_END}{}", state_text(estate, world, expected.subject)),
     }
 }
 

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Verdict;
 use super::effects::{Effects, Harm, MissingEvidence, Observed};
+use super::outcomes::{self, Outcomes};
 use super::trial::{Trial, with_script};
 use super::unread::{self, Influence, Unread};
 use super::variants::{Variant, variants};
-use super::{Verdict, outcomes};
 use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
 use crate::impact::{Aftermath, Overload, Risk};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
@@ -247,20 +248,21 @@ impl<'a> Comparison<'a> {
     }
 
     fn try_outcomes(&mut self, chain: &mut Chain) {
-        let tosses = outcomes::has_pick(&self.shown.decisions, Site::TieBreakerVote);
+        let tosses = outcomes::has_pick(&self.shown.decisions, Site::TieBreakerVote)
+            && outcomes::toss_may_decide(self.played);
         if !tosses && !outcomes::has_pick(&self.shown.decisions, Site::Placement) {
             return;
         }
-        let scenario = chain.scenario.clone();
-        let nodes_differ = outcomes::nodes_differ(&scenario.estate);
-        let is_complete = outcomes::for_each(&scenario, self.max_runs(), |choices| {
+        let nodes_differ = outcomes::nodes_differ(&chain.scenario.estate);
+        let is_complete = Outcomes::of(&chain.scenario, tosses).for_each(self.max_runs(), |choices| {
             let Some(other) = self.simulate(chain, choices) else { return };
             if other.decisions != self.shown.decisions && (tosses || nodes_differ) {
                 self.add_risks(&other, &mut chain.scenario);
             }
             self.compare_outcome(other);
         });
-        let faults = scenario.script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
+        let faults =
+            chain.scenario.script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
         if !is_complete && self.chance.is_none() && (nodes_differ || faults > 1) {
             self.missing_evidence.push(MissingEvidence::TooManyOutcomes);
         }
@@ -343,11 +345,11 @@ impl<'a> Comparison<'a> {
     }
 
     fn try_variant(&mut self, variant: &Variant, mut chain: Chain) {
-        let scenario = chain.scenario.clone();
         let mut trials = Vec::new();
         // The toss and the picks of the varied estate count too, but one pass over the nodes must do.
-        let max_runs = scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
-        outcomes::for_each(&scenario, max_runs, |choices| trials.extend(self.simulate(&mut chain, choices)));
+        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
+        Outcomes::of(&chain.scenario, true)
+            .for_each(max_runs, |choices| trials.extend(self.simulate(&mut chain, choices)));
         let shown = self.shown;
         for (number, other) in trials.iter().enumerate() {
             let is_possible_anyway =
@@ -359,9 +361,9 @@ impl<'a> Comparison<'a> {
             if variant.changes_who_is_hit() {
                 let more = &other.interrupted() - &shown.interrupted();
                 is_worse |= !more.is_empty();
-                roles.extend(more.iter().map(|one| scenario.estate.resources[*one].group));
+                roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
             }
-            let facts = facts_of_roles(variant, &scenario, &roles);
+            let facts = variant.facts_of(&chain.scenario.estate, &roles);
             let avoided = &shown.harms - &other.harms;
             self.can_end_well |= other.ends_well();
             if is_worse && shown.ends_well() {
@@ -373,7 +375,7 @@ impl<'a> Comparison<'a> {
                 let moved = shown.effects.roles.iter().map(|hit| hit.role);
                 roles.extend(moved.filter(|role| other.owners[*role] != shown.owners[*role]));
                 if !roles.is_empty() {
-                    self.note(facts_of_roles(variant, &scenario, &roles), Influence::Detail);
+                    self.note(variant.facts_of(&chain.scenario.estate, &roles), Influence::Detail);
                 }
             }
         }
@@ -382,7 +384,7 @@ impl<'a> Comparison<'a> {
             trials.iter().for_each(|other| self.add_risks(other, &mut chain.scenario));
             let roles = self.risks.iter().flat_map(|risk| risk.offline.iter().copied()).collect();
             if !self.risks.is_empty() {
-                self.note(facts_of_roles(variant, &scenario, &roles), Influence::Risk);
+                self.note(variant.facts_of(&chain.scenario.estate, &roles), Influence::Risk);
             }
         }
     }
@@ -457,12 +459,4 @@ fn differing_roles<'a>(one: &'a Trial, other: &'a Trial) -> impl Iterator<Item =
         Harm::Role(role) => Some(*role),
         _ => None,
     })
-}
-
-/// The facts of a variant that belong to some roles; all of them if none does.
-fn facts_of_roles(variant: &Variant, scenario: &Scenario, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
-    let is_of_role =
-        |fact: &UnknownFact| fact.role(&scenario.estate).is_some_and(|role| roles.contains(&role));
-    let own: Vec<UnknownFact> = variant.facts.iter().copied().filter(is_of_role).collect();
-    if own.is_empty() { variant.facts.clone() } else { own }
 }

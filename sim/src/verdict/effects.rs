@@ -194,25 +194,33 @@ impl Effects {
         !self.aftermath.wrong_starts.is_empty()
     }
 
+    /// The harm to one role alone.
+    pub fn of_role(&self, estate: &Estate, role: GroupId) -> Effects {
+        let is_own = |resource: ResourceId| estate.resources[resource].group == role;
+        let mut own = Effects { cluster_stop: self.cluster_stop, ..Effects::default() };
+        own.lost.extend(self.lost.iter().filter(|lost| lost.impact.role == role).cloned());
+        own.failed_orders
+            .extend(self.failed_orders.iter().filter(|one| victim(estate, one) == Harm::Role(role)).cloned());
+        own.failed_attempts.extend(self.failed_attempts.iter().filter(|one| is_own(one.resource)));
+        own.aftermath
+            .wrong_starts
+            .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
+        own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
+            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) => of == role,
+            MissingEvidence::Configuration(of, _) | MissingEvidence::Registration(of) => is_own(of),
+            _ => false,
+        }));
+        own
+    }
+
     /// Empty exactly if the run ends well.
     pub(super) fn harms(&self, estate: &Estate) -> BTreeSet<Harm> {
         let of_resource = |resource: ResourceId| Harm::Role(estate.resources[resource].group);
-        let of_order = |order: &FailedOrder| match order.failure {
-            OrderFailure::DrainFailed(role)
-            | OrderFailure::NotOnlineOn(role, _)
-            | OrderFailure::DoesNotStay(role, _)
-            | OrderFailure::RoleNotOnline(role)
-            | OrderFailure::Refused(_, Object::Group(role)) => Harm::Role(role),
-            OrderFailure::ResourceNotOnline(one) | OrderFailure::Refused(_, Object::Resource(one)) => {
-                of_resource(one)
-            }
-            OrderFailure::Refused(..) | OrderFailure::DoesNotJoin(_) => Harm::Order,
-        };
         let refusals = self.lost_access.iter().chain(&self.requests).filter(|one| one.verdict.is_refusal());
         let mut harms: BTreeSet<Harm> = self.lost.iter().map(|lost| Harm::Role(lost.impact.role)).collect();
         harms.extend((self.cluster_stop == Some(ClusterStop::Lasting)).then_some(Harm::Cluster));
         harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
-        harms.extend(self.failed_orders.iter().map(of_order));
+        harms.extend(self.failed_orders.iter().map(|order| victim(estate, order)));
         harms.extend(refusals.map(|answer| Harm::Client(answer.client)));
         harms
     }
@@ -272,6 +280,20 @@ impl Effects {
             }
         }
         distinct
+    }
+}
+
+fn victim(estate: &Estate, order: &FailedOrder) -> Harm {
+    match order.failure {
+        OrderFailure::DrainFailed(role)
+        | OrderFailure::NotOnlineOn(role, _)
+        | OrderFailure::DoesNotStay(role, _)
+        | OrderFailure::RoleNotOnline(role)
+        | OrderFailure::Refused(_, Object::Group(role)) => Harm::Role(role),
+        OrderFailure::ResourceNotOnline(one) | OrderFailure::Refused(_, Object::Resource(one)) => {
+            Harm::Role(estate.resources[one].group)
+        }
+        OrderFailure::Refused(..) | OrderFailure::DoesNotJoin(_) => Harm::Order,
     }
 }
 

@@ -7,9 +7,11 @@
 mod assessment;
 mod causes;
 mod effects;
+mod evidence;
 mod next_failure;
 mod orders;
 mod outcomes;
+mod takeover;
 mod trial;
 mod unread;
 mod variants;
@@ -17,9 +19,10 @@ mod variants;
 pub use assessment::{Assessment, Chance, Concerns, Options};
 pub use causes::{Failure, OfflineCause};
 pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
+pub use evidence::{SweepEvidence, unread_facts};
 pub use orders::{FailedOrder, OrderCause, OrderFailure};
-pub use unread::{Influence, Unread, roles_without_resources};
-pub use variants::{Variant, variants};
+pub use takeover::Takeover;
+pub use unread::{Influence, Unread, roles_without_resources, unread_state};
 
 /// Whether the cluster gets through what was asked. The best comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

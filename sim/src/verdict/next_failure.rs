@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::outcomes;
+use super::outcomes::{self, Outcomes};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{play_line_at, step_into};
 use crate::history::record::{Detail, RecordKind, Step};
@@ -64,17 +64,17 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
     scenario.horizon = SimTime(u64::MAX);
     let before = at_rest(scenario, before);
     let usual = available(&before).union(states.last().map(available).unwrap_or_default());
-    let picks_matter = outcomes::nodes_differ(&scenario.estate);
+    let picks = outcomes::nodes_differ(&scenario.estate).then(|| Outcomes::of(scenario, false));
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = at_rest(scenario, state);
         let away = usual.difference(available(&state));
         for fault in faults(scenario.in_force(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
-            let now = cost(scenario, &state, picks_matter, &mut search);
+            let now = cost(scenario, &state, picks.as_ref(), &mut search);
             if now.offline.is_empty() && now.wrong.is_empty() {
                 continue;
             }
-            let earlier = cost(scenario, &before, picks_matter, &mut search);
+            let earlier = cost(scenario, &before, picks.as_ref(), &mut search);
             // A resource that was offline before is no loss that the run has brought.
             let lost = now
                 .beyond(&earlier, |cost| &cost.offline)
@@ -143,11 +143,11 @@ fn settle(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) ->
     assumptions
 }
 
-/// The cost of the scripted fault.
-fn cost(scenario: &Scenario, state: &World, picks_matter: bool, search: &mut Search) -> Cost {
+/// The cost of the scripted fault, in the typical outcome or for each of some picks.
+fn cost(scenario: &Scenario, state: &World, picks: Option<&Outcomes>, search: &mut Search) -> Cost {
     let mut cost = Cost::default();
-    if picks_matter {
-        outcomes::for_each(scenario, MAX_OUTCOMES, |choices| {
+    if let Some(picks) = picks {
+        picks.for_each(MAX_OUTCOMES, |choices| {
             add_outcome(&mut cost, scenario, state, choices);
         });
     } else {

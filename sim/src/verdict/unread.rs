@@ -1,9 +1,10 @@
-//! The unread facts that matter to a run, apart from those that [`variants`](super::variants()) can simulate.
+//! The unread facts that matter to a run, apart from those that a variant can simulate.
 
 use super::causes::OfflineCause;
 use super::effects::{Effects, Observed, is_displaced};
 use super::variants::{can_add_witness, is_unread, is_varied};
 use crate::model::estate::Estate;
+use crate::model::expectation::Subject;
 use crate::model::ids::GroupId;
 use crate::model::object::Object;
 use crate::model::unknown::UnknownFact;
@@ -54,6 +55,24 @@ pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId>
     estate.groups.ids().filter(move |id| {
         lacks_resources && estate.groups[*id].resources.is_empty() && is_for_clients(estate, *id)
     })
+}
+
+/// The unread facts on which the state of a node, a role or a resource rests.
+pub fn unread_state(estate: &Estate, subject: Subject) -> Vec<Unread> {
+    let decides = |fact: &&UnknownFact| match (subject, fact.of, fact.key) {
+        (Subject::Node(node), Object::Node(of), "state") => of == node,
+        (Subject::Resource(one), Object::Resource(of), "state") => of == one,
+        (Subject::Resource(one), Object::Group(of), "owner-node") => of == estate.resources[one].group,
+        (Subject::Group(role), _, "state" | "owner-node") => fact.role(estate) == Some(role),
+        (Subject::Group(role), Object::Cluster, "resource") => estate.groups[role].resources.is_empty(),
+        _ => false,
+    };
+    estate
+        .unknown
+        .iter()
+        .filter(decides)
+        .map(|fact| Unread { fact: *fact, influence: Influence::Verdict })
+        .collect()
 }
 
 fn is_for_clients(estate: &Estate, role: GroupId) -> bool {

@@ -4,6 +4,8 @@
 //! driver can simulate again and compare. A key of roles or resources is varied for all of them at once, because roles
 //! rarely affect each other; a key of nodes is varied node by node, and for several nodes together.
 
+use std::collections::BTreeSet;
+
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::dependency::{DependencyExpression, DependencyPart};
 use crate::model::estate::Estate;
@@ -16,9 +18,9 @@ use crate::model::unknown::UnknownFact;
 
 /// Another value for one unread key of some objects.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Variant {
+pub(super) struct Variant {
     /// The facts that get the value. All have the same key.
-    pub facts: Vec<UnknownFact>,
+    pub(super) facts: Vec<UnknownFact>,
     value: Value,
 }
 
@@ -56,7 +58,7 @@ enum Value {
 ///
 /// Nodes in `singled_out` are tried one by one. The state of those in `presumed` is not varied, because the question
 /// takes it for granted.
-pub fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet) -> Vec<Variant> {
+pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet) -> Vec<Variant> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
     for fact in &estate.unknown {
         let is_alike = |other: &UnknownFact| {
@@ -147,8 +149,8 @@ fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>>
 
 impl Variant {
     /// Gives the facts their value, as far as this estate lacks them.
-    pub fn apply(&self, estate: &mut Estate) {
-        let unread: std::collections::BTreeSet<&UnknownFact> = estate.unknown.iter().collect();
+    pub(super) fn apply(&self, estate: &mut Estate) {
+        let unread: BTreeSet<&UnknownFact> = estate.unknown.iter().collect();
         let objects: Vec<Object> =
             self.facts.iter().filter(|fact| unread.contains(fact)).map(|fact| fact.of).collect();
         for object in objects {
@@ -160,6 +162,13 @@ impl Variant {
                 _ => self.value.set_of_cluster(estate),
             }
         }
+    }
+
+    /// The facts that belong to some roles; all of them if none does.
+    pub(super) fn facts_of(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
+        let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
+        let own: Vec<UnknownFact> = self.facts.iter().copied().filter(is_of_role).collect();
+        if own.is_empty() { self.facts.clone() } else { own }
     }
 
     /// Whether the value decides which services a fault interrupts at all, so that a further interruption counts.
@@ -228,8 +237,7 @@ impl Value {
             Value::KeptApart => {
                 let stated =
                     estate.groups.iter().flat_map(|role| role.anti_affinity_class_names.iter().cloned());
-                let classes: std::collections::BTreeSet<String> =
-                    stated.chain([String::from("unread")]).collect();
+                let classes: BTreeSet<String> = stated.chain([String::from("unread")]).collect();
                 estate.groups[id].anti_affinity_class_names = classes.into_iter().collect();
             }
             _ => {}

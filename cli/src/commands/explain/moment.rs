@@ -3,11 +3,16 @@
 use std::path::PathBuf;
 
 use callboard_sim::chain::{Chain, ChainOutcome, Ends};
+use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::world::World;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::verdict::{Assessment, Takeover};
+use callboard_sim::world::{MoveCause, World};
+use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::{listed, nearest};
 use callboard_validator::what_if::Question;
 
+use crate::analysis::findings::suspect_roles;
 use crate::commands::options::verbs::FollowingVerbs;
 use crate::commands::what_if;
 use crate::error::Error;
@@ -37,6 +42,8 @@ pub(super) struct Moment {
     pub(super) path: String,
     chain: Chain,
     pub(super) played: ChainOutcome,
+    seed: Option<u64>,
+    report: Report,
 }
 
 impl Moment {
@@ -44,10 +51,26 @@ impl Moment {
         io.keep_input();
         let asked = &args.then.0;
         let estate = inputs::estate(&args.estate, io)?;
-        let Question { chain, asked, .. } =
+        let Question { chain, asked, report, .. } =
             what_if::question(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
         let played = what_if::play(&chain, &asked, args.seed)?;
-        Ok(Moment { path: estate, chain, played })
+        Ok(Moment { path: estate, chain, played, seed: args.seed, report })
+    }
+
+    /// The meaning of the steps up to the moment.
+    pub(super) fn assess(&mut self) -> Assessment {
+        what_if::assess(&mut self.chain, &self.played, self.seed, &self.report, true)
+    }
+
+    /// Simulates that a role has to leave its owner node now.
+    pub(super) fn takeover(&self, role: GroupId, cause: MoveCause) -> Takeover {
+        let suspects = suspect_roles(self.estate(), &self.report.findings);
+        match self.seed {
+            None => Takeover::of(&self.chain, &self.played, (role, cause), &Nominal, &suspects),
+            Some(seed) => {
+                Takeover::of(&self.chain, &self.played, (role, cause), &Seeded::new(seed), &suspects)
+            }
+        }
     }
 
     /// The estate in force.

@@ -67,10 +67,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let known = groups.chain(estate.resources.iter().map(|resource| resource.name.as_str()));
         return Err(unknown("role or resource", name, known));
     };
-    let result = PlacementV1::of(estate, &moment.played.run, group, args.cause.into(), moment.at_ms());
+    let takeover = moment.takeover(group, args.cause.into());
+    let mut result = PlacementV1::of(estate, &moment.played.run, group, args.cause.into(), moment.at_ms());
+    if takeover.stops_cluster() {
+        result.skip_all_without_quorum();
+    }
+    let answer = answer::explain::of_placement(&moment.path, estate, group, &mut result, &takeover);
     args.view.write(
         args.format,
-        &answer::explain::of_placement(&moment.path, &result),
+        &answer,
         || &result,
         (&["rules"], &|_, out| render::placement::render(&result, out)),
         io,

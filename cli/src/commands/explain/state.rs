@@ -30,7 +30,8 @@ pub struct Args {
 
 /// Simulates, looks, shows. Of several things with one name, all.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let moment = Moment::of(&args.of, io)?;
+    let mut moment = Moment::of(&args.of, io)?;
+    let assessment = moment.assess();
     let (estate, name) = (moment.estate(), &args.of.name);
     let all = named(estate);
     let is_meant = |(known, subject): &&(&str, Subject)| match subject {
@@ -45,7 +46,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let result = StatesV1::of(estate, &moment.played.run, &subjects, moment.at_ms());
     args.view.write(
         args.format,
-        &answer::explain::of_states(&moment.path, &result),
+        &answer::explain::of_states(&moment.path, (estate, &subjects), &result, &assessment),
         || &result,
         (&["rules"], &|_, out| render::state::render(&result, out)),
         io,

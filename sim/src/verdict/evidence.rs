@@ -1,0 +1,155 @@
+//! The unread facts that the result of a sweep depends on.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use super::unread::{Influence, Unread, is_about_votes};
+use super::variants::{Variant, is_unread, is_varied, variants};
+use crate::impact::is_used;
+use crate::judge::promise::rests_on_unknown;
+use crate::model::estate::Estate;
+use crate::model::expectation::Subject;
+use crate::model::ids::{GroupId, NodeSet};
+use crate::model::object::Object;
+use crate::model::promise::{Condition, Promise};
+use crate::model::scenario::Scenario;
+use crate::model::unknown::UnknownFact;
+use crate::sweep::{Exploration, Settings, explore};
+
+/// Work budget for all repeated sweeps, in runs times resources.
+const BUDGET: u64 = 4_000_000;
+/// Maximum nodes that are varied one by one.
+const MAX_NODES_VARIED: usize = 4;
+
+/// The limits of what a sweep shows.
+#[derive(Debug, Clone, Default)]
+pub struct SweepEvidence {
+    /// The unread facts, the strongest influence first. A fact decides if another value changes which faults leave a role
+    /// offline or breaks a promise, or if there was no budget left to try that.
+    pub unread: Vec<Unread>,
+    /// The promises that can't be called kept even if no fault broke them, by their position in the estate.
+    pub open_promises: BTreeSet<usize>,
+}
+
+impl SweepEvidence {
+    /// Repeats a sweep with other values of the unread facts. `suspects` are the roles that may not work on another node,
+    /// whatever the simulation shows.
+    pub fn of(
+        vocabulary: &Scenario,
+        settings: &Settings,
+        found: &Exploration,
+        suspects: &[GroupId],
+        stop: &AtomicBool,
+    ) -> SweepEvidence {
+        let estate = &vocabulary.estate;
+        let lacks_things =
+            ["node", "resource"].into_iter().any(|key| is_unread(estate, Object::Cluster, key));
+        let is_open = |promise: &Promise| {
+            lacks_things
+                || is_about(estate, promise, suspects)
+                || found.starts.iter().any(|start| rests_on_unknown(estate, &start.world, promise))
+        };
+        let promises = || (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none());
+        let mut open_promises: BTreeSet<usize> =
+            promises().filter(|one| is_open(&estate.promises[*one])).collect();
+        let is_list = |fact: &&UnknownFact| {
+            fact.of == Object::Cluster && ["node", "group", "resource"].contains(&fact.key)
+        };
+        let mut deciding: BTreeSet<UnknownFact> = estate.unknown.iter().filter(is_list).copied().collect();
+
+        let losses = lasting_losses(estate, found);
+        let mut sweeps_left = BUDGET / (found.courses * estate.resources.len() as u64).max(1);
+        let singled_out: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
+        for variant in variants(estate, singled_out, NodeSet::EMPTY) {
+            let has_key = |fact: &UnknownFact| deciding.contains(fact);
+            if variant.facts.iter().any(has_key) && promises().all(|one| open_promises.contains(&one)) {
+                continue;
+            }
+            if sweeps_left == 0 || stop.load(Ordering::Relaxed) {
+                deciding.extend(variant.facts);
+                open_promises.extend(promises());
+                continue;
+            }
+            sweeps_left -= 1;
+            let mut varied = vocabulary.clone();
+            variant.apply(&mut varied.estate);
+            let other = explore(&varied, settings, stop);
+            if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
+                continue;
+            }
+            let broken: Vec<usize> = promises().filter(|one| other.breach_of(*one).is_some()).collect();
+            let roles = changed_roles(&variant, &losses, &lasting_losses(&varied.estate, &other));
+            if !broken.is_empty() || !roles.is_empty() {
+                deciding.extend(variant.facts_of(estate, &roles));
+            }
+            open_promises.extend(broken);
+        }
+        let listed = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
+        let mut unread: Vec<Unread> = listed
+            .map(|fact| Unread {
+                fact: *fact,
+                influence: if deciding.contains(fact) { Influence::Verdict } else { Influence::Detail },
+            })
+            .collect();
+        unread.sort_by_key(|one| one.influence);
+        SweepEvidence { unread, open_promises }
+    }
+
+    /// The unread facts that decide.
+    pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
+        self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
+    }
+}
+
+/// The unread facts of an estate for an answer that tries no other values: those that can decide a verdict come first.
+pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
+    let influence = |fact: &UnknownFact| {
+        let is_list = fact.of == Object::Cluster && ["group", "resource"].contains(&fact.key);
+        if is_list || is_about_votes(fact) || is_varied(estate, fact) {
+            Influence::Verdict
+        } else {
+            Influence::Detail
+        }
+    };
+    let facts = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
+    let mut all: Vec<Unread> = facts.map(|fact| Unread { fact: *fact, influence: influence(fact) }).collect();
+    all.sort_by_key(|one| one.influence);
+    all
+}
+
+fn is_about(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
+    promise.conditions.iter().any(|condition| match condition {
+        Condition::Is(expected) => match expected.subject {
+            Subject::Group(role) => roles.contains(&role),
+            Subject::Resource(one) => roles.contains(&estate.resources[one].group),
+            Subject::Node(_) => false,
+        },
+        Condition::Can { .. } => false,
+    })
+}
+
+/// For each role, the number of pairs of a fault and a resource that ends offline or with a wrong configuration.
+fn lasting_losses(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
+    let mut by_role = BTreeMap::new();
+    for point in &found.weak_points {
+        if is_used(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
+            *by_role.entry(estate.resources[point.resource].group).or_default() += point.alike;
+        }
+    }
+    by_role
+}
+
+/// The roles that a variant makes worse. Fewer losses count only for other votes: elsewhere they come from faults that the
+/// variant makes impossible, such as the loss of a node that is down.
+fn changed_roles(
+    variant: &Variant,
+    stated: &BTreeMap<GroupId, usize>,
+    varied: &BTreeMap<GroupId, usize>,
+) -> BTreeSet<GroupId> {
+    let differs = |role: &GroupId| match varied.get(role).cmp(&stated.get(role)) {
+        std::cmp::Ordering::Greater => true,
+        std::cmp::Ordering::Less => variant.facts.iter().any(is_about_votes),
+        std::cmp::Ordering::Equal => false,
+    };
+    stated.keys().chain(varied.keys()).copied().filter(differs).collect()
+}

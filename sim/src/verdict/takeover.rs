@@ -1,0 +1,84 @@
+//! The result of really handing a role to another node, which the placement rules alone don't tell.
+
+use super::Verdict;
+use super::assessment::{Assessment, Options};
+use super::effects::{ClusterStop, Effects};
+use super::trial::Trial;
+use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
+use crate::decisions::placement;
+use crate::model::ids::{GroupId, NodeId};
+use crate::model::scenario::ScriptStep;
+use crate::model::time::{Millis, SimTime};
+use crate::model::verb::Action;
+use crate::world::MoveCause;
+use crate::world::choices::Choices;
+
+/// The time that the cluster gets to become stable after the added step.
+const SETTLE_TIMEOUT: Millis = Millis::hours(24);
+
+/// A role that has to leave its owner node at the end of a run.
+#[derive(Debug, Clone)]
+pub struct Takeover {
+    /// The assessment of the run with the cause added, and the owner of the role at its end. `None` if no single step has
+    /// that cause.
+    pub result: Option<(Assessment, NodeId)>,
+    /// The effects of a move to each candidate.
+    pub candidates: Vec<(NodeId, Effects)>,
+}
+
+impl Takeover {
+    /// Simulates the cause, and a move to each candidate. `choices` are like those that the run was simulated with.
+    pub fn of(
+        chain: &Chain,
+        played: &ChainOutcome,
+        (role, cause): (GroupId, MoveCause),
+        choices: &(impl Choices + Clone),
+        suspects: &[GroupId],
+    ) -> Takeover {
+        let world = &played.run.last;
+        let owner = world.groups[role].owner;
+        let step = match cause {
+            MoveCause::NodeDown if world.is_alive(owner) => Some(Action::NodePowerOff(owner)),
+            MoveCause::Operator => Some(Action::Move { group: role, to: None }),
+            MoveCause::Drain => Some(Action::Drain { node: owner, to: None, force: false }),
+            _ => None,
+        };
+        let result = step.and_then(|step| {
+            let mut chain = extended(chain, step)?;
+            let played = chain::play(&chain, &mut choices.clone()).ok()?;
+            let options = Options { suspects, skips_risks: true };
+            let assessment = Assessment::of_chain(&mut chain, &played, &mut choices.clone(), options);
+            Some((assessment, played.run.last.groups[role].owner))
+        });
+        let estate = chain.scenario.in_force(world.estate);
+        let move_to = |node: NodeId| {
+            let mut chain = extended(chain, Action::Move { group: role, to: Some(node) })?;
+            let ran_before = !played.before.working_members().is_empty();
+            Some((node, Trial::simulate(&mut chain, &mut choices.clone(), suspects, ran_before)?.effects))
+        };
+        let candidates = placement::choose(estate, world, role, cause).candidates;
+        Takeover { result, candidates: candidates.into_iter().filter_map(move_to).collect() }
+    }
+
+    /// Whether the cause stops the whole cluster in every outcome, so that no node takes over.
+    pub fn stops_cluster(&self) -> bool {
+        self.result.as_ref().is_some_and(|(assessment, _)| {
+            assessment.verdict == Verdict::No && assessment.effects.cluster_stop == Some(ClusterStop::Lasting)
+        })
+    }
+}
+
+/// A chain with one more step at its end.
+fn extended(chain: &Chain, action: Action) -> Option<Chain> {
+    let mut chain = chain.clone();
+    let (start, at) = match chain.ends {
+        Ends::AtHorizon => (Start::At(chain.scenario.horizon), chain.scenario.horizon),
+        Ends::AtRest if chain.turns.is_empty() => (Start::At(SimTime::START), SimTime::START),
+        Ends::AtRest => (Start::Settled, SimTime::START),
+    };
+    chain.turns.push(Turn { start, lines: vec![u16::try_from(chain.scenario.script.len()).ok()?] });
+    chain.scenario.script.push(ScriptStep { at, action });
+    chain.scenario.horizon = chain.scenario.horizon + SETTLE_TIMEOUT;
+    chain.ends = Ends::AtRest;
+    Some(chain)
+}

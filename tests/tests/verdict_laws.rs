@@ -1,0 +1,302 @@
+//! Laws between `what-if`, `sweep` and `explain`, on small estates with the usual defects.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::fmt::Write;
+
+use callboard_tests::{Overlay, callboard_on};
+use proptest::prelude::*;
+use serde_json::Value;
+
+/// A cluster with the roles `A` and `B`, each an address, a name and a service. `A` starts on N1.
+#[derive(Debug, Clone)]
+struct Untidy {
+    nodes: Vec<Node>,
+    /// The state of the witness, if there is one.
+    witness: Option<&'static str>,
+    dynamic_quorum: bool,
+    /// The position of the node that owns `B`.
+    owner_of_b: usize,
+    /// A node that is no possible owner of the service of `A`.
+    barred: Option<usize>,
+    prefers_last_node: bool,
+    /// Whether a failure of the service of `A` fails the role over.
+    fails_over: bool,
+    kept_apart: bool,
+}
+
+#[derive(Debug, Clone)]
+struct Node {
+    state: &'static str,
+    has_vote: bool,
+    has_service: bool,
+}
+
+/// The keys that can be hidden. Each is hidden for every object that has it.
+const KEYS: [&str; 8] = [
+    "possible-owners",
+    "preferred-owners",
+    "service",
+    "node-weight",
+    "state",
+    "dynamic-quorum",
+    "quorum-resource",
+    "anti-affinity-class-names",
+];
+
+const STEPS: [&[&str]; 6] =
+    [&["lose", "N1"], &["lose", "N2"], &["move", "A"], &["drain", "N1"], &["reboot", "N1"], &["patch", "N1"]];
+
+fn mostly(usual: bool) -> impl Strategy<Value = bool> {
+    prop::bool::weighted(if usual { 0.8 } else { 0.2 })
+}
+
+fn untidy() -> impl Strategy<Value = Untidy> {
+    let state = prop::sample::select(&["Up", "Up", "Up", "Up", "Up", "Paused", "Down"][..]);
+    let node = (state, mostly(true), mostly(true)).prop_map(|(state, has_vote, has_service)| Node {
+        state,
+        has_vote,
+        has_service,
+    });
+    let witness = prop::sample::select(&[None, Some("Online"), Some("Online"), Some("Offline")][..]);
+    let flags = (mostly(true), mostly(false), any::<bool>(), mostly(false));
+    (prop::collection::vec(node, 2..=4), witness, flags, 0..2usize, prop::option::weighted(0.3, 1..4usize))
+        .prop_map(
+            |(
+                mut nodes,
+                witness,
+                (dynamic_quorum, prefers_last_node, fails_over, kept_apart),
+                owner,
+                barred,
+            )| {
+                nodes[0] = Node { state: "Up", has_vote: true, has_service: true };
+                nodes[1].state = if nodes[1].state == "Down" { "Up" } else { nodes[1].state };
+                let owner_of_b = if kept_apart { 1 } else { owner };
+                Untidy {
+                    nodes,
+                    witness,
+                    dynamic_quorum,
+                    owner_of_b,
+                    barred,
+                    prefers_last_node,
+                    fails_over,
+                    kept_apart,
+                }
+            },
+        )
+}
+
+impl Untidy {
+    /// The estate, with one key listed as unknown instead of stated.
+    fn text(&self, hidden: &str) -> String {
+        let key = |key: &str, value: String| match key == hidden {
+            true => format!("unknown = ['{key}']\n"),
+            false if value.is_empty() => String::new(),
+            false => format!("{key} = {value}\n"),
+        };
+        let names = |nodes: &mut dyn Iterator<Item = usize>| {
+            format!("{:?}", nodes.map(|at| format!("N{}", at + 1)).collect::<Vec<_>>())
+        };
+        let mut text = format!(
+            "windows-server = '2022'\n[cluster]\ncluster-enforced-anti-affinity = {}\n{}[quorum]\n{}",
+            u8::from(self.kept_apart),
+            key("dynamic-quorum", u8::from(self.dynamic_quorum).to_string()),
+            key("quorum-resource", self.witness.map_or(String::new(), |_| "'Witness'".to_owned())),
+        );
+        for (at, node) in self.nodes.iter().enumerate() {
+            let service_of_a =
+                if node.has_service { "{ name = 'SvcA', start-type = 'Manual' }, " } else { "" };
+            let _ = write!(
+                text,
+                "[[node]]\nname = 'N{}'\n{}{}{}",
+                at + 1,
+                key("state", format!("'{}'", node.state)),
+                key("node-weight", u8::from(node.has_vote).to_string()),
+                key("service", format!("[{service_of_a}{{ name = 'SvcB', start-type = 'Manual' }}]")),
+            );
+        }
+        text += "[[group]]\nname = 'Cluster Group'\nowner-node = 'N1'\n";
+        text += "[[resource]]\nname = 'Cluster IP'\ntype = 'IP Address'\ngroup = 'Cluster Group'\n";
+        if let Some(state) = self.witness.filter(|_| hidden != "quorum-resource") {
+            let state = key("state", format!("'{state}'"));
+            let _ = write!(
+                text,
+                "[[resource]]\nname = 'Witness'\ntype = 'Cloud Witness'\ngroup = 'Cluster Group'\n{state}"
+            );
+        }
+        let count = self.nodes.len();
+        for (role, owner) in [("A", 0), ("B", self.owner_of_b)] {
+            let is_a = role == "A";
+            let preferred = if is_a && self.prefers_last_node {
+                names(&mut [count - 1].into_iter())
+            } else {
+                String::new()
+            };
+            let _ = write!(
+                text,
+                "[[group]]\nname = '{role}'\nowner-node = 'N{}'\n{}{}\
+                 [[resource]]\nname = '{role} Service'\ntype = 'Generic Service'\ngroup = '{role}'\nservice-name = 'Svc{role}'\n\
+                 restart-action = {}\n{}",
+                owner + 1,
+                key("preferred-owners", preferred),
+                key(
+                    "anti-affinity-class-names",
+                    if self.kept_apart { "['Apart']".to_owned() } else { String::new() }
+                ),
+                if is_a && !self.fails_over { 1 } else { 2 },
+                key("possible-owners", names(&mut (0..count).filter(|at| !is_a || Some(*at) != self.barred))),
+            );
+        }
+        text + "[[promise]]\ngroup = 'A'\nis = 'Online'\nafter = 'any-one-loss'\n"
+    }
+}
+
+fn ask(estate: &str, command: &[&str], rest: &[&str]) -> Value {
+    let files = Overlay([("estate.toml".to_owned(), estate.as_bytes().to_vec())].into());
+    let said = callboard_on(files, &[command, &["estate.toml"], rest, &["--format", "json"]].concat());
+    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{command:?} {rest:?}: {}\n{estate}", said.err))
+}
+
+fn what_if(estate: &str, steps: &[&str]) -> Value {
+    ask(estate, &["what-if"], steps)["answer"].take()
+}
+
+fn verdict(answer: &Value) -> &str {
+    answer["verdict"].as_str().unwrap()
+}
+
+fn has_reason(answer: &Value, kinds: &[&str]) -> bool {
+    answer["reasons"]
+        .as_array()
+        .is_some_and(|all| all.iter().any(|one| kinds.contains(&one["kind"].as_str().unwrap())))
+}
+
+const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"];
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 48, ..ProptestConfig::default() })]
+
+    #[test]
+    fn reading_less_never_improves_a_verdict(
+        cluster in untidy(), hidden in prop::sample::select(&KEYS[..]), steps in prop::sample::select(&STEPS[..]),
+    ) {
+        let (full, less) = (what_if(&cluster.text(""), steps), what_if(&cluster.text(hidden), steps));
+        let rank = |answer| ["yes", "yes-if", "unknown", "no"].iter().position(|one| *one == verdict(answer)).unwrap();
+        // `no` may become `unknown`: that is no improvement, only less knowledge.
+        prop_assert!(rank(&less) >= rank(&full).min(2), "{full:#}\n{less:#}\n{}", cluster.text(""));
+        prop_assert!(verdict(&less) != "no" || verdict(&full) == "no", "a false alarm: {less:#}\n{}", cluster.text(""));
+        if verdict(&less) == "unknown" {
+            prop_assert!(has_reason(&less, &["missing-fact", "random-choice", "not-simulated"]), "{less:#}");
+        }
+    }
+
+    #[test]
+    fn a_verdict_holds_for_every_seed(cluster in untidy(), steps in prop::sample::select(&STEPS[..])) {
+        let estate = cluster.text("");
+        let typical = what_if(&estate, steps);
+        for seed in ["1", "2", "3"] {
+            let drawn = what_if(&estate, &[steps, &["--seed", seed]].concat());
+            prop_assert_eq!(verdict(&drawn), verdict(&typical), "seed {}: {:#}\n{}", seed, drawn, estate);
+            prop_assert!(!verdict(&typical).starts_with("yes") || !has_reason(&drawn, &HARMS), "{drawn:#}");
+        }
+    }
+
+    #[test]
+    fn the_loss_of_a_node_has_one_outcome_in_every_command(cluster in untidy()) {
+        let estate = cluster.text("");
+        let (answer, swept) = (what_if(&estate, &["lose", "N1"]), ask(&estate, &["sweep"], &["--only", "nodes"]));
+        prop_assume!(!has_reason(&answer, &["order-failed"]));
+        let points = swept["points_of_failure"].as_array().unwrap();
+        let is_lasting = |point: &&Value| point["outage_ms"].is_null() && point["resource"] != "Cluster IP" && point["resource"] != "Witness";
+        let sweep_finds_loss = points.iter().filter(is_lasting).any(|point| point["fault"] == "node-power-off N1");
+        prop_assert_eq!(sweep_finds_loss, !verdict(&answer).starts_with("yes"), "{:#}\n{}", answer, estate);
+
+        let state = ask(&estate, &["explain", "state"], &["A", "--then", "lose", "N1"]);
+        let placement = ask(&estate, &["explain", "placement"], &["A"]);
+        let chosen = placement["nodes"].as_array().unwrap().iter().find(|node| node["verdict"] == "chosen");
+        let role = answer["roles"].as_array().unwrap().iter().find(|role| role["role"] == "A").unwrap();
+        if role["offline_ms"].is_null() {
+            prop_assert_ne!(&state["states"][0]["because"], &serde_json::json!([]));
+            let has_doubt = has_reason(&placement["answer"], &["random-choice"]) || placement["blocked"] == true;
+            prop_assert!(has_doubt || chosen.is_none_or(|node| node["why"] != serde_json::json!([])), "{placement:#}\n{estate}");
+        } else {
+            prop_assert_eq!(&state["states"][0]["state"], &format!("Online@{}", role["node"].as_str().unwrap()));
+        }
+    }
+
+    #[test]
+    fn reading_less_keeps_no_broken_promise(cluster in untidy(), hidden in prop::sample::select(&KEYS[..])) {
+        let held = |estate: String| ask(&estate, &["sweep"], &["--only", "nodes"])["promises"][0]["held"].take();
+        if held(cluster.text("")) == false {
+            prop_assert_ne!(held(cluster.text(hidden)), true, "{}", cluster.text(hidden));
+        }
+    }
+
+    #[test]
+    fn a_stop_of_the_cluster_is_in_the_first_sentence(cluster in untidy(), steps in prop::sample::select(&STEPS[..])) {
+        let result = ask(&cluster.text(""), &["what-if"], steps);
+        let stops = result["before"]["quorum"]["held"] == true && result["after"]["quorum"]["held"] == false;
+        prop_assert!(!stops || has_reason(&result["answer"], &["cluster-stops"]));
+        if has_reason(&result["answer"], &["cluster-stops"]) {
+            prop_assert!(result["answer"]["sentences"][0].as_str().unwrap().contains("whole cluster"), "{:#}", result["answer"]);
+        }
+    }
+}
+
+/// Three nodes and a witness; the service of `A` is missing on N3, and its failure does not fail the role over.
+fn missing_on_the_third_node() -> Untidy {
+    let node = |has_service| Node { state: "Up", has_vote: true, has_service };
+    Untidy {
+        nodes: vec![node(true), node(true), node(false)],
+        witness: Some("Online"),
+        dynamic_quorum: true,
+        owner_of_b: 1,
+        barred: None,
+        prefers_last_node: false,
+        fails_over: false,
+        kept_apart: false,
+    }
+}
+
+#[test]
+fn a_random_pick_decides_only_where_its_outcomes_differ() {
+    let mut cluster = missing_on_the_third_node();
+    let answer = what_if(&cluster.text(""), &["lose", "N1"]);
+    assert_eq!(verdict(&answer), "unknown");
+    assert_eq!(
+        answer["reasons"][0],
+        serde_json::json!({"kind": "random-choice", "detail": "placement", "role": "A"})
+    );
+
+    cluster.fails_over = true;
+    let answer = what_if(&cluster.text(""), &["lose", "N1"]);
+    assert_eq!(verdict(&answer), "yes-if", "the role goes on from N3 to N2");
+    assert!(!has_reason(&answer, &["random-choice"]));
+
+    (cluster.fails_over, cluster.nodes[1].has_service) = (false, false);
+    assert_eq!(verdict(&what_if(&cluster.text(""), &["lose", "N1"])), "no");
+}
+
+#[test]
+fn an_unread_fact_that_changes_nothing_leaves_the_verdict_definite() {
+    let mut cluster = missing_on_the_third_node();
+    cluster.nodes[2].has_service = true;
+    for hidden in ["preferred-owners", "anti-affinity-class-names", "dynamic-quorum"] {
+        let answer = what_if(&cluster.text(hidden), &["move", "A"]);
+        assert_eq!((hidden, verdict(&answer)), (hidden, "yes"));
+    }
+    let answer = what_if(&cluster.text("possible-owners"), &["move", "A"]);
+    assert_eq!(verdict(&answer), "unknown");
+    assert_eq!(answer["reasons"][0]["resource"], "A Service");
+}
+
+#[test]
+fn a_move_that_falls_back_fails_also_before_a_further_step() {
+    let mut cluster = missing_on_the_third_node();
+    cluster.nodes.remove(1);
+    (cluster.fails_over, cluster.owner_of_b) = (true, 0);
+    for steps in [&["move", "A"][..], &["move", "A", "then", "move", "B"]] {
+        let answer = what_if(&cluster.text(""), steps);
+        assert_eq!((verdict(&answer), &answer["reasons"][0]["detail"]), ("no", &Value::from("move-failed")));
+    }
+}
