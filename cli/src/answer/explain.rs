@@ -40,10 +40,7 @@ pub(crate) fn of_placement(
         _ if result.blocked => "has no node to go to: anti-affinity rules them all out".to_owned(),
         (None, _) => "has no node to go to".to_owned(),
         (Some(node), equals @ 2..) => {
-            format!(
-                "goes to one of {equals} nodes that Windows picks at random, such as {}",
-                host(&node.node)
-            )
+            format!("goes to one of {equals} nodes, such as {}", host(&node.node))
         }
         (Some(node), _) => format!("goes to {}", host(&node.node)),
     };

@@ -53,6 +53,9 @@ pub(crate) fn summary(estate: &Estate, facts: impl Iterator<Item = UnknownFact>)
     let keys: BTreeSet<&str> = facts.iter().map(|fact| fact.key).collect();
     Some(match facts[..] {
         [] => return None,
+        [UnknownFact { of: Object::Cluster, key: key @ ("node" | "group" | "resource" | "network") }] => {
+            format!("a list that was not read (`[[{key}]]`)")
+        }
         [fact] => format!("a fact that was not read (`{}` of {})", fact.key, owner(estate, &fact)),
         _ => format!("facts that were not read ({})", list(keys.iter().map(|key| format!("`{key}`")), "and")),
     })
