@@ -19,6 +19,7 @@ pub mod powershell;
 pub mod readers;
 pub mod rounds;
 pub mod traces;
+pub mod small_clusters;
 pub mod twin;
 
 use std::collections::BTreeMap;

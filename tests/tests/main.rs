@@ -3,6 +3,7 @@
 
 mod answers;
 mod artefacts;
+mod assumption_laws;
 mod bad_input;
 mod change_script;
 mod clauses;
@@ -50,6 +51,7 @@ mod placement;
 mod plain_english;
 mod plan;
 mod plan_laws;
+mod predicted_harm;
 mod printed_commands;
 mod promises;
 mod redact;
@@ -65,6 +67,7 @@ mod serve;
 mod settings;
 mod severities;
 mod side_by_side;
+mod stated_states;
 mod suggestions;
 mod sweep;
 mod sweep_laws;

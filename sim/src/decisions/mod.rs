@@ -9,6 +9,7 @@ pub mod properties;
 pub mod quiescence;
 pub mod quorum;
 pub mod ssis;
+pub(crate) mod start_failures;
 pub mod status;
 pub mod transitions;
 pub mod why;

@@ -7,6 +7,7 @@ use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::version::WindowsVersion;
+use crate::world::reason::Reason;
 use crate::world::{MoveCause, World};
 
 /// Candidates, best first, and whether the first must be drawn among `draw` equals.
@@ -55,6 +56,19 @@ pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) 
     match estate.groups[group].core {
         true => Placement { candidates: walk.order, draw: 0, blocked: false, rules: walk.rules },
         false => ranked(estate, world, group, walk),
+    }
+}
+
+/// Returns the reason why no other node can take a group that is to move.
+pub(crate) fn why_no_node(estate: &Estate, world: &World, group: GroupId) -> Reason {
+    let mut others = world.view.intersection(possible_owners(estate, group));
+    others.remove(world.groups[group].owner);
+    if choose(estate, world, group, MoveCause::Operator).blocked {
+        Reason::AntiAffinityElsewhere
+    } else if !others.is_empty() && others.iter().all(|node| world.nodes[node].paused) {
+        Reason::OtherOwnersPaused
+    } else {
+        Reason::NoEligibleNode
     }
 }
 

@@ -1,38 +1,72 @@
 //! Counting votes (`wsfc.md` section 4). Pure decisions.
 
 use crate::model::assumptions::Assumption;
-use crate::model::cluster::WitnessKind;
+use crate::model::cluster::{ShareHost, WitnessKind};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::time::Millis;
-use crate::world::{Partition, ResourceState, Votes, World};
+use crate::world::reason::Reason;
+use crate::world::{Machine, Partition, ResourceState, Votes, World};
 
 /// Whether the witness may vote at all: configured, reachable, neither failed nor taken offline by an operator.
 pub fn witness_usable(estate: &Estate, world: &World) -> bool {
+    estate.cluster.witness.is_some_and(|witness| world.resources[witness.resource].state != ResourceState::Failed)
+        && may_be_won(estate, world)
+}
+
+/// Whether another node may win arbitration for the witness: the cluster does not keep it offline, and a node reaches it.
+fn may_be_won(estate: &Estate, world: &World) -> bool {
     estate.cluster.witness.is_some_and(|witness| {
         let resource = &world.resources[witness.resource];
-        resource.wanted
-            && resource.state != ResourceState::Failed
-            && reach_witness(estate, world, estate.cluster.all_nodes())
+        let is_left_offline = resource.state == ResourceState::Offline
+            && resource.parked
+            && world.groups[estate.resources[witness.resource].group].moving.is_none();
+        resource.wanted && !is_left_offline && reach_witness(estate, world, estate.cluster.all_nodes())
     })
 }
 
-/// Whether another node may win arbitration for the witness, whatever state its resource was left in.
-fn may_be_won(estate: &Estate, world: &World) -> bool {
-    estate.cluster.witness.is_some_and(|witness| {
-        world.resources[witness.resource].wanted && reach_witness(estate, world, estate.cluster.all_nodes())
+/// Whether the witness share is on a node or role of this cluster that does not serve it now.
+pub(crate) fn share_host_is_down(estate: &Estate, world: &World) -> bool {
+    let is_down = |node: NodeId| world.nodes[node].machine != Machine::On || world.nodes[node].cut_off;
+    match estate.cluster.share_host() {
+        None => false,
+        Some(ShareHost::Resource(resource)) => !world.serving(estate, resource),
+        Some(ShareHost::Node(_) | ShareHost::WitnessOwner) => share_node(estate, world).is_some_and(is_down),
+    }
+}
+
+/// The node that serves the witness share now, if one does.
+fn share_node(estate: &Estate, world: &World) -> Option<NodeId> {
+    Some(match estate.cluster.share_host()? {
+        ShareHost::Node(node) => node,
+        ShareHost::Resource(resource) => world.owner_of(estate, resource),
+        ShareHost::WitnessOwner => world.owner_of(estate, estate.cluster.witness?.resource),
     })
+}
+
+/// The cause of the loss, for a witness that is lost.
+pub(crate) fn why_witness_is_lost(world: &World) -> Reason {
+    match world.witness_reachable && world.witness_lost_at.is_some() {
+        true => Reason::ShareHostDown,
+        false => Reason::WitnessUnreachable,
+    }
 }
 
 /// Whether one of some nodes can use the witness: a disk over its path, a share or the cloud over the network.
 pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> bool {
-    let Some(witness) = estate.cluster.witness.filter(|_| world.witness_reachable) else { return false };
+    let Some(witness) = estate.cluster.witness.filter(|_| !world.witness_is_lost()) else { return false };
     let faults = &world.resources[witness.resource].faults;
     match witness.kind {
         WitnessKind::Disk => {
             !faults.corrupt && !nodes.difference(faults.no_path).difference(world.links.frozen).is_empty()
         }
-        _ => nodes.iter().any(|node| !world.nodes[node].cut_off),
+        _ => {
+            let host = share_node(estate, world);
+            nodes.iter().any(|node| {
+                !world.nodes[node].cut_off
+                    && host.is_none_or(|host| world.links.connect(&estate.cluster, node, host))
+            })
+        }
     }
 }
 
@@ -101,7 +135,9 @@ fn floor_of_three(estate: &Estate, world: &World, votes: Votes) -> Votes {
         return votes;
     }
     let mut kept = Votes { nodes: votes.nodes, witness: true };
-    let lost = world.votes.nodes.difference(votes.nodes);
+    // Before the first count, the nodes that are stated as Down had their votes until they left.
+    let before = if world.votes == Votes::default() { static_votes(estate) } else { world.votes };
+    let lost = before.nodes.difference(votes.nodes);
     for node in lost.iter().rev() {
         if kept.total() < 3 {
             kept.nodes.insert(node);

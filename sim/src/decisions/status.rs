@@ -1,7 +1,8 @@
 //! The second axis of nodes and groups: what `StatusInformation` says beside the state.
 
 use crate::model::estate::Estate;
-use crate::model::ids::GroupId;
+use crate::model::ids::{GroupId, NodeId};
+use crate::model::service::{CLUSTER_SERVICE, Service, StartType};
 use crate::model::states::NodeStatus;
 use crate::world::World;
 
@@ -42,8 +43,21 @@ impl GroupStatus {
     }
 }
 
+/// The Cluster service of a node, if the estate lists it.
+pub(crate) fn cluster_service(estate: &Estate, node: NodeId) -> Option<&Service> {
+    estate
+        .services_on(node)
+        .map(|service| &estate.services[service])
+        .find(|service| service.name.eq_ignore_ascii_case(CLUSTER_SERVICE))
+}
+
+/// Whether the Cluster service of a node has the startup type Manual.
+pub(crate) fn is_started_by_hand(estate: &Estate, node: NodeId) -> bool {
+    cluster_service(estate, node).is_some_and(|service| service.start_type == StartType::Manual)
+}
+
 /// A node's state and, where it is not `Normal`, its status.
-pub fn node_text(world: &World, node: crate::model::ids::NodeId) -> String {
+pub fn node_text(world: &World, node: NodeId) -> String {
     let state = world.node_state(node).name();
     match world.nodes[node].status {
         NodeStatus::Normal => state.to_owned(),

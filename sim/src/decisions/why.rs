@@ -1,14 +1,16 @@
 //! Why something is in the state it is in: what keeps it there, derived from the current world. What brought it there
 //! is in the trace.
 
-use crate::decisions::ssis;
-use crate::decisions::status::GroupStatus;
+use crate::decisions::status::{self, GroupStatus};
+use crate::decisions::{quorum, ssis, start_failures};
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::ids::*;
-use crate::model::resource::MaintenanceMode;
-use crate::model::states::{GroupState, NodeStatus, ResourceState};
+use crate::model::resource::{MaintenanceMode, ResourceKind};
+use crate::model::service::StartType;
+use crate::model::states::{NodeStatus, ResourceState};
 use crate::world::event::Event;
+use crate::world::reason::Reason;
 use crate::world::{ClusterService, Machine, World};
 
 /// One thing that keeps something as it is.
@@ -44,6 +46,10 @@ impl Reasons<'_> {
         }
     }
 
+    fn because_of(&mut self, reason: Reason) {
+        self.because(true, reason.to_string(), reason.rules());
+    }
+
     fn node_name(&self, node: NodeId) -> &str {
         &self.estate.cluster.nodes[node].name
     }
@@ -59,7 +65,18 @@ impl Reasons<'_> {
         if let Some(until) = state.quarantined_until.filter(|until| *until > self.world.now) {
             self.because(true, format!("it is quarantined until {}", until.spoken()), &["wsfc:W-NODE-10"]);
         }
+        let restarts = self.world.queue.has(|event| event == Event::ClusterServiceRestartDue(node));
+        if runs && state.cluster == ClusterService::Stopped {
+            match status::cluster_service(self.estate, node).map(|service| service.start_type) {
+                Some(StartType::Disabled) => self.because_of(Reason::ClusterServiceDisabled),
+                Some(StartType::Manual) if !restarts => self.because_of(Reason::ClusterServiceManual),
+                _ => {}
+            }
+        }
         let (text, rules): (_, &'static [&'static str]) = match state.cluster {
+            ClusterService::Stopped if restarts => {
+                ("its Cluster service has ended, and Windows has not restarted it yet", &["wsfc:W-NODE-05"])
+            }
             ClusterService::Stopped => ("its Cluster service is not running", &["wsfc:W-NODE-04"]),
             ClusterService::Joining => {
                 ("its Cluster service is looking for a cluster to join", &["wsfc:W-NODE-03"])
@@ -105,13 +122,27 @@ impl Reasons<'_> {
         for status in GroupStatus::of(self.estate, self.world, group) {
             self.status(status);
         }
-        if self.world.group_state(self.estate, group) == GroupState::Online {
-            return;
-        }
         for resource in &self.estate.groups[group].resources {
-            let state = self.world.resources[*resource].state;
-            let text = format!("{} is {}", self.estate.resources[*resource].name, state.name());
-            self.because(state != ResourceState::Online, text, &["wsfc:W-GRP-01"]);
+            self.pass_on(*resource);
+        }
+    }
+
+    /// Adds what is wrong with a resource itself to the reasons of its role.
+    fn pass_on(&mut self, resource: ResourceId) {
+        let (name, state) = (&self.estate.resources[resource].name, self.world.resources[resource].state);
+        let mut own = Reasons { estate: self.estate, world: self.world, found: Vec::new() };
+        let is_online = state == ResourceState::Online;
+        if is_online {
+            own.not_working(resource);
+        } else {
+            own.cannot_start(resource);
+        }
+        own.faults(resource);
+        own.maintenance(resource);
+        let subject = format!("{name} is {}", state.name());
+        self.because(!is_online && own.found.is_empty(), &subject, &["wsfc:W-GRP-01"]);
+        for Because { text, rules } in own.found {
+            self.because(true, format!("{subject}; {text}"), rules);
         }
     }
 
@@ -125,7 +156,7 @@ impl Reasons<'_> {
                 ("it is queued to come online", &["wsfc:W-START-01", "wsfc:W-START-02"])
             }
             GroupStatus::AntiAffinityConflict => {
-                ("anti-affinity with another role on that node keeps it offline", &["wsfc:W-PLC-10"])
+                ("enforced anti-affinity with another role keeps it offline", &["wsfc:W-PLC-10"])
             }
         };
         self.because(true, text, rules);
@@ -168,11 +199,14 @@ impl Reasons<'_> {
         self.faults(resource);
         let is_locked = self.estate.resources[resource].locked;
         self.because(is_locked, "it is locked", &["wsfc:W-RES-13"]);
+        self.maintenance(resource);
+    }
+
+    fn maintenance(&mut self, resource: ResourceId) {
         let maintenance = self.world.resources[resource].maintenance != MaintenanceMode::Off;
         self.because(maintenance, "it is in maintenance mode", &["wsfc:W-RES-14"]);
     }
 
-    /// Online is not the same as working, and working not the same as right.
     fn online(&mut self, resource: ResourceId) {
         let owner = self.world.owner_of(self.estate, resource);
         let name = self.node_name(owner).to_owned();
@@ -180,6 +214,13 @@ impl Reasons<'_> {
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
         self.because(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
         self.out_of_reach(owner);
+        self.not_working(resource);
+        let going = self.world.resources[resource].going_down;
+        self.because(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
+    }
+
+    /// Adds what is wrong with a resource although it is Online.
+    fn not_working(&mut self, resource: ResourceId) {
         let broken = self.world.resources[resource].broken;
         self.because(
             broken,
@@ -190,8 +231,6 @@ impl Reasons<'_> {
         self.because(hangs, "its process is running but not responding", &["wsfc:W-GS-03", "wsfc:W-SQL-01"]);
         let deaf = self.world.lacks_interface(self.estate, resource);
         self.because(deaf, "the network interface for this address has failed", &["wsfc:W-IP-02"]);
-        let going = self.world.resources[resource].going_down;
-        self.because(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
         if let Some(wrong) =
             ssis::effective(self.estate, self.world, resource).filter(|found| found.is_wrong())
         {
@@ -204,11 +243,56 @@ impl Reasons<'_> {
             "a restart would load a different configuration",
             &["wsfc:W-GS-02", "tension:T14"],
         );
+        if let Some(reason) = start_failures::defect(self.estate, resource) {
+            self.because(true, format!("its next start will fail, because {reason}"), reason.rules());
+        }
+    }
+
+    /// Adds what makes a start of the resource fail on its owner node. Returns whether it is a standby address, which is
+    /// meant to be offline there.
+    fn cannot_start(&mut self, resource: ResourceId) -> bool {
+        let (estate, world) = (self.estate, self.world);
+        let info = &estate.resources[resource];
+        let owner = world.owner_of(estate, resource);
+        if let ResourceKind::IpAddress { network: Some(network) } = info.kind
+            && !estate.cluster.networks[network].nodes.contains(owner)
+        {
+            let outside = format!("{} is not in the network {}", self.node_name(owner), estate.cluster.networks[network].name);
+            let is_standby = estate.is_alternative(resource)
+                && world.resources[resource].state == ResourceState::Offline
+                && info.dependents.iter().all(|name| world.providers_online(estate, *name));
+            let text = match is_standby {
+                true => format!("this is normal, because {outside} and the role uses its other address"),
+                false => format!("its owner node {outside}"),
+            };
+            self.because(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
+            if is_standby {
+                return true;
+            }
+        }
+        if let Some(reason) = start_failures::defect(estate, resource) {
+            self.because_of(reason);
+        }
+        if let Some((holder, reason)) = start_failures::conflict(estate, world, resource) {
+            self.because(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
+        }
+        if world.witness_is_lost() && estate.cluster.witness.is_some_and(|witness| witness.resource == resource) {
+            self.because_of(quorum::why_witness_is_lost(world));
+        }
+        false
     }
 
     fn not_online(&mut self, resource: ResourceId) {
         let info = &self.estate.resources[resource];
         self.owner(info.group);
+        // What holds back the whole role comes first: the states of its dependencies only follow from it.
+        let (locked, holding): (Vec<_>, Vec<_>) = GroupStatus::of(self.estate, self.world, info.group)
+            .into_iter()
+            .partition(|status| *status == GroupStatus::Locked);
+        holding.into_iter().for_each(|status| self.status(status));
+        if self.cannot_start(resource) {
+            return;
+        }
         let state = &self.world.resources[resource];
         self.because(!state.wanted, "it is set to stay offline (PersistentState 0)", &["wsfc:W-RES-11"]);
         let help = Event::HelpArrived(info.group);
@@ -235,9 +319,7 @@ impl Reasons<'_> {
             let text = format!("it depends on {}", told.collect::<Vec<_>>().join(", or "));
             self.because(true, text, &["wsfc:W-DEP-03"]);
         }
-        for status in GroupStatus::of(self.estate, self.world, info.group) {
-            self.status(status);
-        }
+        locked.into_iter().for_each(|status| self.status(status));
         if let Some(moving) = self.world.groups[info.group].moving {
             let text = format!("its role is moving to {}", self.node_name(moving.to));
             self.because(true, text, &["wsfc:W-MOVE-01"]);

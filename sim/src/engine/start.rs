@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use crate::containers::sparse::Sparse;
 use crate::decisions::polls::{Polls, Seen};
-use crate::decisions::ssis;
+use crate::decisions::{quorum, ssis};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::network::NetworkRole;
-use crate::model::resource::{Resource, ResourceKind};
+use crate::model::resource::{Resource, ResourceKind, RestartAction};
 use crate::model::scenario::{Scenario, StartKind};
 use crate::model::service::StartType;
 use crate::model::states::NodeStatus;
@@ -91,10 +91,19 @@ impl World {
         for node in world.nodes.ids() {
             world.set_cluster_service(node, world.nodes[node].cluster);
         }
+        if world.view.is_empty() {
+            // The start of the cluster that these resources wait for is still to come.
+            world.resources.ids().for_each(|resource| world.resources[resource].parked = false);
+        }
         world.database = if world.view.is_empty() { estate.cluster.all_nodes() } else { world.view };
         start_automatic_services(estate, &mut world);
+        let lost_witness = lose_stated_witness(estate, &mut world);
+        fail_stated_resources(estate, &mut world, lost_witness);
         bring_stated_resources_online(estate, &mut world);
         register_checkpoints(estate, &mut world);
+        for node in estate.cluster.all_nodes().difference(world.database).iter() {
+            world.nodes[node].old_copies = Some(world.checkpoints.clone());
+        }
         crate::engine::groups::group_sets::start_ready(estate, &mut world);
         world.queue.schedule(SimTime::START, Event::ScenarioStarted);
         world
@@ -188,6 +197,36 @@ fn start_automatic_services(estate: &Estate, world: &mut World) {
     }
 }
 
+/// A witness is lost from the start if the host of its share is down, or else if it is stated as Failed: whatever made it fail
+/// lasts until `witness-return`. Returns the witness if it is lost.
+fn lose_stated_witness(estate: &Estate, world: &mut World) -> Option<ResourceId> {
+    let witness = estate.cluster.witness?.resource;
+    let is_host_down = estate.cluster.share_host().is_some() && {
+        let mut running = world.clone();
+        bring_stated_resources_online(estate, &mut running);
+        quorum::share_host_is_down(estate, &running)
+    };
+    world.witness_reachable = is_host_down || !estate.resources[witness].starts_failed;
+    world.witness_lost_at = (is_host_down || !world.witness_reachable).then_some(SimTime::START);
+    world.witness_lost_at.map(|_| witness)
+}
+
+/// A resource that is stated as Failed has just used up its restarts, and waits for its retry (`wsfc:W-RST-09`).
+fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Option<ResourceId>) {
+    for (resource, info) in estate.resources.pairs() {
+        let is_lost = lost_witness == Some(resource);
+        let is_failed = info.starts_failed || is_lost && info.starts_online;
+        if !is_failed || !world.view.contains(world.owner_of(estate, resource)) {
+            continue;
+        }
+        let is_retried = info.persistent_state && info.restart_action != RestartAction::DontRestart && !is_lost;
+        let retry = info.retry_period_on_failure.filter(|_| is_retried);
+        let timer = retry.map(|period| world.queue.schedule(SimTime::START + period, Event::RetryDue(resource)));
+        let state = &mut world.resources[resource];
+        (state.state, state.parked, state.timer) = (ResourceState::Failed, true, timer);
+    }
+}
+
 /// What the estate states as online is online, providers first, where nothing makes that impossible.
 /// A service that could not have been started is Failed instead.
 fn bring_stated_resources_online(estate: &Estate, world: &mut World) {
@@ -241,7 +280,8 @@ pub(crate) fn is_out_of_place(estate: &Estate, resource: ResourceId, node: NodeI
 fn bring_stated_online(estate: &Estate, world: &mut World, resource: ResourceId) -> bool {
     let node = world.owner_of(estate, resource);
     let info = &estate.resources[resource];
-    if !world.view.contains(node) || !info.possible_owners.contains(node) {
+    let has_failed = world.resources[resource].state == ResourceState::Failed;
+    if has_failed || !world.view.contains(node) || !info.possible_owners.contains(node) {
         return true;
     }
     if !world.providers_online(estate, resource) {

@@ -76,12 +76,15 @@ fn play(scenario: &Scenario, world: &mut World, choices: &mut impl Choices, told
 /// Everything that follows at the same moment from what was just done.
 pub(crate) fn conclude(cx: &mut StepContext<'_>) {
     hear(cx);
+    if witness::follow_share_host(cx) {
+        hear(cx);
+    }
     forced::check_unaware(cx);
     regroup::keep_going(cx);
     hear(cx);
     cx.note_settled();
     forming::observe_core_group(cx);
-    while groups::follow_up(cx) {
+    while groups::follow_up(cx) || witness::follow_share_host(cx) {
         hear(cx);
     }
     hear(cx);
@@ -149,7 +152,7 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
         Event::HeartbeatsMissedOneWay(observer, node) => heartbeats::notice_living(cx, &[(observer, node)]),
-        Event::ClusterServiceRestartDue(node) => cluster_service::start(cx, node),
+        Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
         Event::VotesDue => votes::recount(cx, Reason::WitnessChanged),
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
         Event::TerminateEnded(resource) => lease::on_terminate_ended(cx, resource),

@@ -254,6 +254,11 @@ pub enum RecordKind {
         /// Which node.
         node: NodeId,
     },
+    /// A node has booted, and Windows has not started its Cluster service.
+    ClusterServiceNotStarted {
+        /// Which node.
+        node: NodeId,
+    },
     /// A node may not form: others have a newer database.
     StaleDatabase {
         /// Which node.

@@ -297,6 +297,9 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::ClusterServiceStopped { node } => {
             plain("cluster-service-stopped", Object::Node(*node), "{object} leaves the cluster: {reason}")
         }
+        RecordKind::ClusterServiceNotStarted { node } => {
+            plain("cluster-service-not-started", Object::Node(*node), "{object} stays Down: {reason}")
+        }
         RecordKind::StaleDatabase { node } => {
             plain("stale-database", Object::Node(*node), "{object} cannot form the cluster: {reason}")
         }
@@ -417,6 +420,9 @@ fn told(estate: &Estate, record: &Record) -> Told {
         }
         RecordKind::PackageLost { package, .. } => {
             plain("package-lost", Object::Package(*package), "package {object} interrupted: {reason}")
+        }
+        RecordKind::WitnessReachable { reachable: false } if record.reason == Reason::ShareHostDown => {
+            plain("witness-reachable", Object::Cluster, "the witness is {to}: {reason}").to("unreachable")
         }
         RecordKind::WitnessReachable { reachable } => {
             let to = if *reachable { "reachable" } else { "unreachable" };

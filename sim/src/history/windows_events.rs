@@ -85,8 +85,8 @@ pub(crate) fn of(
             }
         }
         RecordKind::ResourceStateChanged { from, to: ResourceState::Failed, .. } => {
-            let started = *from == ResourceState::OnlinePending;
-            let not_started = if started { because(NotStarted) } else { &[] };
+            let witness = estate.cluster.witness.filter(|_| *from == ResourceState::OnlinePending);
+            let not_started = witness.map_or(&[][..], |witness| because(WitnessNotStarted(witness.kind)));
             here(CLUSTER, &[not_started, because(Failed), &[1069, 1637]].concat())
         }
         RecordKind::ResourceStateChanged { .. } => here(CLUSTER, &[1637]),
@@ -132,6 +132,8 @@ pub(crate) fn of(
         RecordKind::ServiceStopped { service } => match because(ServiceStopped) {
             [] if estate.is_ssis(*service) => [ssis(&[258, 259]), here(SCM, &[7036])].concat(),
             [] => here(SCM, &[7036]),
+            // The Service Control Manager logs 7031 instead of 7034 when it has a recovery action to take.
+            _ if estate.services[*service].recovery.is_some() => here(SCM, &[7031]),
             events => here(SCM, events),
         },
         RecordKind::ConfigurationRead { loaded, .. } => match loaded.source {

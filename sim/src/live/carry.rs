@@ -74,7 +74,17 @@ pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World 
     }
     map.carry_membership(old, &mut new);
     map.carry_groups(old, &mut new);
+    // A new witness, or another share, does not inherit the failure of the old one.
+    let stated_witness = after.estate.cluster.witness.map(|witness| witness.resource);
+    let stated_witness = stated_witness.map(|witness| (witness, new.resources[witness]));
     map.carry_resources(&after.estate, old, &mut new);
+    if map.keeps_witness(before, &after.estate) {
+        (new.witness_reachable, new.witness_lost_at) = (old.witness_reachable, old.witness_lost_at);
+    } else if let Some((witness, stated)) = stated_witness.filter(|(witness, _)| {
+        new.resources[*witness].state == ResourceState::Failed || new.witness_is_lost()
+    }) {
+        new.resources[witness] = ResourceWorld { since: old.now, timer: None, ..stated };
+    }
     forget_timers(&mut new);
     for (due, event) in old.queue.find(|_| true) {
         let Some(event) = map.event(event) else { continue };
@@ -105,6 +115,12 @@ impl Mapping {
                 of.checkpoints.iter().map(|one| (&*of.resources[one.resource].name, &*one.key)).collect()
             }),
         }
+    }
+
+    fn keeps_witness(&self, old: &Estate, new: &Estate) -> bool {
+        let path = |of: &Estate| of.cluster.witness_share.as_ref().map(|share| share.path.clone());
+        let kept = old.cluster.witness.and_then(|witness| self.resources[witness.resource]);
+        kept.is_some() && kept == new.cluster.witness.map(|witness| witness.resource) && path(old) == path(new)
     }
 
     fn node(&self, node: Option<NodeId>) -> Option<NodeId> {
@@ -144,7 +160,6 @@ impl Mapping {
         new.waited_for = self.set(old.waited_for);
         new.votes = self.votes(old.votes);
         (new.forced, new.forming) = (old.forced, old.forming);
-        (new.witness_reachable, new.witness_lost_at) = (old.witness_reachable, old.witness_lost_at);
         new.before_force = old.before_force.map(|(newest, votes)| (self.set(newest), self.votes(votes)));
         new.others = old
             .others

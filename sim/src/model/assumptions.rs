@@ -167,7 +167,7 @@ knobs! {
     HeartbeatUpdate "kb3153887" AllowedValues::Words(&["installed", "missing"]), "wsfc:W-HB-01",
         "whether Windows Server 2012 R2 has the update that raises its heartbeat thresholds from 5 to 10 and 20";
     ClusterServiceRestart "cluster-service-restart" AllowedValues::Time(Millis::seconds(15)), "wsfc:W-NODE-12",
-        "how long Windows waits before it restarts a Cluster service that crashed";
+        "how long Windows waits before it restarts a Cluster service that crashed or lost quorum";
     WitnessVoteDelay "witness-vote-delay" AllowedValues::Time(Millis::seconds(5)), "wsfc:W-Q-11",
         "how long the nodes take to adjust their votes after the witness fails";
     WitnessRetry "witness-retry" AllowedValues::Words(&["restart-policy", "interval"]), "wsfc:W-Q-20",

@@ -64,6 +64,8 @@ pub struct Cluster {
     pub lower_quorum_priority_node: Option<NodeId>,
     /// The witness, if one is configured.
     pub witness: Option<Witness>,
+    /// The share of a file share witness, if its path is stated.
+    pub witness_share: Option<WitnessShare>,
     /// `wsfc:W-Q-02` "disk only": nodes have no votes.
     pub disk_only: bool,
     /// From power-on to a running Cluster service.
@@ -148,6 +150,26 @@ pub struct Witness {
     pub challenge: Millis,
 }
 
+/// The share of a file share witness.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WitnessShare {
+    /// `SharePath`, in the form in which paths are compared.
+    pub path: String,
+    /// The part of this cluster that serves it; `None` for a server outside the cluster.
+    pub host: Option<ShareHost>,
+}
+
+/// A part of the cluster that serves the witness share, which is lost whenever that part is down (`wsfc:W-Q-26`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ShareHost {
+    /// The machine of a node, whether its Cluster service runs or not.
+    Node(NodeId),
+    /// The file server, network name or address of a role.
+    Resource(ResourceId),
+    /// The machine that owns the witness at the time: `localhost`, or a cluster name that has no resource in the estate.
+    WitnessOwner,
+}
+
 /// Kinds of witness (`wsfc:W-Q-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are Microsoft's words")]
@@ -190,6 +212,11 @@ impl Cluster {
     /// Every node.
     pub fn all_nodes(&self) -> NodeSet {
         self.nodes.ids().collect()
+    }
+
+    /// The part of this cluster that serves the witness share, if any.
+    pub fn share_host(&self) -> Option<ShareHost> {
+        self.witness_share.as_ref()?.host
     }
 
     /// The nodes whose `NodeWeight` is 1.

@@ -20,6 +20,8 @@ pub struct Group {
     pub resources: Vec<ResourceId>,
     /// Whether it is `Cluster Group`, which holds the witness (`wsfc:W-GRP-05`).
     pub core: bool,
+    /// Whether it is `Available Storage`, which holds the disks that no role uses.
+    pub available_storage: bool,
     /// Whether it has a resource of type `Virtual Machine` (`wsfc:W-NODE-09`).
     pub virtual_machine: bool,
     /// `ResiliencyPeriod`; `None` is the cluster's default (`wsfc:W-NODE-09`).

@@ -1,5 +1,7 @@
 //! Resources: what is brought online, by type.
 
+use std::sync::Arc;
+
 use super::capacity::Units;
 use super::dependency::DependencyExpression;
 use super::ids::{CheckpointId, GroupId, IdVec, NetworkId, NodeId, NodeSet, ResourceId, ServiceId};
@@ -62,6 +64,12 @@ pub struct Resource {
     pub times_are_assumed: bool,
     /// Whether it is online when the scenario starts.
     pub starts_online: bool,
+    /// Whether it is Failed when the scenario starts.
+    pub starts_failed: bool,
+    /// A configuration error that makes every Online call fail.
+    pub defect: Option<Defect>,
+    /// Its addresses, DNS names and volumes that other resources have too.
+    pub shared_identifiers: Vec<SharedIdentifier>,
     /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
     pub persistent_state: bool,
     /// Whether it refuses planned moves while it is online (`wsfc:W-MOVE-03`).
@@ -72,6 +80,43 @@ pub struct Resource {
     pub restart_action_is_assumed: bool,
     /// `LeaseTimeout` of an availability group.
     pub lease_timeout: Option<Millis>,
+}
+
+/// A configuration error with which a resource cannot come online on any node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Defect {
+    /// It depends on no resource of this type, which its own type requires (`wsfc:W-DEP-08`).
+    MissingDependency(&'static str),
+    /// Its address is malformed or reserved.
+    InvalidAddress,
+    /// Its subnet mask is malformed.
+    InvalidSubnetMask,
+    /// Its address is no host address of its network (`wsfc:W-IP-01`).
+    AddressOutsideNetwork,
+    /// Its DNS name is that of a node.
+    NameOfNode,
+    /// Its DNS name is that of the cluster.
+    NameOfCluster,
+}
+
+/// An identifier that several resources state, and that only one of them can hold at a time.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SharedIdentifier {
+    /// What it is.
+    pub kind: IdentifierKind,
+    /// Every resource that states it, ascending.
+    pub users: Arc<[ResourceId]>,
+}
+
+/// Kinds of identifiers that must be unique.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IdentifierKind {
+    /// An IP address: unique in the network.
+    Address,
+    /// A DNS name: unique in the network.
+    DnsName,
+    /// A drive letter or mount point: unique on each node.
+    Volume,
 }
 
 /// `RestartAction`.

@@ -87,7 +87,11 @@ impl WindowsVersion {
 
     /// The largest `SameSubnetThreshold` and `CrossSubnetThreshold` (`wsfc.md` section 2).
     pub fn most_missed_heartbeats(self) -> (u32, u32) {
-        if self <= WindowsVersion::Ws2008R2 { (10, 20) } else { (120, 120) }
+        match self {
+            WindowsVersion::Ws2008 => (10, 10),
+            WindowsVersion::Ws2008R2 => (10, 20),
+            _ => (120, 120),
+        }
     }
 
     /// Default of `SameSubnetThreshold` (`wsfc:W-HB-01`, table of section 2).

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::model::cluster::Cluster;
 use crate::model::ids::*;
-use crate::model::network::{Reach, Route};
+use crate::model::network::{NetworkRole, Reach, Route};
 
 /// Everything that is cut at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -134,7 +134,30 @@ impl Links {
                 nodes.iter().filter(|other| other != node && self.connect(cluster, *node, *other)).peekable();
             peers.peek().is_some() && peers.all(|other| is_lost(*node, other))
         };
-        nodes.difference(unplugged).iter().filter(alone).collect::<NodeSet>().union(unplugged)
+        let alone: NodeSet = nodes.difference(unplugged).iter().filter(alone).collect();
+        alone.union(unplugged).union(self.without_routed_peer(cluster, network, members))
+    }
+
+    /// The only member in a client network, if its interface there has no peer left to reach. Such an interface is judged by its
+    /// routes to the client networks of the members that it hears over a stretched private network (`observed:O-041`).
+    pub(crate) fn without_routed_peer(&self, cluster: &Cluster, network: NetworkId, members: NodeSet) -> NodeSet {
+        let is_for_clients = |network: &NetworkId| cluster.networks[*network].role == NetworkRole::ClusterAndClient;
+        let inside = cluster.networks[network].nodes.intersection(members);
+        let Some(node) = inside.iter().next().filter(|_| inside.len() == 1 && is_for_clients(&network)) else {
+            return NodeSet::EMPTY;
+        };
+        let is_shared = |network: &NetworkId| cluster.networks[*network].nodes.contains(node);
+        let heard = members.difference(inside).iter().filter(|peer| {
+            cluster.networks_of(*peer).any(|network| is_shared(&network)) && self.connect(cluster, node, *peer)
+        });
+        let mut interfaces = heard
+            .flat_map(|peer| cluster.networks_of(peer).filter(is_for_clients).map(move |network| (network, peer)))
+            .peekable();
+        let is_isolated = interfaces.peek().is_some()
+            && interfaces.all(|(network, peer)| {
+                !is_shared(&network) && self.unplugged(cluster, network).contains(peer)
+            });
+        if is_isolated { inside } else { NodeSet::EMPTY }
     }
 
     /// Whether a node's own adapter in a network has lost its link, which the node knows at once.

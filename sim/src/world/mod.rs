@@ -97,9 +97,9 @@ pub struct World {
     pub database: NodeSet,
     /// The dynamic weights.
     pub votes: Votes,
-    /// When the witness was lost, while it is.
+    /// When the witness was lost, by a fault or with the host of its share, while it is.
     pub witness_lost_at: Option<SimTime>,
-    /// Whether nodes can reach the witness.
+    /// False while a fault keeps every node from the witness. See also [`World::witness_is_lost`].
     pub witness_reachable: bool,
     /// Whether no DNS server answers (`wsfc:W-NN-01`).
     pub dns_lost: bool,
@@ -423,6 +423,11 @@ impl World {
         self.view.intersection(self.alive()).difference(elsewhere)
     }
 
+    /// Whether no node can use the witness, because of a fault or because the host of its share is down.
+    pub fn witness_is_lost(&self) -> bool {
+        !self.witness_reachable || self.witness_lost_at.is_some()
+    }
+
     /// The groups that some nodes own.
     pub fn groups_of(&self, nodes: NodeSet) -> Vec<GroupId> {
         self.groups.positions(|group| nodes.contains(group.owner))
@@ -458,8 +463,9 @@ impl World {
 
     /// The state of a group.
     pub fn group_state(&self, estate: &Estate, group: GroupId) -> GroupState {
-        // A role without resources is as it is meant to be (`observed:O-044`).
+        // A role without resources is as it is meant to be (`observed:O-044`), but Available Storage is Offline.
         if estate.groups[group].resources.is_empty()
+            && !estate.groups[group].available_storage
             && self.groups[group].persistent
             && self.view.contains(self.groups[group].owner)
         {

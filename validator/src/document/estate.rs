@@ -380,7 +380,7 @@ pub struct ResourceDocument {
     pub possible_owners: Field<Vec<Located<String>>>,
     /// Dependencies: an expression such as "([a] or [b]) and [c]", or a list of names that must all be online.
     pub depends_on: Field<Dependencies>,
-    /// "Online" or "Offline" when a scenario starts. Default "Online".
+    /// "Online", "Offline" or "Failed" when a scenario starts. Default "Online".
     pub state: Field<String>,
     /// RestartAction: 0 (do not restart), 1 (restart, never fail over), 2 (restart, then fail the role over). Default 2.
     pub restart_action: Field<Quantity>,
@@ -410,7 +410,7 @@ pub struct ResourceDocument {
     pub maintenance_mode: Field<u32>,
     /// Whether it is locked: online, offline and move are refused. Default 0.
     pub locked: Field<Flag>,
-    /// PersistentState: whether it is meant to be online. Default: what `state` says; 1 for the address of another subnet of a name that is online.
+    /// PersistentState: whether it is meant to be online. Default: 0 if `state` is Offline, else 1; also 1 for the address of another subnet of a name that is online.
     pub persistent_state: Field<Flag>,
     /// EmbeddedFailureAction: 0 to 2. Default 2. Not simulated: it affects only virtual machines.
     pub embedded_failure_action: Field<u32>,
@@ -444,7 +444,7 @@ pub struct ResourceDocument {
     pub service_account: Field<String>,
     /// SQL Server: the TCP port. Default: 1433 for the default instance; a named one is found by its name.
     pub tcp_port: Field<u16>,
-    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012: 60000. Older releases lack the property; callboard treats them like 2012. An availability group with replicas has it too, default 30000.
+    /// SQL Server: HealthCheckTimeout in ms, from 15000. Default 30000; SQL Server 2012 and 2014: 60000. Older releases lack the property; callboard treats them like 2012. An availability group with replicas has it too, default 30000.
     pub health_check_timeout: Field<Quantity>,
     /// SQL Server: FailureConditionLevel, 2012 and later, 0 to 5; of an availability group with replicas, 1 to 5. Default 3.
     pub failure_condition_level: Field<u32>,

@@ -3,7 +3,7 @@
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::cluster::{
-    Cluster, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, Witness, WitnessKind,
+    Cluster, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness, WitnessKind, WitnessShare,
 };
 use callboard_sim::model::ids::*;
 use callboard_sim::model::network::{Network, NetworkRole};
@@ -13,6 +13,8 @@ use callboard_sim::model::version::WindowsVersion;
 use super::registry::Registry;
 use super::{Lowering, in_id_order};
 use crate::document::values::{Quantity, Unit};
+use crate::survey::paths::canonical;
+use crate::survey::witness::{ShareServer, server_of};
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
 use crate::words::names::folded;
@@ -130,6 +132,7 @@ impl Lowering<'_, '_> {
                 .flag(&document.disable_group_preferred_owner_randomization, false),
             lower_quorum_priority_node: self.lower_quorum_priority_node(),
             witness,
+            witness_share: self.witness_share(),
             disk_only,
             node_boot: boot.unwrap_or(NODE_BOOT),
             enforced_anti_affinity: self.flag(&document.cluster_enforced_anti_affinity, false),
@@ -147,7 +150,6 @@ impl Lowering<'_, '_> {
         let arbitration_delay = self.survey.document.quorum.arbitration_delay.place();
         let later = [
             (WindowsVersion::Ws2012, arbitration_delay, "arbitration-delay"),
-            (WindowsVersion::Ws2012, keys.request_reply_timeout.place(), "request-reply-timeout"),
             (WindowsVersion::Ws2012, keys.dynamic_quorum.place(), "dynamic-quorum"),
             (WindowsVersion::Ws2012R2, keys.drain_on_shutdown.place(), "drain-on-shutdown"),
             (
@@ -284,6 +286,23 @@ impl Lowering<'_, '_> {
             WitnessKind::FileShare | WitnessKind::Cloud => delay.unwrap_or(Millis::seconds(6)),
         };
         Some(Witness { resource: self.ids.resources[resource], kind, challenge })
+    }
+
+    fn witness_share(&self) -> Option<WitnessShare> {
+        let survey = self.survey;
+        let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
+        let path = survey.document.resource[witness].value.share_path.text();
+        let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
+        let host = server_of(path).and_then(|server| survey.share_server(&server)).map(|server| match server {
+            ShareServer::Node(node) => ShareHost::Node(self.ids.nodes[node]),
+            ShareServer::AccessPoint(name) => {
+                // A File Server resource also needs the disk that holds the share.
+                let file_server = survey.of_kind(ResourceType::FileServer).find(|server| survey.requires(*server, name));
+                ShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
+            }
+            ShareServer::Cluster | ShareServer::Localhost => ShareHost::WitnessOwner,
+        });
+        Some(WitnessShare { path: canonical(path), host })
     }
 
     /// The type and the witness say the same (`wsfc:W-Q-02`), and the release has such a witness.

@@ -22,6 +22,26 @@ use crate::words::names::folded;
 /// `FailoverThreshold` that stands for "nodes - 1" (`wsfc:W-FO-04`).
 const DEFAULT_FAILOVER_THRESHOLD: u32 = u32::MAX;
 
+/// The name of the group for spare disks, in the languages of Windows Server.
+const AVAILABLE_STORAGE: [&str; 16] = [
+    "Available Storage",
+    "Verfügbarer Speicher",
+    "Stockage disponible",
+    "Almacenamiento disponible",
+    "Archiviazione disponibile",
+    "Spazio di archiviazione disponibile",
+    "Armazenamento Disponível",
+    "Beschikbare opslag",
+    "Dostępny magazyn",
+    "Tillgängligt lagringsutrymme",
+    "Kullanılabilir Depolama",
+    "Доступное хранилище",
+    "使用可能記憶域",
+    "可用存储",
+    "可用存放裝置",
+    "사용 가능한 저장소",
+];
+
 const PRIORITIES: [(&str, Priority); 8] = [
     ("0", Priority::NoAutoStart),
     ("1000", Priority::Low),
@@ -80,7 +100,7 @@ impl Lowering<'_, '_> {
         let mut own: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         own.sort();
-        let was_online = own.is_empty() || own.iter().any(|resource| resources[*resource].starts_online);
+        let was_online = own.is_empty() || own.iter().any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
         let is_machine =
             |resource: &ResourceId| same_name(&resources[*resource].type_name, "Virtual Machine");
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);
@@ -94,6 +114,7 @@ impl Lowering<'_, '_> {
             virtual_machine: own.iter().any(is_machine),
             resources: own,
             core: facts.is_core(),
+            available_storage: AVAILABLE_STORAGE.iter().any(|name| same_name(name, &facts.name.value)),
             resiliency_period: self.resiliency_period(document),
             priority: self.priority(document),
             persistent_state: self.flag(&document.persistent_state, was_online),

@@ -71,7 +71,7 @@ impl<'a> Lowering<'a, '_> {
     }
 
     pub(super) fn sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
-        let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2012);
+        let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
         let default = if old { Millis(60_000) } else { Millis(30_000) };
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {

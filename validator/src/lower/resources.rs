@@ -6,7 +6,7 @@ use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::{MaintenanceMode, Resource, ResourceKind, RestartAction};
+use callboard_sim::model::resource::{Defect, MaintenanceMode, Resource, ResourceKind, RestartAction};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::version::WindowsVersion;
 
@@ -69,7 +69,8 @@ impl Lowering<'_, '_> {
         let timings = &survey.document.timings;
         let online_time = self.stated_time(&document.online_time, &timings.online, document);
         let offline_time = self.stated_time(&document.offline_time, &timings.offline, document);
-        let starts_online = self.word(&document.state, &[("Online", true), ("Offline", false)], true);
+        let states = [("Online", (true, false)), ("Offline", (false, false)), ("Failed", (false, true))];
+        let (starts_online, starts_failed) = self.word(&document.state, &states, (true, false));
         Resource {
             name: facts.name.value.clone(),
             kind,
@@ -103,12 +104,25 @@ impl Lowering<'_, '_> {
             online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
             offline_time: offline_time.unwrap_or_else(|| default_offline_time(facts.kind)),
             starts_online,
-            persistent_state: self.flag(&document.persistent_state, starts_online),
+            starts_failed,
+            defect: self.missing_dependency(index),
+            shared_identifiers: Vec::new(),
+            persistent_state: self.flag(&document.persistent_state, starts_online || starts_failed),
             checkpoints: Vec::new(),
             lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
                 .then(|| survey.lease_timeout(index)),
             restart_action_is_assumed,
         }
+    }
+
+    /// The error of CLU016, unless a dependency or the type of one was not read.
+    fn missing_dependency(&self, index: usize) -> Option<Defect> {
+        let survey = self.survey;
+        let kind = survey.missing_providers(index).next()?;
+        let mut providers = survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
+        let is_unread = survey.is_unknown(Table::Resource(index), "depends-on")
+            || providers.any(|provider| survey.is_unknown(Table::Resource(provider), "type"));
+        (!is_unread).then_some(Defect::MissingDependency(kind))
     }
 
     fn expression(&self, index: usize) -> DependencyExpression {

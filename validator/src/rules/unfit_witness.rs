@@ -6,8 +6,8 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::source::{Located, Place};
 use crate::survey::files::FileLocation;
-use crate::survey::paths::{canonical, unc_host};
-use crate::survey::server_names::{Host, split_server_name};
+use crate::survey::paths::canonical;
+use crate::survey::witness::{ShareServer, server_of};
 use crate::survey::{ResourceFacts, ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -120,33 +120,22 @@ fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
 
 fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let Some(path) = survey.document.resource[witness].value.share_path.located() else { return };
-    let Some(host) = unc_host(path.value) else {
+    let Some(host) = server_of(path.value) else {
         let fact = format!("has the SharePath `{}`, which is not a network path", path.value);
         return report(survey, witness, path.place, &fact, r"write `\\server\share`", findings);
     };
-    let host = &split_server_name(&host).0;
-    let of_node = match survey.host(host) {
-        Host::Node(node) => Some(survey.nodes[node].name.value.as_str()),
-        Host::Here => Some("localhost"),
-        Host::Cluster | Host::Address(_) | Host::Other => None,
-    };
-    if let Some(node) = of_node {
-        let fact = format!("is a share on the node `{node}`, so it fails together with that node");
-        let help = "use a share on a file server outside the cluster";
-        report(survey, witness, path.place, &fact, help, findings);
-    } else if is_of_cluster(survey, host) {
-        let fact = format!("is a share on `{host}`, which is online only while this cluster runs");
-        let help = "use a share on a file server outside the cluster";
-        report(survey, witness, path.place, &fact, help, findings);
+    let on_node = |node: &str| format!("is a share on the node `{node}`, so it fails together with that node");
+    let fact = survey.share_server(&host).map(|server| match server {
+        ShareServer::Node(node) => on_node(&survey.nodes[node].name.value),
+        ShareServer::Localhost => on_node("localhost"),
+        ShareServer::AccessPoint(_) | ShareServer::Cluster => {
+            format!("is a share on `{host}`, which is online only while this cluster runs")
+        }
+    });
+    if let Some(fact) = fact {
+        report(survey, witness, path.place, &fact, "use a share on a file server outside the cluster", findings);
     }
     check_site(survey, witness, path.value, path.place, findings);
-}
-
-/// Whether a host is the cluster itself, or one of its names or addresses.
-fn is_of_cluster(survey: &Survey, host: &str) -> bool {
-    let is_name = |name: usize| survey.dns_name(name).is_some_and(|dns| same_name(&dns, host));
-    matches!(survey.host(host), Host::Cluster | Host::Address(_))
-        || survey.of_kind(ResourceType::NetworkName).any(is_name)
 }
 
 /// A cluster of two sites keeps its witness in a third.

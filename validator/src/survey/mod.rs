@@ -13,6 +13,7 @@ mod intent;
 pub(crate) mod keys;
 pub mod paths;
 pub mod placement;
+mod providers;
 pub mod registry;
 pub mod replicas;
 pub mod rights;
@@ -22,6 +23,7 @@ pub mod services;
 pub mod ssis;
 pub mod stores;
 pub(crate) mod unknown;
+pub(crate) mod witness;
 
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;

@@ -12,7 +12,7 @@ rows! {
     "W-NODE-04" Documented Simulated ["ssis/failover/s01-same-group-failover"]
         "The remaining nodes log a lost member (1135). They take over its roles only if they have quorum.";
     "W-NODE-05" Documented Simulated ["failures-and-recovery/static-quorum-is-lost-with-the-majority"]
-        "Members without quorum stop their Cluster service (1177) and rejoin by themselves when they can.";
+        "Members without quorum stop their Cluster service (1177). Windows restarts it, and they rejoin by themselves when they can.";
     "W-NODE-06" Documented Simulated []
         "A paused node keeps its vote and its roles, and stays paused after a restart. Nothing can move to it or come online on it.";
     "W-NODE-06m" Assumed Simulated []

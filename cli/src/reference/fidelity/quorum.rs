@@ -22,7 +22,7 @@ rows! {
     "W-Q-09" Documented Simulated ["ssis/keeping-quorum/s23b-the-node-without-the-vote-dies"]
         "With an even number of votes and no usable witness, one node loses its vote (2012 R2 and later).";
     "W-Q-10" Secondary Simulated ["ssis/keeping-quorum/s23b-the-node-without-the-vote-dies", "ssis/keeping-quorum/s23c-the-node-with-the-vote-dies"]
-        "The node that loses its vote is LowerQuorumPriorityNodeID, one outside the preferred site (2016 and later), or a random one.";
+        "The node that loses its vote is LowerQuorumPriorityNodeID (deprecated from 2016 on), one outside the preferred site (2016 and later), or a random one.";
     "W-Q-11" Documented Simulated ["failures-and-recovery/a-lost-witness-does-not-stop-two-nodes"]
         "The witness votes only while an even number of nodes vote (2012 R2 and later).";
     "W-Q-12" Documented Simulated ["failures-and-recovery/the-last-node-stops-when-its-witness-goes"]
@@ -55,6 +55,6 @@ rows! {
         "In an even split without a reachable witness the preferred site stays (2016 and later).";
     "W-Q-25" Documented Simulated []
         "The core group ignores preferred owners and goes to the next node by NodeID.";
-    "W-Q-26" Documented Checked ["validation/unfit-witness"]
-        "A witness must be large enough, used for nothing else, and not on a cluster node.";
+    "W-Q-26" Documented Simulated ["validation/unfit-witness"]
+        "A witness must be large enough, used for nothing else, and not on a cluster node. A share on a node or role is lost with it.";
 }

@@ -17,7 +17,7 @@ rows! {
         "A failed OR alternative does not fail over the role while another one is online.";
     "W-DEP-07" Documented Simulated ["failures-and-recovery/exhausted-restarts-fail-the-group-over"]
         "Dependents go offline first.";
-    "W-DEP-08" Documented Checked ["validation/required-provider-missing"]
+    "W-DEP-08" Documented Simulated ["validation/required-provider-missing"]
         "Some types require a dependency: a Network Name needs an IP Address.";
     "W-DEP-09" Documented Carried "callboard uses only the dependencies in the estate"
         "After setup, SQL Server depends on its network name and its data disks, and Agent depends on SQL Server.";

@@ -220,8 +220,8 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         id: "event 7034",
         title: "a service ended unexpectedly, or changed its state",
-        codes: &[Code::Event(SCM, 7034), Code::Event(SCM, 7036)],
-        cause: "7034 means a crash. 7036 is only information, logged when a service starts or stops. The cluster notices a stopped Generic Service at its next health check, within 5 s by default, and logs event 1069.",
+        codes: &[Code::Event(SCM, 7034), Code::Event(SCM, 7031), Code::Event(SCM, 7036)],
+        cause: "7034 and 7031 mean a crash; with 7031, Windows takes the recovery action of the service. The Cluster service also ends that way when it loses quorum (1177). 7036 is only information, logged when a service starts or stops. The cluster notices a stopped Generic Service at its next health check, within 5 s by default, and logs event 1069.",
         rules: &["CLU004"],
         fix: "After a crash, read the Application log. Stop and start clustered services only through the cluster, not with services.msc or `net stop`.",
         powershell: blocks! {

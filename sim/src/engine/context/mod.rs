@@ -148,14 +148,15 @@ impl<'a> StepContext<'a> {
         events
     }
 
-    /// A machine without power logs nothing, and a Cluster service that waits only what it says while it waits.
+    /// A machine without power logs nothing, nor does a Cluster service before its restart. One that waits logs only that.
     fn can_log(&self, event: &WindowsEvent) -> bool {
         let node = &self.world.nodes[event.node];
-        let waits = node.cluster == ClusterService::Waiting;
-        node.machine == Machine::On
-            && (event.source != windows_events::CLUSTER
-                || !waits
-                || windows_events::WHILE_WAITING.contains(&event.id))
+        let is_silent = || match node.cluster {
+            ClusterService::Waiting => !windows_events::WHILE_WAITING.contains(&event.id),
+            ClusterService::Stopped => self.world.queue.has(|due| due == Event::ClusterServiceRestartDue(event.node)),
+            _ => false,
+        };
+        node.machine == Machine::On && (event.source != windows_events::CLUSTER || !is_silent())
     }
 
     /// What happened before is about to decide something, failovers or losses, and whether there were any.

@@ -10,8 +10,8 @@ use crate::world::reason::Reason;
 
 /// Everything in the group that is meant to be online comes online, unless anti-affinity forbids it here.
 pub(crate) fn come_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
-    let starts = |resource: &ResourceId| online::may_start(cx, *resource);
-    if !cx.estate.groups[group].resources.iter().any(starts) {
+    let resources = &cx.estate.groups[group].resources;
+    if !resources.iter().any(|resource| online::may_start(cx, *resource)) {
         return;
     }
     if anti_affinity::forbids_online(cx, group) {

@@ -2,7 +2,7 @@
 //! emptied in the same way (`wsfc:W-NODE-07`).
 
 use super::{attempts, failback, failover, moves, ownership, start_order};
-use crate::decisions::placement;
+use crate::decisions::{placement, status};
 use crate::engine::context::{News, StepContext};
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::Assumption;
@@ -11,7 +11,7 @@ use crate::model::scenario::ResumeFailback;
 use crate::model::states::NodeStatus;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
-use crate::world::{ClusterService, Drain, MoveCause, ResourceState, UndrainableGroup};
+use crate::world::{ClusterService, Drain, Machine, MoveCause, ResourceState, UndrainableGroup};
 
 fn refuse(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Node(node) }, reason);
@@ -22,6 +22,11 @@ fn unable(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
     match cx.world.nodes[node].cluster {
         ClusterService::Member if cx.world.view.contains(node) => None,
         ClusterService::Stopping(_) => Some(Reason::AlreadyStopping),
+        ClusterService::Stopped
+            if cx.world.nodes[node].machine == Machine::On && status::is_started_by_hand(cx.estate, node) =>
+        {
+            Some(Reason::ClusterServiceManual)
+        }
         _ => Some(Reason::NotAMember),
     }
 }
@@ -181,7 +186,21 @@ pub(super) fn on_move_failed(cx: &mut StepContext<'_>, group: GroupId) {
         && drain.stuck != UndrainableGroup::Stops
     {
         drain.failed = true;
-        cx.record(Some(node), RecordKind::DrainMoveFailed { group }, Reason::NoEligibleNode);
+        let drain = *drain;
+        let reason = why_stuck(cx, group, drain);
+        cx.record(Some(node), RecordKind::DrainMoveFailed { group }, reason);
+    }
+}
+
+/// Returns the reason why a drain cannot move a group.
+fn why_stuck(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
+    let refuses = drain.stuck == UndrainableGroup::Stays && ownership::refuses_moves(cx, group);
+    match drain.to {
+        _ if refuses && ownership::vetoes_moves(cx, group) => Reason::Vetoed { targeted: drain.to.is_some() },
+        _ if refuses => Reason::HasLockedResource,
+        Some(to) if placement::forbidden(cx.estate, cx.world, group, to) => Reason::AntiAffinity,
+        Some(_) => Reason::TargetNotEligible,
+        None => placement::why_no_node(cx.estate, cx.world, group),
     }
 }
 

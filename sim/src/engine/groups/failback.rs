@@ -49,7 +49,7 @@ fn consider(cx: &mut StepContext<'_>, group: GroupId) {
 pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.queue.cancel_all(|event| event == Event::FailbackWindowOpened(group));
     let Some(FailbackWindow::Hours { start, .. }) = policy(cx, group) else { return };
-    if opens_at_all(cx, group) && !better_owners(cx, group).is_empty() {
+    if !better_owners(cx, group).is_empty() && opens_at_all(cx, group) {
         let start = HOUR.times(u64::from(start)).0;
         let now = cx.world.time_of_day().0;
         let wait = if start > now { start - now } else { start + DAY.0 - now };
@@ -58,10 +58,9 @@ pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
 }
 
 /// Start = end is an empty window, unless the hour of the end belongs to the window (`wsfc:W-FB-05`).
-fn opens_at_all(cx: &StepContext<'_>, group: GroupId) -> bool {
-    let inclusive = cx.estate.assumptions.is(Assumption::FailbackEndInclusive, "true");
+fn opens_at_all(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     match policy(cx, group) {
-        Some(FailbackWindow::Hours { start, end }) => start != end || inclusive,
+        Some(FailbackWindow::Hours { start, end }) => start != end || cx.assumed(Assumption::FailbackEndInclusive, "true"),
         Some(FailbackWindow::Always) | None => false,
     }
 }

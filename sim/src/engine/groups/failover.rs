@@ -139,25 +139,23 @@ fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> 
     let moved = within(MoveCause::Operator) + within(MoveCause::Drain);
     let failed_back = within(MoveCause::Failback);
     let chained = failovers.chained(now, period);
-    if (chained >= limit) != (failures >= limit) {
-        cx.assume(Assumption::FailoverWindow);
-    }
-    let mut count =
-        if cx.estate.assumptions.is(Assumption::FailoverWindow, "sliding") { failures } else { chained };
+    let assumptions = &cx.estate.assumptions;
     let others = [
         (Assumption::CountNodeDown, lost),
         (Assumption::CountOperatorMoves, moved),
         (Assumption::FailbackCounts, failed_back),
     ];
-    for (knob, more) in others {
-        if count < limit && count + more >= limit {
+    let count = |flipped: Option<Assumption>| {
+        let holds = |knob, word| assumptions.is(knob, word) != (flipped == Some(knob));
+        let counted = others.iter().filter(|(knob, _)| holds(*knob, "true")).map(|(_, more)| more);
+        counted.sum::<u32>() + if holds(Assumption::FailoverWindow, "sliding") { failures } else { chained }
+    };
+    for knob in others.iter().map(|(knob, _)| *knob).chain([Assumption::FailoverWindow]) {
+        if (count(Some(knob)) >= limit) != (count(None) >= limit) {
             cx.assume(knob);
         }
-        if cx.estate.assumptions.is(knob, "true") {
-            count += more;
-        }
     }
-    count
+    count(None)
 }
 
 /// The healthy resources of a group that is not failed over: the assumption decides (`wsfc:W-FO-07`), except where two

@@ -1,31 +1,48 @@
 //! The process of the Cluster service on a machine that runs: it starts, crashes and is restarted.
 
 use super::{forced, heartbeats, joining, nodes, regroup};
+use crate::decisions::status;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::object::Object;
-use crate::model::service::{CLUSTER_SERVICE, Service, StartType};
+use crate::model::service::StartType;
 use crate::model::verb::{StartKind, Verb};
 use crate::world::ClusterService;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// What the estate says of it, if anything.
-fn stated<'a>(cx: &StepContext<'a>, node: NodeId) -> Option<&'a Service> {
-    let estate = cx.estate;
-    estate
-        .services_on(node)
-        .map(|service| &estate.services[service])
-        .find(|service| service.name.eq_ignore_ascii_case(CLUSTER_SERVICE))
+/// Windows starts the service at boot unless its startup type is Manual. A start with options is one that somebody asked for.
+pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
+    if cx.world.nodes[node].start == StartKind::Normal && status::is_started_by_hand(cx.estate, node) {
+        let what = RecordKind::ClusterServiceNotStarted { node };
+        return cx.record(Some(node), what, Reason::ClusterServiceManual);
+    }
+    start(cx, node);
+}
+
+/// The process has ended by itself, so the SCM takes its recovery action (`observed:O-015`).
+pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
+    let wait = status::cluster_service(cx.estate, node)
+        .and_then(|service| service.recovery)
+        .unwrap_or_else(|| cx.assumed_time(Assumption::ClusterServiceRestart));
+    cx.after(wait, Event::ClusterServiceRestartDue(node));
+}
+
+/// The recovery action is due. A node that reaches no cluster stays Down for the others, and waits.
+pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
+    start(cx, node);
+    if cx.world.nodes[node].cluster == ClusterService::Joining && joining::reachable_partition(cx, node).is_none() {
+        cx.world.set_cluster_service(node, ClusterService::Waiting);
+    }
 }
 
 /// Nodes that are started within reach of a cluster that runs by force only join (`wsfc:W-Q-22`).
 pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
     let how = std::mem::take(&mut cx.world.nodes[node].start);
-    if stated(cx, node).is_some_and(|service| service.start_type == StartType::Disabled) {
+    if status::cluster_service(cx.estate, node).is_some_and(|service| service.start_type == StartType::Disabled) {
         let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::ClusterServiceDisabled);
     }
@@ -52,17 +69,12 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, node: NodeId) {
 pub(super) fn end(cx: &mut StepContext<'_>, node: NodeId, cause: Reason, noticed: Reason) {
     let (was_member, heard_by) = (cx.world.is_alive(node), heartbeats::hearing(cx, node));
     nodes::call_off_what_is_due(cx, node);
-    cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
-    regroup::stop_member(cx, node, cause);
-    cx.world.set_cluster_service(node, ClusterService::Stopped);
+    regroup::end_membership(cx, node, cause);
     for observer in heard_by.iter() {
         heartbeats::notice(cx, observer, node, noticed);
     }
     if was_member {
         heartbeats::node_fell_silent(cx, node, NodeSet::EMPTY);
     }
-    let wait = stated(cx, node)
-        .and_then(|service| service.recovery)
-        .unwrap_or_else(|| cx.assumed_time(Assumption::ClusterServiceRestart));
-    cx.after(wait, Event::ClusterServiceRestartDue(node));
+    schedule_restart(cx, node);
 }

@@ -131,7 +131,6 @@ pub(crate) fn check_unaware(cx: &mut StepContext<'_>) {
     let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
     if meets_the_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
         give_way(cx, partition.nodes);
-        joining::look_again(cx, partition.nodes);
     } else if !has_majority(cx, &partition, true) {
         votes::lose_quorum(cx, partition.nodes, Reason::NoMajority);
     }
@@ -160,5 +159,4 @@ pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
         votes::lose_resources(cx, node, Reason::ForcedPartitionWins);
     }
     take_up_forced(cx, winner, lost);
-    joining::look_again(cx, running);
 }

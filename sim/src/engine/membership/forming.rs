@@ -10,6 +10,7 @@ use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
 use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
@@ -47,7 +48,7 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
         return;
     }
     let with_witness = votes.held_by(waiting, true) >= votes.needed();
-    let reason = if with_witness { Reason::WitnessUnreachable } else { Reason::TooFewVotesToForm };
+    let reason = if with_witness { quorum::why_witness_is_lost(cx.world) } else { Reason::TooFewVotesToForm };
     cx.record(Some(node), RecordKind::FormingRefused { node, held, votes }, reason);
 }
 
@@ -59,6 +60,17 @@ fn witness_helps(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
             .cluster
             .witness
             .is_some_and(|witness| in_time(witness) && cx.world.resources[witness.resource].wanted)
+}
+
+/// Notes the assumed time of disk arbitration where nodes need the disk to form and the time is near its limit.
+fn note_challenge_wait(cx: &mut StepContext<'_>, nodes: NodeSet) {
+    let cluster = &cx.estate.cluster;
+    let is_tight = |witness: Witness| {
+        witness.kind == WitnessKind::Disk && witness.challenge.times(2) > cluster.quorum_arbitration_time_max
+    };
+    if cluster.witness.is_some_and(is_tight) && cx.world.votes.held_by(nodes, false) < cx.world.votes.needed() {
+        cx.assume(Assumption::DiskChallengeWait);
+    }
 }
 
 /// The nodes that wait, without those that may only join.
@@ -99,6 +111,7 @@ pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
             forced::form_unaware(cx, waiting);
             continue;
         }
+        note_challenge_wait(cx, waiting);
         let held = cx.world.votes.held_by(waiting, witness_helps(cx, waiting));
         let newest = !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
         if newest && held >= cx.world.votes.needed() {

@@ -45,12 +45,17 @@ pub(super) fn await_node(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeS
     }
 }
 
-/// How long before this moment the last heartbeat was sent.
-fn phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) -> Millis {
-    let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
+/// A heartbeat threshold is about to decide when something is noticed.
+pub(super) fn note_thresholds(cx: &mut StepContext<'_>) {
     if cx.estate.cluster.thresholds_are_assumed {
         cx.assume(Assumption::HeartbeatUpdate);
     }
+}
+
+/// How long before this moment the last heartbeat was sent.
+fn phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) -> Millis {
+    let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
+    note_thresholds(cx);
     let earliest = Millis(heartbeat.delay.times(heartbeat.threshold.saturating_sub(1)).0 + 1);
     let wait = cx.duration(Site::HeartbeatPhase, heartbeat.detection(), earliest);
     Millis(heartbeat.detection().0 - wait.0)
@@ -128,6 +133,7 @@ fn await_heartbeats(
     missed: SimTime,
     event: Missed,
 ) {
+    note_thresholds(cx);
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
     let late = missed - heartbeat.delay.times(heartbeat.threshold - heartbeat.warning());
     if late > cx.world.now {
@@ -256,6 +262,7 @@ pub(super) fn listen(cx: &mut StepContext<'_>, node: NodeId, partition: Partitio
     cx.world.hear(partition.nodes, NodeSet::of(node));
     let silent = partition.view.difference(partition.nodes).difference(cx.world.leaving);
     for member in silent.iter() {
+        note_thresholds(cx);
         let wait = cx.estate.cluster.heartbeat_between(node, member).detection();
         cx.after(wait, Event::HeartbeatsMissed(node, member));
     }

@@ -186,6 +186,9 @@ fn notice_later(cx: &mut StepContext<'_>, before: &Links) {
         }
         let (old, new) = (before.state(cluster, network), cx.world.links.state(cluster, network));
         let missed = if new >= old { cluster.same_subnet.detection() } else { Millis::ZERO };
+        if new >= old {
+            heartbeats::note_thresholds(cx);
+        }
         cx.world.queue.cancel_all(|event| event == Event::NetworkNoticed(network));
         cx.after(missed + regroup, Event::NetworkNoticed(network));
     }
@@ -201,4 +204,12 @@ pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
     let failed = failing(cx, network);
     set_failed(cx, network, failed);
     tell_addresses(cx, network, failed);
+    for other in cx.world.networks.ids().filter(|other| *other != network) {
+        let known = cx.world.networks[other].failed;
+        let isolated = cx.world.links.without_routed_peer(&cx.estate.cluster, other, cx.world.view).difference(known);
+        if !isolated.is_empty() {
+            set_failed(cx, other, known.union(isolated));
+            tell_addresses(cx, other, isolated);
+        }
+    }
 }

@@ -86,13 +86,16 @@ pub(crate) fn stop(cx: &mut StepContext<'_>, node: NodeId, how: StopKind) {
     drain::evacuate(cx, node);
 }
 
-fn stopping_would_lose_quorum(cx: &StepContext<'_>, node: NodeId) -> bool {
+fn stopping_would_lose_quorum(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     let stays = |other: &NodeId| *other != node && cx.world.nodes[*other].cluster == ClusterService::Member;
     let rest: NodeSet = cx.world.working_members().iter().filter(stays).collect();
     if rest.is_empty() {
         return true;
     }
     let handed_over = quorum::weigh(cx.estate, cx.world, rest);
+    if let Some(knob) = handed_over.knob {
+        cx.assume(knob);
+    }
     let held = match handed_over.tie_breakers.is_empty() {
         true => handed_over.votes.held_by(rest, quorum::witness_usable(cx.estate, cx.world)),
         false => rest.len() - 1,
@@ -188,5 +191,5 @@ pub(crate) fn on_node_booted(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.nodes[node].machine = Machine::On;
     freeze::thaw(cx, node);
     services::start_automatic(cx, node);
-    cluster_service::start(cx, node);
+    cluster_service::start_at_boot(cx, node);
 }

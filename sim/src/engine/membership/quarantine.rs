@@ -57,6 +57,7 @@ pub(crate) fn on_quarantine_ended(cx: &mut StepContext<'_>, node: NodeId) {
     clear(cx, node, Reason::QuarantineIsOver);
     if cx.world.nodes[node].machine == Machine::On && cx.world.nodes[node].cluster == ClusterService::Stopped
     {
+        cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
         cx.world.set_cluster_service(node, ClusterService::Joining);
         joining::look_for_cluster(cx, node);
     }

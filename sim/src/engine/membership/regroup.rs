@@ -2,7 +2,7 @@
 //! (`wsfc.md` section 3).
 
 use super::arbitration;
-use super::{hangs, isolation, network, quarantine, votes};
+use super::{cluster_service, hangs, isolation, network, quarantine, votes};
 use crate::decisions::quorum::VoteResult;
 use crate::engine::context::News;
 use crate::engine::context::StepContext;
@@ -131,9 +131,16 @@ fn prune(cx: &mut StepContext<'_>, reached: NodeSet) -> NodeSet {
     kept
 }
 
-/// A member's Cluster service ends, with everything it ran; it waits to be let in again (`wsfc:W-NODE-05`).
+/// A member's Cluster service ends, with everything it ran, and Windows restarts it after a delay (`wsfc:W-NODE-05`).
 pub(super) fn stop_member(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
-    cx.world.set_cluster_service(node, ClusterService::Waiting);
+    end_membership(cx, node, reason);
+    cluster_service::schedule_restart(cx, node);
+}
+
+/// A member's Cluster service ends, with everything it ran.
+pub(super) fn end_membership(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
+    cx.world.set_cluster_service(node, ClusterService::Stopped);
+    cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
     cx.world.missed.take(node);
     hangs::forget(cx, node);
     cx.world.leave_others(node);

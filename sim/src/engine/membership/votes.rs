@@ -1,6 +1,6 @@
 //! Reassigning votes, and losing quorum (`wsfc.md` section 4).
 
-use super::{forced, isolation, joining, regroup};
+use super::{forced, isolation, regroup};
 use crate::decisions::quorum::{self, VoteResult};
 use crate::engine::context::News;
 use crate::engine::context::StepContext;
@@ -10,7 +10,7 @@ use crate::model::ids::*;
 use crate::world::choices::Site;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
-use crate::world::{ClusterService, ResourceState, Votes};
+use crate::world::{ResourceState, Votes};
 
 pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
     if cx.world.view.is_empty() {
@@ -153,7 +153,6 @@ pub(super) fn lose_quorum(cx: &mut StepContext<'_>, members: NodeSet, reason: Re
             lose_resources(cx, node, reason);
         }
     }
-    joining::look_again(cx, members);
     if cx.world.view.is_empty() && !cluster_stops {
         forced::try_again(cx);
     }
@@ -165,8 +164,7 @@ pub(super) fn stop_forming(cx: &mut StepContext<'_>) {
     cx.world.forced = false;
     for node in members.iter() {
         cx.record(Some(node), RecordKind::FormingFailed { node }, Reason::CoreGroupFailed);
-        regroup::stop_member(cx, node, Reason::CoreGroupFailed);
-        cx.world.set_cluster_service(node, ClusterService::Stopped);
+        regroup::end_membership(cx, node, Reason::CoreGroupFailed);
         lose_resources(cx, node, Reason::NodeLost);
     }
 }

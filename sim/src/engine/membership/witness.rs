@@ -1,15 +1,16 @@
-//! The witness is lost and comes back (`wsfc:W-Q-11`, `W-Q-20`).
+//! The witness is lost and comes back (`wsfc:W-Q-11`, `W-Q-20`). It is lost while a fault keeps the nodes from it, or while the
+//! node or role that hosts its share is down (`wsfc:W-Q-26`).
 
 use super::{forming, votes};
 use crate::decisions::quorum;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{moves, ownership};
-use crate::engine::resources::{failure, health, online};
+use crate::engine::resources::{failure, health, online, restart};
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::Assumption;
-use crate::model::cluster::WitnessKind;
+use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::ids::GroupId;
-use crate::model::time::Millis;
+use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Verb;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
@@ -17,18 +18,48 @@ use crate::world::{MoveCause, ResourceState};
 
 /// No node reaches the witness any more. The cluster keeps running when its nodes have a majority without it.
 pub(crate) fn lose(cx: &mut StepContext<'_>) {
+    let refused = RecordKind::Refused { verb: Verb::WitnessLoss, object: Object::Cluster };
     let Some(witness) = cx.estate.cluster.witness else {
-        let what = RecordKind::Refused { verb: Verb::WitnessLoss, object: Object::Cluster };
-        return cx.record(None, what, Reason::NoWitness);
+        return cx.record(None, refused, Reason::NoWitness);
     };
-    if !cx.world.witness_reachable {
-        let what = RecordKind::Refused { verb: Verb::WitnessLoss, object: Object::Cluster };
+    if !std::mem::replace(&mut cx.world.witness_reachable, false) {
+        return cx.record(None, refused, Reason::AlreadyInThatState);
+    }
+    if cx.world.witness_lost_at.is_none() {
+        on_lost(cx, witness);
+    }
+}
+
+/// The fault is over. The cluster finds out at its next retry.
+pub(crate) fn regain(cx: &mut StepContext<'_>) {
+    if std::mem::replace(&mut cx.world.witness_reachable, true) {
+        let what = RecordKind::Refused { verb: Verb::WitnessReturn, object: Object::Cluster };
         return cx.record(None, what, Reason::AlreadyInThatState);
     }
+    follow_share_host(cx);
+}
+
+/// Loses or regains the witness if the host of its share has stopped or started. Returns whether it did.
+#[inline]
+pub(crate) fn follow_share_host(cx: &mut StepContext<'_>) -> bool {
+    let Some(witness) = cx.estate.cluster.witness.filter(|_| cx.world.witness_reachable) else {
+        return false;
+    };
+    match (cx.world.witness_lost_at, quorum::share_host_is_down(cx.estate, cx.world)) {
+        (None, true) => on_lost(cx, witness),
+        (Some(lost_at), false) => on_back(cx, lost_at),
+        (None, false) | (Some(_), true) => return false,
+    }
+    true
+}
+
+fn on_lost(cx: &mut StepContext<'_>, witness: Witness) {
     let owner = cx.world.owner_of(cx.estate, witness.resource);
-    cx.world.witness_reachable = false;
+    let group = cx.estate.resources[witness.resource].group;
     cx.world.witness_lost_at = Some(cx.world.now);
-    cx.record(Some(owner), RecordKind::WitnessReachable { reachable: false }, Reason::WitnessChanged);
+    let cause = quorum::why_witness_is_lost(cx.world);
+    let reason = if cause == Reason::ShareHostDown { cause } else { Reason::WitnessChanged };
+    cx.record(Some(owner), RecordKind::WitnessReachable { reachable: false }, reason);
     let state = cx.world.resources[witness.resource].state;
     if witness.kind == WitnessKind::FileShare
         && state == ResourceState::Online
@@ -38,14 +69,17 @@ pub(crate) fn lose(cx: &mut StepContext<'_>) {
         cx.world.resources[witness.resource].faults.dll_hangs.get_or_insert(cx.world.now);
         return health::recheck(cx, witness.resource);
     }
-    if matches!(state, ResourceState::Online | ResourceState::OnlinePending) {
+    let fails = matches!(state, ResourceState::Online | ResourceState::OnlinePending);
+    if fails {
         cx.cancel_timer(witness.resource);
         cx.world.resources[witness.resource].parked = true;
-        cx.set_resource_state(witness.resource, ResourceState::Failed, Reason::WitnessUnreachable);
-        failure::terminate_orphans(cx, cx.estate.resources[witness.resource].group);
+        cx.set_resource_state(witness.resource, ResourceState::Failed, cause);
+        failure::terminate_orphans(cx, group);
     }
     votes::on_witness_failed(cx);
-    try_elsewhere(cx, cx.estate.resources[witness.resource].group);
+    if fails {
+        try_elsewhere(cx, group);
+    }
 }
 
 /// The core group tries its witness on the next node (`wsfc:W-Q-20`).
@@ -58,19 +92,10 @@ fn try_elsewhere(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Nodes reach it again; the cluster finds out at its next retry.
-pub(crate) fn regain(cx: &mut StepContext<'_>) {
-    let Some(lost_at) = cx.world.witness_lost_at else {
-        let what = RecordKind::Refused { verb: Verb::WitnessReturn, object: Object::Cluster };
-        return cx.record(None, what, Reason::AlreadyInThatState);
-    };
-    cx.world.witness_reachable = true;
+fn on_back(cx: &mut StepContext<'_>, lost_at: SimTime) {
     cx.world.witness_lost_at = None;
     cx.record(None, RecordKind::WitnessReachable { reachable: true }, Reason::WitnessChanged);
-    if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::FileShare) {
-        cx.assume(Assumption::WitnessRetry);
-    }
-    if let Some(interval) = quorum::witness_retry(cx.estate) {
+    if let Some(interval) = restart::witness_retry_period(cx) {
         let past = cx.world.since(lost_at).0 % interval.0;
         cx.after(Millis(interval.0 - past), Event::WitnessRetryDue);
     }
@@ -80,7 +105,7 @@ pub(crate) fn regain(cx: &mut StepContext<'_>) {
 pub(crate) fn on_witness_retry_due(cx: &mut StepContext<'_>) {
     let Some(witness) = cx.estate.cluster.witness else { return };
     let failed = cx.world.resources[witness.resource].state == ResourceState::Failed;
-    if cx.world.witness_reachable
+    if !cx.world.witness_is_lost()
         && failed
         && ownership::owner_works(cx, cx.estate.resources[witness.resource].group)
     {

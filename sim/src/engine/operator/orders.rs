@@ -234,7 +234,7 @@ pub(crate) fn move_group(cx: &mut StepContext<'_>, group: GroupId, to: Option<No
             moves::begin_move(cx, group, to, MoveCause::Operator, Reason::OperatorMove);
         }
         Some(_) => refuse(cx, Verb::Move, object, Reason::TargetNotEligible),
-        None => refuse(cx, Verb::Move, object, Reason::NoEligibleNode),
+        None => refuse(cx, Verb::Move, object, placement::why_no_node(cx.estate, cx.world, group)),
     }
 }
 

@@ -97,7 +97,7 @@ fn heartbeat_settings(cluster: &Cluster) -> impl PartialEq {
 
 /// What decides who votes.
 pub(crate) fn voting(cluster: &Cluster) -> impl PartialEq {
-    let witness = cluster.witness.map(|witness| witness.resource);
+    let witness = (cluster.witness.map(|witness| witness.resource), cluster.witness_share.as_ref());
     let breaker = (cluster.lower_quorum_priority_node, cluster.preferred_site.as_deref());
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)
 }

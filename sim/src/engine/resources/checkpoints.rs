@@ -71,14 +71,10 @@ pub(crate) fn edit(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, to: O
         (false, false) => Reason::SavedWhileOnline,
     };
     cx.record(Some(node), RecordKind::RegistryEdited { entry, from, to }, reason);
-    let lag = cx.estate.assumptions.time(Assumption::CheckpointSaveLagMs);
     for checkpoint in saving {
-        match lag {
+        match cx.assumed_time(Assumption::CheckpointSaveLagMs) {
             Millis::ZERO => save(cx, checkpoint),
-            lag => {
-                cx.assume(Assumption::CheckpointSaveLagMs);
-                cx.after(lag, Event::CheckpointSaveDue(checkpoint));
-            }
+            lag => drop(cx.after(lag, Event::CheckpointSaveDue(checkpoint))),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Resources come online: what may start, how long it takes, what follows (`wsfc.md` sections 5 and 6).
 
 use super::{checkpoints, failure, health, offline, pending, restart, services};
+use crate::decisions::{quorum, start_failures};
 use crate::engine::context::{News, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
@@ -53,7 +54,7 @@ fn starts_settle_at_once(
 }
 
 /// Whether nothing but its providers keeps a resource from coming online where its group is.
-pub(crate) fn may_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+pub(crate) fn may_start(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     wants_to_start(cx, resource) && may_run_here(cx, resource)
 }
 
@@ -70,7 +71,7 @@ fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
 
 /// The group is at rest, neither waits for its turn nor is kept offline, and its node, a working member, takes what
 /// comes online.
-fn may_run_here(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn may_run_here(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let info = &cx.estate.resources[resource];
     let group = &cx.world.groups[info.group];
     let node = &cx.world.nodes[group.owner];
@@ -78,10 +79,10 @@ fn may_run_here(cx: &StepContext<'_>, resource: ResourceId) -> bool {
         && !group.arriving
         && !cx.world.waiting.has(info.group)
         && !cx.world.blocked.has(info.group)
-        && (!node.paused || restart::allowed_on_paused_nodes(cx))
         && node.cluster == ClusterService::Member
         && cx.world.view.contains(group.owner)
         && info.possible_owners.contains(group.owner)
+        && !restart::node_is_closed(cx, resource)
 }
 
 /// An OR part that is satisfied waits for its other alternatives to settle (`wsfc:W-DEP-04`).
@@ -103,10 +104,10 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
     }
     checkpoints::restore(cx, resource, owner);
     cx.set_resource_state(resource, ResourceState::OnlinePending, reason);
-    if is_witness(cx, resource) && !cx.world.witness_reachable {
+    if is_witness(cx, resource) && cx.world.witness_is_lost() {
         cx.report(News::WitnessFailed);
         cx.world.resources[resource].parked = true;
-        return cx.set_resource_state(resource, ResourceState::Failed, Reason::WitnessUnreachable);
+        return cx.set_resource_state(resource, ResourceState::Failed, quorum::why_witness_is_lost(cx.world));
     }
     let own_monitor = cx.estate.resources[resource].separate_monitor;
     if cx.world.resources[resource].own_monitor != own_monitor {
@@ -122,6 +123,9 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
 
 /// What the Online call finds before it starts anything (`wsfc:W-GS-02`, `W-DISK-03`).
 fn refused_at_once(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
+    if let Some(defect) = start_failures::defect(cx.estate, resource) {
+        return Err(defect);
+    }
     match cx.estate.resources[resource].kind {
         ResourceKind::GenericService { .. } => services::start_for(cx, resource, owner),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Err(Reason::DiskMissing),
@@ -187,7 +191,7 @@ fn refused_at_the_end(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reas
         }
         ResourceKind::IpAddress { .. } if faults.address_in_use => Some(Reason::AddressInUse),
         ResourceKind::NetworkName { .. } if cx.world.ad_lost => Some(Reason::NoDomainController),
-        _ => None,
+        _ => start_failures::conflict(cx.estate, cx.world, resource).map(|(_, reason)| reason),
     }
 }
 

@@ -5,6 +5,7 @@ use crate::decisions::quorum;
 use crate::engine::context::{News, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
+use crate::model::cluster::WitnessKind;
 use crate::model::ids::*;
 use crate::model::resource::RestartAction;
 use crate::model::time::Millis;
@@ -24,7 +25,7 @@ pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
         cx.world.resources[resource].parked = true;
         return;
     }
-    if cx.world.resources[resource].retried && cx.assumed(Assumption::RetryMode, "once") {
+    if has_used_its_only_retry(cx, resource) {
         return give_up(cx, resource, Reason::RetryUsedUp);
     }
     if is_left(cx, resource) && !node_is_closed(cx, resource) {
@@ -33,6 +34,10 @@ pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
         return cx.set_timer(resource, info.restart_delay, Event::RestartDue(resource));
     }
     fail_over_or_give_up(cx, resource);
+}
+
+fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+    cx.world.resources[resource].retried && cx.assumed(Assumption::RetryMode, "once")
 }
 
 /// No restart here: another node, or nothing. An alternative that nobody needs moves no group (`wsfc:W-DEP-06`).
@@ -63,20 +68,28 @@ pub(super) fn is_left(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     threshold > if is_sliding(cx) { sliding } else { anchored }
 }
 
-fn retry_period(cx: &StepContext<'_>, resource: ResourceId) -> Option<Millis> {
+/// The time between retries of a failed witness, which is documented only for a file share (`wsfc:W-Q-20`).
+pub(crate) fn witness_retry_period(cx: &mut StepContext<'_>) -> Option<Millis> {
+    if cx.estate.cluster.witness?.kind != WitnessKind::FileShare {
+        cx.assume(Assumption::WitnessRetry);
+    }
+    quorum::witness_retry(cx.estate)
+}
+
+fn retry_period(cx: &mut StepContext<'_>, resource: ResourceId) -> Option<Millis> {
     if online::is_witness(cx, resource) {
-        quorum::witness_retry(cx.estate)
+        witness_retry_period(cx)
     } else {
         cx.estate.resources[resource].retry_period_on_failure
     }
 }
 
-fn why_no_restart(cx: &StepContext<'_>, resource: ResourceId) -> Reason {
+fn why_no_restart(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
     let info = &cx.estate.resources[resource];
     let owner = cx.world.owner_of(cx.estate, resource);
     if !info.possible_owners.contains(owner) {
         Reason::TargetNotEligible
-    } else if cx.world.nodes[owner].paused && !allowed_on_paused_nodes(cx) {
+    } else if node_is_closed(cx, resource) {
         Reason::NodeIsPaused
     } else {
         Reason::RestartsExhausted { threshold: info.restart_threshold }
@@ -90,13 +103,8 @@ fn is_spare(cx: &StepContext<'_>, resource: ResourceId) -> bool {
         && dependents.iter().all(|dependent| cx.world.providers_online(cx.estate, *dependent))
 }
 
-/// The assumption's word; a decision that it changes goes through [`node_is_closed`].
-pub(super) fn allowed_on_paused_nodes(cx: &StepContext<'_>) -> bool {
-    cx.estate.assumptions.is(Assumption::PausedNodeAllowsRestart, "true")
-}
-
 /// A paused node brings nothing online, a restart neither (`wsfc:W-NODE-06m`).
-fn node_is_closed(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+pub(super) fn node_is_closed(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.nodes[owner].paused && cx.assumed(Assumption::PausedNodeAllowsRestart, "false")
 }
@@ -118,15 +126,7 @@ fn is_sliding(cx: &StepContext<'_>) -> bool {
 pub(crate) fn give_up(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.resources[resource].parked = true;
-    let period = match retry_period(cx, resource) {
-        Some(_)
-            if cx.world.resources[resource].retried
-                && cx.estate.assumptions.is(Assumption::RetryMode, "once") =>
-        {
-            None
-        }
-        period => period,
-    };
+    let period = retry_period(cx, resource).filter(|_| !has_used_its_only_retry(cx, resource));
     let retry_at = period.map(|period| cx.world.now + period);
     cx.record(Some(owner), RecordKind::RestartsExhausted { resource, retry_at }, reason);
     if let Some(period) = period {
@@ -150,6 +150,9 @@ pub(crate) fn on_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let state = &mut cx.world.resources[resource];
     state.parked = false;
     state.retried = true;
+    if restarts_in_window(cx, resource) != (0, 0) {
+        cx.assume(Assumption::RetryMode);
+    }
     if cx.estate.assumptions.is(Assumption::RetryMode, "series") {
         cx.world.restarts.take(resource);
     }

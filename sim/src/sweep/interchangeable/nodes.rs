@@ -1,6 +1,7 @@
 //! Nodes that nothing tells apart.
 
 use crate::model::client::NameTarget;
+use crate::model::cluster::ShareHost;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::promise::Condition;
@@ -40,6 +41,7 @@ fn is_spare(estate: &Estate, node: NodeId) -> bool {
         && !named_by_client
         && !named_by_promise
         && estate.cluster.lower_quorum_priority_node != Some(node)
+        && estate.cluster.share_host() != Some(ShareHost::Node(node))
         && !holds_anything(estate, node)
 }
 

@@ -192,6 +192,6 @@ ask fail Witness
 #> unknown: If you take "Witness" offline, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
 #> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
 #> [exit 1]
-#> unknown: If "Witness" fails, role "G" ("D") is offline for 12.9 s and then runs on N1.
+#> unknown: If "Witness" fails, role "G" ("D") is offline for 27.9 s and then runs on N1.
 #> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
 #> [exit 1]

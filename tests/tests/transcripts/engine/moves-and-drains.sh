@@ -25,9 +25,9 @@ group = [
 resource = [{ name = 'A', type = 'Generic Application', group = 'DC1' }, { name = 'B', type = 'Generic Application', group = 'DC2' }]
 END
 for to in N1 N2 N3; do callboard what-if estate.toml drain N1 to=$to --format lines | grep -E 'failed|group-moved'; done
-#> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-PLC-02,wsfc:W-PLC-07
+#> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-MOVE-02
 #> t=0 node=N1 action=drain-failed rule=wsfc:W-DRAIN-01,wsfc:W-DRAIN-02
-#> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-PLC-02,wsfc:W-PLC-07
+#> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-PLC-10
 #> t=0 node=N1 action=drain-failed rule=wsfc:W-DRAIN-01,wsfc:W-DRAIN-02
 #> t=1000 group=DC1 node=N3 action=group-moved from=N1 to=N3 rule=wsfc:W-DRAIN-01
 

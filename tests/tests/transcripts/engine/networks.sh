@@ -59,7 +59,8 @@ callboard what-if estate.toml network-cut between=N1+N2,N3 --format lines | grep
 
 ## A node that starts without an adapter logs 1553
 callboard what-if shipped:m3 network-cut N3 then reboot N3 --show timeline | grep '{155'
-#>   1 min 6.9 s  N3   N3 cannot be a cluster member: none of its network adapters works [wsfc:W-NODE-14] {1553@N3}
+#>     16.5 s  N3   N3 cannot be a cluster member: none of its network adapters works [wsfc:W-NODE-14] {1553@N3}
+#>   1 min 17.9 s  N3   N3 cannot be a cluster member: none of its network adapters works [wsfc:W-NODE-14] {1553@N3}
 
 ## An address without a stated network fails when its node has no network for clients left
 cat > estate.toml <<'END'

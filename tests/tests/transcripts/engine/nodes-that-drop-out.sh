@@ -71,6 +71,7 @@ callboard what-if shipped:app3 $crash then lose N3 --horizon 3h --format lines |
 ## A node that is still cut off when its quarantine ends joins when the network is back
 callboard what-if shipped:app3 set cluster property=quarantine-threshold value=1 then set cluster property=quarantine-duration value=30 \
     then network-cut N3 lasts=2min --format lines | grep '^t=[0-9]* node=N3 ' | tail -n +4
+#> t=22000 node=N3 by=N1 action=node-unreachable rule=wsfc:W-HB-01,wsfc:W-HB-02
 #> t=22000 node=N3 by=N2 action=node-unreachable rule=wsfc:W-HB-01,wsfc:W-HB-02
 #> t=22600 node=N3 action=down rule=wsfc:W-NODE-04,wsfc:W-RG-01,wsfc:W-RG-06
 #> t=22600 node=N3 action=node-quarantined to="until 52.6s" rule=wsfc:W-NODE-10,wsfc:W-NODE-11

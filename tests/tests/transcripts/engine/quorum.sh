@@ -16,9 +16,6 @@ callboard what-if shipped:m3w witness-loss lasts=1min then witness-loss at=5min 
 #> t=0 resource=Witness node=N1 action=offline rule=wsfc:W-FO-02,wsfc:W-RES-09
 #> t=0 resource=Witness node=N2 action=online-pending rule=wsfc:W-DEP-03
 #> t=0 resource=Witness node=N2 action=failed rule=wsfc:W-Q-20
-#> t=300000 resource=Witness node=N2 action=offline rule=wsfc:W-FO-02,wsfc:W-RES-09
-#> t=300000 resource=Witness node=N3 action=online-pending rule=wsfc:W-DEP-03
-#> t=300000 resource=Witness node=N3 action=failed rule=wsfc:W-Q-20
 
 ## A witness that is lost while its role moves does not change where the role goes
 callboard what-if shipped:m3w move 'Cluster Group' to=N3 then witness-loss at=500ms --format lines | grep 'action=.*move'
@@ -75,7 +72,7 @@ resource = [
 ]
 END
 callboard what-if estate.toml network-cut between=N1+N2,N3 then node-start N3 how=force-quorum then network-heal at=2min | grep -i 'both'
-#> Both sides have "Web" for 99 s, because the Cluster service on N3 does not know of the other owner.
+#> Both sides have "Web" for 83 s, because the Cluster service on N3 does not know of the other owner.
 
 ## Nodes that knew nothing of a forced start give way when they meet it, from 2012 R2 on
 for release in 2012 '2012 R2'; do
@@ -94,7 +91,7 @@ done
 #> t=144000 cluster="" action=network-heal
 #> t=144000 node=N1 action=forced-partition-met rule=wsfc:W-Q-23
 #> t=144000 node=N2 action=forced-partition-met rule=wsfc:W-Q-23
-#> t=144900 cluster="" node=N1 action=forced-quorum-ended rule=wsfc:W-Q-21
+#> t=159900 cluster="" node=N1 action=forced-quorum-ended rule=wsfc:W-Q-21
 
 ## Nodes that reach one member of a forced cluster form none of their own
 callboard what-if shipped:m5 lose N1 N2 N3 N4 N5 then network-cut between=N1+N2+N3,N5 then node-start N5 how=force-quorum \
@@ -115,10 +112,10 @@ callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start 
     then node-stop N5 then move G to=N4 --format lines | grep -E 'formed|action=(up|down)|group=G.*moved'
 #> t=5600 node=N1 action=down rule=wsfc:W-NODE-04,wsfc:W-RG-01,wsfc:W-RG-06
 #> t=5600 group=G node=N2 action=group-moved from=N1 to=N2 rule=wsfc:W-FO-01,wsfc:W-FO-03
-#> t=7000 cluster=CLU node=N1 action=cluster-formed rule=wsfc:W-Q-21
-#> t=7000 node=N1 action=up rule=wsfc:W-Q-21
-#> t=8300 node=N5 action=down rule=wsfc:W-NODE-07,wsfc:W-HB-07
-#> t=10000 group=G node=N4 action=group-moved from=N2 to=N4 rule=wsfc:W-MOVE-01
+#> t=22000 cluster=CLU node=N1 action=cluster-formed rule=wsfc:W-Q-21
+#> t=22000 node=N1 action=up rule=wsfc:W-Q-21
+#> t=23300 node=N5 action=down rule=wsfc:W-NODE-07,wsfc:W-HB-07
+#> t=25000 group=G node=N4 action=group-moved from=N2 to=N4 rule=wsfc:W-MOVE-01
 
 ## A cluster forms although its name needs a restart, and stops if the name does not come online
 cat > estate.toml <<'END'
@@ -163,7 +160,7 @@ callboard what-if eight.toml lose $(seq -f N%g 8) then start N5 N6 N7 N8 --forma
 ## A forced node stays apart when a network is healed that does not lead to it
 callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start N1 how=force-quorum \
     then network-cut between=N4,N5 lasts=1s then network-heal at=1min --format lines | grep -E 'heal|forced-partition'
-#> t=9000 between="N4 | N5" action=network-heal
+#> t=24000 between="N4 | N5" action=network-heal
 #> t=60000 cluster=CLU action=network-heal
 #> t=60000 node=N2 action=forced-partition-met rule=wsfc:W-Q-23
 #> t=60000 node=N3 action=forced-partition-met rule=wsfc:W-Q-23

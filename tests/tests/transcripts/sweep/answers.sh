@@ -180,7 +180,7 @@ callboard sweep estate.toml --only services --assumptions --show limits | grep -
 #> Whether a promise is kept depends on what is assumed for cluster-service-restart.
 #> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value.
 #> assumed
-#>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed [wsfc:W-NODE-12]; another value changes the result
+#>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed or lost quorum [wsfc:W-NODE-12]; another value changes the result
 #>   3 combinations of assumptions tried
 callboard sweep - --only services --assumptions < estate.toml
 #> callboard: cannot read `-`: it is read once for each combination of assumptions: name a file

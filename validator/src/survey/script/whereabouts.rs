@@ -18,7 +18,7 @@ impl Whereabouts {
         let state = survey.document.resource[resource].value.state.text();
         Whereabouts {
             resource,
-            is_online: !state.is_some_and(|state| same_name(state, "Offline")),
+            is_online: !state.is_some_and(|state| same_name(state, "Offline") || same_name(state, "Failed")),
             owner: survey.resources[resource].group.and_then(|group| survey.groups[group].owner),
             waits_for: None,
         }

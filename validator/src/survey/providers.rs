@@ -1,0 +1,29 @@
+//! The dependencies that a resource type requires (`wsfc:W-DEP-08`).
+
+use super::{ResourceType, Survey};
+
+/// A dependent type, the type that it requires, and the display name of that type.
+const REQUIRED: [(ResourceType, ResourceType, &str); 3] = [
+    (ResourceType::NetworkName, ResourceType::IpAddress, "IP Address"),
+    (ResourceType::DistributedTransactionCoordinator, ResourceType::NetworkName, "Network Name"),
+    (ResourceType::DistributedTransactionCoordinator, ResourceType::PhysicalDisk, "Physical Disk"),
+];
+
+impl Survey {
+    /// Lists the types that a resource requires and does not depend on. A provider with an unknown name may be of any type.
+    pub(crate) fn missing_providers(&self, resource: usize) -> impl Iterator<Item = &'static str> {
+        let facts = &self.resources[resource];
+        let has = move |required: ResourceType| {
+            facts.depends_on.providers().any(|provider| {
+                provider.resource.map(|provider| self.resources[provider].kind).is_none_or(|kind| {
+                    kind == required
+                        || (required, kind) == (ResourceType::NetworkName, ResourceType::DistributedNetworkName)
+                })
+            })
+        };
+        REQUIRED
+            .into_iter()
+            .filter(move |(kind, required, _)| *kind == facts.kind && !has(*required))
+            .map(|(.., name)| name)
+    }
+}

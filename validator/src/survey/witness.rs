@@ -1,0 +1,83 @@
+//! The computer that serves the share of a file share witness.
+
+use std::net::IpAddr;
+
+use super::paths::unc_host;
+use super::server_names::{Host, split_server_name};
+use super::{ResourceType, Survey, same_name};
+
+/// A part of the cluster that serves a share, and takes it down when it stops.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ShareServer {
+    Node(usize),
+    /// A network name or an IP address.
+    AccessPoint(usize),
+    /// The cluster's own name, where the estate lists no resource for it.
+    Cluster,
+    /// The node that asks, as in `\\localhost\witness`.
+    Localhost,
+}
+
+/// Returns the server of a UNC path: its address, or its name without the DNS suffix.
+pub(crate) fn server_of(path: &str) -> Option<String> {
+    let path = path.trim();
+    let long_form = path.get(..8).filter(|start| start.eq_ignore_ascii_case(r"\\?\UNC\"));
+    let host = unc_host(&long_form.map_or(path.to_owned(), |start| format!(r"\\{}", &path[start.len()..])))?;
+    // A UNC path cannot hold colons, so Windows spells an IPv6 address as a name.
+    Some(match host.strip_suffix(".ipv6-literal.net") {
+        Some(address) => address.replace('-', ":"),
+        None => split_server_name(&host).0,
+    })
+}
+
+impl Survey {
+    /// Finds a server, as [`server_of`] gives it, among the nodes, names and addresses of the cluster.
+    pub(crate) fn share_server(&self, server: &str) -> Option<ShareServer> {
+        let address = server.parse::<IpAddr>().ok();
+        let answers = |resource: &usize| {
+            let document = &self.document.resource[*resource].value;
+            let is_named = |name: &str| same_name(&split_server_name(name).0, server);
+            match self.resources[*resource].kind {
+                ResourceType::NetworkName | ResourceType::DistributedNetworkName => {
+                    is_named(document.dns_name.text().unwrap_or(&self.resources[*resource].name.value))
+                }
+                ResourceType::IpAddress => {
+                    address.is_some() && document.address.text().and_then(|own| own.trim().parse().ok()) == address
+                }
+                _ => false,
+            }
+        };
+        let is_node = |node: &usize| same_name(&split_server_name(&self.nodes[*node].name.value).0, server);
+        if let Some(node) = (0..self.nodes.len()).find(is_node) {
+            return Some(ShareServer::Node(node));
+        }
+        if let Some(resource) = (0..self.resources.len()).find(answers) {
+            return Some(ShareServer::AccessPoint(resource));
+        }
+        let is_core = |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
+        match self.host(server) {
+            Host::Here => Some(ShareServer::Localhost),
+            Host::Cluster => Some(
+                self.of_kind(ResourceType::NetworkName)
+                    .find(is_core)
+                    .map_or(ShareServer::Cluster, ShareServer::AccessPoint),
+            ),
+            Host::Node(_) | Host::Address(_) | Host::Other => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_spelling_of_a_path_gives_the_same_server() {
+        for path in [r"\\N1\w", r" \\n1.contoso.com\w$\", "//N1/w", r"\\?\UNC\N1\w", r"\\n1.contoso.com.\w"] {
+            assert_eq!(server_of(path).as_deref(), Some("n1"), "{path}");
+        }
+        assert_eq!(server_of(r"\\192.0.2.7\w").as_deref(), Some("192.0.2.7"));
+        assert_eq!(server_of(r"\\2001-db8--7.ipv6-literal.net\w").as_deref(), Some("2001:db8::7"));
+        assert_eq!(server_of(r"C:\witness"), None);
+    }
+}
