@@ -18,8 +18,8 @@ pub mod peers;
 pub mod powershell;
 pub mod readers;
 pub mod rounds;
-pub mod traces;
 pub mod small_clusters;
+pub mod traces;
 pub mod twin;
 
 use std::collections::BTreeMap;

@@ -45,7 +45,15 @@ impl SmallCluster {
     /// A healthy cluster in which `N1` owns everything.
     pub fn new(release: &'static str, dynamic_quorum: bool, witness: &'static str, nodes: usize) -> Self {
         let (witness_keys, app_keys) = Default::default();
-        SmallCluster { release, dynamic_quorum, witness, nodes: vec!["Up"; nodes], owners: [0; 2], witness_keys, app_keys }
+        SmallCluster {
+            release,
+            dynamic_quorum,
+            witness,
+            nodes: vec!["Up"; nodes],
+            owners: [0; 2],
+            witness_keys,
+            app_keys,
+        }
     }
 
     /// The text of its estate.
@@ -54,7 +62,8 @@ impl SmallCluster {
         if !self.dynamic_quorum && self.release != "2008 R2" {
             text.push_str("cluster = { dynamic-quorum = 0 }\n");
         }
-        let nodes = (1..).zip(&self.nodes).map(|(node, state)| format!("{{ name = 'N{node}', state = '{state}' }}"));
+        let nodes =
+            (1..).zip(&self.nodes).map(|(node, state)| format!("{{ name = 'N{node}', state = '{state}' }}"));
         let [core, role] = self.owners.map(|node| node + 1);
         let _ = write!(
             text,
@@ -86,7 +95,8 @@ pub fn files_with(estate: &str) -> Overlay {
 /// Simulates steps, each written as on the command line, on the text of an estate.
 pub fn what_if(estate: &str, steps: &[impl AsRef<str>], choices: &mut impl Choices) -> (Chain, ChainOutcome) {
     let words = |step: &str| step.split(' ').map(|word| word.replace('_', " ")).collect();
-    let asked: Vec<_> = steps.iter().map(|step| RequestedAction { words: words(step.as_ref()), at: None }).collect();
+    let asked: Vec<_> =
+        steps.iter().map(|step| RequestedAction { words: words(step.as_ref()), at: None }).collect();
     let question = question(&files_with(estate), "estate.toml", &asked, None);
     let chain = question.unwrap_or_else(|error| panic!("{error:?}\n{estate}")).chain;
     let outcome = chain::play(&chain, choices).expect("the steps are in the order of time");

@@ -36,13 +36,20 @@ fn flipped(assumption: Assumption, variant: usize) -> Option<String> {
 fn outcome(run: &Run) -> (Vec<Outage>, Vec<ResourceState>, Vec<NodeId>, NodeSet, Votes) {
     let world = &run.last;
     let resources = world.resources.iter().map(|resource| resource.state).collect();
-    (run.outages.clone(), resources, world.groups.iter().map(|group| group.owner).collect(), world.view, world.votes)
+    (
+        run.outages.clone(),
+        resources,
+        world.groups.iter().map(|group| group.owner).collect(),
+        world.view,
+        world.votes,
+    )
 }
 
 /// Finds an assumption that a run does not list and that changes its outcome. `simulate` takes lines of `[assumptions]`.
 fn unlisted(variant: usize, simulate: impl Fn(&str) -> Option<Run>) -> Option<String> {
     let first = simulate("")?;
-    let others = KNOBS.iter().map(|info| info.knob).filter(|assumption| !first.assumptions.contains(assumption));
+    let others =
+        KNOBS.iter().map(|info| info.knob).filter(|assumption| !first.assumptions.contains(assumption));
     let lines: Vec<String> = others.filter_map(|assumption| flipped(assumption, variant)).collect();
     let differs = |lines: &str| outcome(&simulate(lines).expect("every value is allowed")) != outcome(&first);
     // Flipping all at once saves most runs. Two may matter only together, so the culprit must be found alone.

@@ -43,7 +43,10 @@ impl Simulated {
     fn why(&self, name: &str) -> Vec<String> {
         let resource = self.estate.resources.find(|resource| resource.name == name).map(Subject::Resource);
         let subject = resource.or(self.estate.groups.find(|group| group.name == name).map(Subject::Group));
-        why::of(&self.estate, &self.run.last, subject.unwrap()).into_iter().map(|because| because.text).collect()
+        why::of(&self.estate, &self.run.last, subject.unwrap())
+            .into_iter()
+            .map(|because| because.text)
+            .collect()
     }
 }
 
@@ -67,12 +70,19 @@ fn a_witness_share_goes_down_with_its_host_however_it_is_spelled() {
         assert!(validated.out.contains("CLU017"), "{server}");
         for fault in ["node-power-off N1", "network-cut N1", "node-hang N1"] {
             let world = simulate(&estate, &[fault]).run.last;
-            assert!(world.alive().iter().all(|node| world.nodes[node].cut_off), "N2 goes on: {server}, {fault}");
+            assert!(
+                world.alive().iter().all(|node| world.nodes[node].cut_off),
+                "N2 goes on: {server}, {fault}"
+            );
         }
         assert_eq!(simulate(&estate, &["node-power-off N2"]).cluster_stopped_at(), None, "{server}");
     }
     for server in ["FS1", "N11", "192.0.2.70", "fs1.n1.com"] {
-        assert_eq!(simulate(&with_share_on(server), &["node-power-off N1"]).cluster_stopped_at(), None, "{server}");
+        assert_eq!(
+            simulate(&with_share_on(server), &["node-power-off N1"]).cluster_stopped_at(),
+            None,
+            "{server}"
+        );
     }
 }
 
@@ -83,17 +93,26 @@ fn a_share_on_a_node_needs_its_machine_and_not_its_cluster_service() {
     // The votes stay at three when N1 leaves (W-Q-12), and the shutdown then takes two of them.
     let rebooted = simulate(&estate, &["node-reboot N1"]);
     assert!(rebooted.cluster_stopped_at().is_some());
-    assert_eq!((rebooted.state("App"), rebooted.state("Witness")), (ResourceState::Online, ResourceState::Online));
+    assert_eq!(
+        (rebooted.state("App"), rebooted.state("Witness")),
+        (ResourceState::Online, ResourceState::Online)
+    );
     // N2 owns the witness, but only N1 reaches the share.
     let split = simulate(&estate, &["network-cut between=N1,N2"]);
-    assert_eq!(split.run.last.view.iter().map(|node| &split.estate.cluster.nodes[node].name).collect::<Vec<_>>(), ["N1"]);
+    assert_eq!(
+        split.run.last.view.iter().map(|node| &split.estate.cluster.nodes[node].name).collect::<Vec<_>>(),
+        ["N1"]
+    );
 }
 
 #[test]
 fn a_share_on_a_role_fails_while_the_role_moves_and_returns_at_the_next_retry() {
     let estate = with_share_on("Files");
     assert_eq!(simulate(&estate, &["move Role"]).state("Witness"), ResourceState::Failed);
-    assert_eq!(simulate(&estate, &["move Role at=0s", "pause N1 at=16min"]).state("Witness"), ResourceState::Online);
+    assert_eq!(
+        simulate(&estate, &["move Role at=0s", "pause N1 at=16min"]).state("Witness"),
+        ResourceState::Online
+    );
 }
 
 #[test]
@@ -113,9 +132,13 @@ fn a_cluster_service_that_lost_quorum_waits_for_its_restart() {
     let cuts = ["network-cut between=N1,N2+N3 lasts=22s at=0s", "network-cut between=N2,N3 lasts=22s at=0s"];
     for (assumptions, delay) in [("", 15_000), ("[assumptions]\ncluster-service-restart = '1min'", 60_000)] {
         let split = simulate(&format!("{estate}{assumptions}"), &cuts);
-        let formed = split.run.trace.iter().find(|record| matches!(record.what, RecordKind::ClusterFormed)).unwrap();
+        let formed =
+            split.run.trace.iter().find(|record| matches!(record.what, RecordKind::ClusterFormed)).unwrap();
         // 20 heartbeats and two ticks of the regroup, then the delay and three ticks of the join.
-        assert_eq!((split.cluster_stopped_at(), formed.at), (Some(SimTime(20_600)), SimTime(20_600 + delay + 900)));
+        assert_eq!(
+            (split.cluster_stopped_at(), formed.at),
+            (Some(SimTime(20_600)), SimTime(20_600 + delay + 900))
+        );
         assert!(split.run.assumptions.contains(&Assumption::ClusterServiceRestart));
     }
 }
@@ -138,11 +161,15 @@ fn a_manual_cluster_service_starts_only_on_demand_or_after_a_crash() {
 /// One node in each of two sites, with `more` nodes. `private` lists the members of the private network.
 fn two_sites(more: &[(&str, &str)], private: &str) -> String {
     let nodes = [&[("N1", "East"), ("N2", "West")], more].concat();
-    let in_site = |site: &str| nodes.iter().filter(|(_, of)| *of == site).map(|(node, _)| *node).collect::<Vec<_>>();
+    let in_site =
+        |site: &str| nodes.iter().filter(|(_, of)| *of == site).map(|(node, _)| *node).collect::<Vec<_>>();
     let sites = ["East", "West", "North"].into_iter().filter(|site| !in_site(site).is_empty());
-    let public: String = sites.map(|site| format!("{{ name = '{site}', nodes = {:?} }}, ", in_site(site))).collect();
-    let nodes: String =
-        nodes.iter().map(|(node, site)| format!("{{ name = '{node}', site = '{site}', subnet = '{site}' }}, ")).collect();
+    let public: String =
+        sites.map(|site| format!("{{ name = '{site}', nodes = {:?} }}, ", in_site(site))).collect();
+    let nodes: String = nodes
+        .iter()
+        .map(|(node, site)| format!("{{ name = '{node}', site = '{site}', subnet = '{site}' }}, "))
+        .collect();
     format!(
         "windows-server = '2019'
 quorum = {{ quorum-resource = 'Witness' }}
@@ -169,7 +196,11 @@ fn the_only_public_interface_of_a_site_fails_with_its_last_peer() {
         two_sites(&[("N3", "North")], ""),
         two_sites(&[], ", nodes = ['N1']"),
     ] {
-        assert_eq!(simulate(&estate, &["network-cut N2 on=West"]).state("Name"), ResourceState::Online, "{estate}");
+        assert_eq!(
+            simulate(&estate, &["network-cut N2 on=West"]).state("Name"),
+            ResourceState::Online,
+            "{estate}"
+        );
     }
 }
 
@@ -222,13 +253,18 @@ fn available_storage_without_disks_is_offline_in_every_language() {
     ] {
         let estate = pair().replace("group = [", &format!("group = [{{ name = '{name}' }}, "));
         let Simulated { estate, run } = simulate(&estate, &["node-power-off N1"]);
-        assert_eq!(run.last.group_state(&estate, estate.groups.find(|group| group.name == name).unwrap()), state);
+        assert_eq!(
+            run.last.group_state(&estate, estate.groups.find(|group| group.name == name).unwrap()),
+            state
+        );
     }
 }
 
 #[test]
 fn only_a_file_share_witness_logs_the_events_of_a_share() {
-    for (witness, share, cloud) in [(WITNESSES[1], false, false), (WITNESSES[2], false, true), (WITNESSES[3], true, false)] {
+    for (witness, share, cloud) in
+        [(WITNESSES[1], false, false), (WITNESSES[2], false, true), (WITNESSES[3], true, false)]
+    {
         let lost = simulate(&SmallCluster::new("2022", true, witness, 2).estate(), &["witness-loss"]);
         assert_eq!([1562, 1563, 1658].map(|id| lost.logs(id)), [share, share, cloud], "{witness}");
     }
@@ -241,4 +277,53 @@ fn a_crashed_service_logs_7031_only_if_it_has_a_recovery_action() {
         let crashed = simulate(&pair().replace("{ name = 'N1'", &service), &["service-kill Mail node=N1"]);
         assert_eq!((crashed.logs(7031), crashed.logs(7034)), (has_action, !has_action));
     }
+}
+
+/// A second role on `N2` with one more resource, `Twin`, and a disk `S:` in the first role.
+fn with_twin(keys: &str) -> String {
+    let more = format!(
+        "resource = [{{ name = 'Twin', group = 'Other', {keys} }},
+        {{ name = 'Other IP', group = 'Other', type = 'IP Address' }},
+        {{ name = 'Disk', group = 'Role', type = 'Physical Disk', volumes = ['S:'] }},"
+    );
+    with_share_on("FS1")
+        .replace("group = [", "group = [{ name = 'Other', owner-node = 'N2' }, ")
+        .replace("resource = [", &more)
+        + "network = [{ name = 'LAN', address = '192.0.2.0', address-mask = '255.255.255.192' }]"
+}
+
+#[test]
+fn a_wrong_address_or_name_fails_when_it_is_next_started() {
+    let name = "type = 'Network Name', depends-on = ['Other IP'], dns-name";
+    for (keys, event) in [
+        ("type = 'IP Address', address = '192.0.2.8'", None),
+        ("type = 'IP Address', address = '192.0.2.300'", Some(1047)),
+        ("type = 'IP Address', address = '192.0.2.8', subnet-mask = '255.0.255.0'", Some(1046)),
+        ("type = 'IP Address', address = '192.0.2.63'", Some(1360)),
+        ("type = 'IP Address', address = '192.0.2.99'", Some(1360)),
+        ("type = 'IP Address', address = '192.0.2.7'", Some(1049)),
+        (&format!("{name} = 'Twin'"), None),
+        (&format!("{name} = 'n1'"), Some(1050)),
+        (&format!("{name} = 'FILES'"), Some(1052)),
+    ] {
+        let estate = with_twin(keys);
+        assert_eq!(simulate(&estate, &["pause N1"]).state("Twin"), ResourceState::Online, "{keys}");
+        let restarted = simulate(&estate, &["restart Twin"]);
+        assert_eq!(restarted.state("Twin") == ResourceState::Failed, event.is_some(), "{keys}");
+        assert!(event.is_none_or(|id| restarted.logs(id)), "{keys}");
+        assert_eq!(restarted.state("App"), ResourceState::Online, "{keys}");
+    }
+}
+
+#[test]
+fn a_duplicate_fails_only_while_the_other_resource_holds_the_identifier() {
+    let address = with_twin("type = 'IP Address', address = '192.0.2.7'");
+    assert_eq!(simulate(&address, &["offline Role", "restart Twin"]).state("Twin"), ResourceState::Online);
+    let letter = with_twin("type = 'Physical Disk', volumes = ['s:']");
+    assert_eq!(simulate(&letter, &["restart Twin"]).state("Twin"), ResourceState::Online);
+    let together = simulate(&letter, &["node-power-off N2"]);
+    assert_eq!(
+        (together.state("Twin"), together.state("Disk")),
+        (ResourceState::Failed, ResourceState::Online)
+    );
 }

@@ -114,14 +114,21 @@ fn the_last_node_of_four_needs_its_witness() {
 
 #[test]
 fn a_witness_that_is_not_online_has_no_vote_whatever_its_persistent_state() {
-    for (witness, state) in WITNESSES[1..4].iter().flat_map(|witness| [(witness, "Failed"), (witness, "Offline")]) {
+    for (witness, state) in
+        WITNESSES[1..4].iter().flat_map(|witness| [(witness, "Failed"), (witness, "Offline")])
+    {
         // Dynamic quorum leaves one vote, that of N2 here. Without it, one node has one of three.
         for (dynamic, lost) in [(true, "N2"), (false, "N1"), (false, "N2")] {
             let mut cluster = SmallCluster::new("2022", dynamic, witness, 2);
             cluster.witness_keys = format!(", state = '{state}', persistent-state = 1");
             let (_, outcome) = what_if(&cluster.estate(), &[format!("node-power-off {lost}")], &mut Nominal);
-            let stops = |what: &RecordKind| matches!(what, RecordKind::QuorumLost { cluster_stops: true, .. });
-            assert!(outcome.run.trace.iter().any(|record| stops(&record.what)), "{lost}\n{}", cluster.estate());
+            let stops =
+                |what: &RecordKind| matches!(what, RecordKind::QuorumLost { cluster_stops: true, .. });
+            assert!(
+                outcome.run.trace.iter().any(|record| stops(&record.what)),
+                "{lost}\n{}",
+                cluster.estate()
+            );
             assert!(state == "Offline" || outcome.run.last.view.is_empty(), "{lost}\n{}", cluster.estate());
         }
     }

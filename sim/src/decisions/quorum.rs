@@ -10,7 +10,10 @@ use crate::world::{Machine, Partition, ResourceState, Votes, World};
 
 /// Whether the witness may vote at all: configured, reachable, neither failed nor taken offline by an operator.
 pub fn witness_usable(estate: &Estate, world: &World) -> bool {
-    estate.cluster.witness.is_some_and(|witness| world.resources[witness.resource].state != ResourceState::Failed)
+    estate
+        .cluster
+        .witness
+        .is_some_and(|witness| world.resources[witness.resource].state != ResourceState::Failed)
         && may_be_won(estate, world)
 }
 

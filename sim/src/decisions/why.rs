@@ -257,7 +257,11 @@ impl Reasons<'_> {
         if let ResourceKind::IpAddress { network: Some(network) } = info.kind
             && !estate.cluster.networks[network].nodes.contains(owner)
         {
-            let outside = format!("{} is not in the network {}", self.node_name(owner), estate.cluster.networks[network].name);
+            let outside = format!(
+                "{} is not in the network {}",
+                self.node_name(owner),
+                estate.cluster.networks[network].name
+            );
             let is_standby = estate.is_alternative(resource)
                 && world.resources[resource].state == ResourceState::Offline
                 && info.dependents.iter().all(|name| world.providers_online(estate, *name));
@@ -276,7 +280,9 @@ impl Reasons<'_> {
         if let Some((holder, reason)) = start_failures::conflict(estate, world, resource) {
             self.because(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
         }
-        if world.witness_is_lost() && estate.cluster.witness.is_some_and(|witness| witness.resource == resource) {
+        if world.witness_is_lost()
+            && estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
+        {
             self.because_of(quorum::why_witness_is_lost(world));
         }
         false

@@ -219,9 +219,11 @@ fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Optio
         if !is_failed || !world.view.contains(world.owner_of(estate, resource)) {
             continue;
         }
-        let is_retried = info.persistent_state && info.restart_action != RestartAction::DontRestart && !is_lost;
+        let is_retried =
+            info.persistent_state && info.restart_action != RestartAction::DontRestart && !is_lost;
         let retry = info.retry_period_on_failure.filter(|_| is_retried);
-        let timer = retry.map(|period| world.queue.schedule(SimTime::START + period, Event::RetryDue(resource)));
+        let timer =
+            retry.map(|period| world.queue.schedule(SimTime::START + period, Event::RetryDue(resource)));
         let state = &mut world.resources[resource];
         (state.state, state.parked, state.timer) = (ResourceState::Failed, true, timer);
     }

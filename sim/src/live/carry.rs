@@ -120,7 +120,9 @@ impl Mapping {
     fn keeps_witness(&self, old: &Estate, new: &Estate) -> bool {
         let path = |of: &Estate| of.cluster.witness_share.as_ref().map(|share| share.path.clone());
         let kept = old.cluster.witness.and_then(|witness| self.resources[witness.resource]);
-        kept.is_some() && kept == new.cluster.witness.map(|witness| witness.resource) && path(old) == path(new)
+        kept.is_some()
+            && kept == new.cluster.witness.map(|witness| witness.resource)
+            && path(old) == path(new)
     }
 
     fn node(&self, node: Option<NodeId>) -> Option<NodeId> {

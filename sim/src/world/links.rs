@@ -140,18 +140,28 @@ impl Links {
 
     /// The only member in a client network, if its interface there has no peer left to reach. Such an interface is judged by its
     /// routes to the client networks of the members that it hears over a stretched private network (`observed:O-041`).
-    pub(crate) fn without_routed_peer(&self, cluster: &Cluster, network: NetworkId, members: NodeSet) -> NodeSet {
-        let is_for_clients = |network: &NetworkId| cluster.networks[*network].role == NetworkRole::ClusterAndClient;
+    pub(crate) fn without_routed_peer(
+        &self,
+        cluster: &Cluster,
+        network: NetworkId,
+        members: NodeSet,
+    ) -> NodeSet {
+        let is_for_clients =
+            |network: &NetworkId| cluster.networks[*network].role == NetworkRole::ClusterAndClient;
         let inside = cluster.networks[network].nodes.intersection(members);
-        let Some(node) = inside.iter().next().filter(|_| inside.len() == 1 && is_for_clients(&network)) else {
+        let Some(node) = inside.iter().next().filter(|_| inside.len() == 1 && is_for_clients(&network))
+        else {
             return NodeSet::EMPTY;
         };
         let is_shared = |network: &NetworkId| cluster.networks[*network].nodes.contains(node);
         let heard = members.difference(inside).iter().filter(|peer| {
-            cluster.networks_of(*peer).any(|network| is_shared(&network)) && self.connect(cluster, node, *peer)
+            cluster.networks_of(*peer).any(|network| is_shared(&network))
+                && self.connect(cluster, node, *peer)
         });
         let mut interfaces = heard
-            .flat_map(|peer| cluster.networks_of(peer).filter(is_for_clients).map(move |network| (network, peer)))
+            .flat_map(|peer| {
+                cluster.networks_of(peer).filter(is_for_clients).map(move |network| (network, peer))
+            })
             .peekable();
         let is_isolated = interfaces.peek().is_some()
             && interfaces.all(|(network, peer)| {

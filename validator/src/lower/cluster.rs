@@ -3,7 +3,8 @@
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::cluster::{
-    Cluster, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness, WitnessKind, WitnessShare,
+    Cluster, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness, WitnessKind,
+    WitnessShare,
 };
 use callboard_sim::model::ids::*;
 use callboard_sim::model::network::{Network, NetworkRole};
@@ -293,15 +294,18 @@ impl Lowering<'_, '_> {
         let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
         let path = survey.document.resource[witness].value.share_path.text();
         let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
-        let host = server_of(path).and_then(|server| survey.share_server(&server)).map(|server| match server {
-            ShareServer::Node(node) => ShareHost::Node(self.ids.nodes[node]),
-            ShareServer::AccessPoint(name) => {
-                // A File Server resource also needs the disk that holds the share.
-                let file_server = survey.of_kind(ResourceType::FileServer).find(|server| survey.requires(*server, name));
-                ShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
-            }
-            ShareServer::Cluster | ShareServer::Localhost => ShareHost::WitnessOwner,
-        });
+        let host =
+            server_of(path).and_then(|server| survey.share_server(&server)).map(|server| match server {
+                ShareServer::Node(node) => ShareHost::Node(self.ids.nodes[node]),
+                ShareServer::AccessPoint(name) => {
+                    // A File Server resource also needs the disk that holds the share.
+                    let file_server = survey
+                        .of_kind(ResourceType::FileServer)
+                        .find(|server| survey.requires(*server, name));
+                    ShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
+                }
+                ShareServer::Cluster | ShareServer::Localhost => ShareHost::WitnessOwner,
+            });
         Some(WitnessShare { path: canonical(path), host })
     }
 

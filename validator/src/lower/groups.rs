@@ -100,7 +100,10 @@ impl Lowering<'_, '_> {
         let mut own: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         own.sort();
-        let was_online = own.is_empty() || own.iter().any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
+        let was_online = own.is_empty()
+            || own
+                .iter()
+                .any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
         let is_machine =
             |resource: &ResourceId| same_name(&resources[*resource].type_name, "Virtual Machine");
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);

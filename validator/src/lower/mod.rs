@@ -11,6 +11,7 @@ mod expected_log;
 mod group_sets;
 mod groups;
 mod health;
+mod identifiers;
 mod intended;
 pub mod lesson;
 mod promises;

@@ -39,6 +39,7 @@ impl Lowering<'_, '_> {
         let order = in_id_order(&self.ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
             order.into_iter().map(|index| self.resource(index, assumptions)).collect();
+        self.add_identifier_problems(&mut resources);
         for dependent in resources.ids() {
             let providers: Vec<ResourceId> = resources[dependent].depends_on.providers().collect();
             for provider in providers {
@@ -119,7 +120,8 @@ impl Lowering<'_, '_> {
     fn missing_dependency(&self, index: usize) -> Option<Defect> {
         let survey = self.survey;
         let kind = survey.missing_providers(index).next()?;
-        let mut providers = survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
+        let mut providers =
+            survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
         let is_unread = survey.is_unknown(Table::Resource(index), "depends-on")
             || providers.any(|provider| survey.is_unknown(Table::Resource(provider), "type"));
         (!is_unread).then_some(Defect::MissingDependency(kind))

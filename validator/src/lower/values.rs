@@ -66,8 +66,8 @@ impl Lowering<'_, '_> {
         if range.contains(written.value) {
             return Some(*written.value);
         }
-        let message = format!("`{}` is outside the range of this property", written.value);
         let help = format!("{} to {}", range.start(), range.end());
+        let message = format!("`{}` is outside the range of this property ({help})", written.value);
         self.reader.report("SYN003", written.value.to_string(), written.place, message).help(help);
         None
     }

@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Derived,
     sources: &["wsfc:W-DISK-03"],
     page: include_str!("duplicate_drive_letter.md"),
-    harm: Harm::None("an estate does not say on which disk a database is"),
+    harm: Harm::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
     checks: &[Check::Estate(check)],
 };
 

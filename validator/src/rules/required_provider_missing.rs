@@ -22,7 +22,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &facts.name;
             let written = &survey.document.resource[resource].value;
             let kind = written.kind.text().unwrap_or_default();
-            let message = format!("{kind} `{}` cannot come online, because it depends on no {missing}", name.value);
+            let message =
+                format!("{kind} `{}` cannot come online, because it depends on no {missing}", name.value);
             let article = if missing.starts_with('I') { "an" } else { "a" };
             findings
                 .report(&name.value, written.depends_on.place().unwrap_or(name.place), message)

@@ -124,7 +124,8 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
         let fact = format!("has the SharePath `{}`, which is not a network path", path.value);
         return report(survey, witness, path.place, &fact, r"write `\\server\share`", findings);
     };
-    let on_node = |node: &str| format!("is a share on the node `{node}`, so it fails together with that node");
+    let on_node =
+        |node: &str| format!("is a share on the node `{node}`, so it fails together with that node");
     let fact = survey.share_server(&host).map(|server| match server {
         ShareServer::Node(node) => on_node(&survey.nodes[node].name.value),
         ShareServer::Localhost => on_node("localhost"),
@@ -133,7 +134,14 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
         }
     });
     if let Some(fact) = fact {
-        report(survey, witness, path.place, &fact, "use a share on a file server outside the cluster", findings);
+        report(
+            survey,
+            witness,
+            path.place,
+            &fact,
+            "use a share on a file server outside the cluster",
+            findings,
+        );
     }
     check_site(survey, witness, path.value, path.place, findings);
 }

@@ -17,7 +17,8 @@ impl Survey {
             facts.depends_on.providers().any(|provider| {
                 provider.resource.map(|provider| self.resources[provider].kind).is_none_or(|kind| {
                     kind == required
-                        || (required, kind) == (ResourceType::NetworkName, ResourceType::DistributedNetworkName)
+                        || (required, kind)
+                            == (ResourceType::NetworkName, ResourceType::DistributedNetworkName)
                 })
             })
         };

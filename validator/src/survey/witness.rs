@@ -42,7 +42,8 @@ impl Survey {
                     is_named(document.dns_name.text().unwrap_or(&self.resources[*resource].name.value))
                 }
                 ResourceType::IpAddress => {
-                    address.is_some() && document.address.text().and_then(|own| own.trim().parse().ok()) == address
+                    address.is_some()
+                        && document.address.text().and_then(|own| own.trim().parse().ok()) == address
                 }
                 _ => false,
             }
@@ -54,7 +55,8 @@ impl Survey {
         if let Some(resource) = (0..self.resources.len()).find(answers) {
             return Some(ShareServer::AccessPoint(resource));
         }
-        let is_core = |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
+        let is_core =
+            |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
         match self.host(server) {
             Host::Here => Some(ShareServer::Localhost),
             Host::Cluster => Some(

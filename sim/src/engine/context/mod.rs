@@ -153,7 +153,9 @@ impl<'a> StepContext<'a> {
         let node = &self.world.nodes[event.node];
         let is_silent = || match node.cluster {
             ClusterService::Waiting => !windows_events::WHILE_WAITING.contains(&event.id),
-            ClusterService::Stopped => self.world.queue.has(|due| due == Event::ClusterServiceRestartDue(event.node)),
+            ClusterService::Stopped => {
+                self.world.queue.has(|due| due == Event::ClusterServiceRestartDue(event.node))
+            }
             _ => false,
         };
         node.machine == Machine::On && (event.source != windows_events::CLUSTER || !is_silent())

@@ -60,7 +60,9 @@ pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
 /// Start = end is an empty window, unless the hour of the end belongs to the window (`wsfc:W-FB-05`).
 fn opens_at_all(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     match policy(cx, group) {
-        Some(FailbackWindow::Hours { start, end }) => start != end || cx.assumed(Assumption::FailbackEndInclusive, "true"),
+        Some(FailbackWindow::Hours { start, end }) => {
+            start != end || cx.assumed(Assumption::FailbackEndInclusive, "true")
+        }
         Some(FailbackWindow::Always) | None => false,
     }
 }

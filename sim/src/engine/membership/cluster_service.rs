@@ -33,7 +33,9 @@ pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
 /// The recovery action is due. A node that reaches no cluster stays Down for the others, and waits.
 pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
     start(cx, node);
-    if cx.world.nodes[node].cluster == ClusterService::Joining && joining::reachable_partition(cx, node).is_none() {
+    if cx.world.nodes[node].cluster == ClusterService::Joining
+        && joining::reachable_partition(cx, node).is_none()
+    {
         cx.world.set_cluster_service(node, ClusterService::Waiting);
     }
 }
@@ -42,7 +44,9 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
 pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
     let how = std::mem::take(&mut cx.world.nodes[node].start);
-    if status::cluster_service(cx.estate, node).is_some_and(|service| service.start_type == StartType::Disabled) {
+    if status::cluster_service(cx.estate, node)
+        .is_some_and(|service| service.start_type == StartType::Disabled)
+    {
         let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::ClusterServiceDisabled);
     }

@@ -68,7 +68,8 @@ fn note_challenge_wait(cx: &mut StepContext<'_>, nodes: NodeSet) {
     let is_tight = |witness: Witness| {
         witness.kind == WitnessKind::Disk && witness.challenge.times(2) > cluster.quorum_arbitration_time_max
     };
-    if cluster.witness.is_some_and(is_tight) && cx.world.votes.held_by(nodes, false) < cx.world.votes.needed() {
+    if cluster.witness.is_some_and(is_tight) && cx.world.votes.held_by(nodes, false) < cx.world.votes.needed()
+    {
         cx.assume(Assumption::DiskChallengeWait);
     }
 }

@@ -206,7 +206,8 @@ pub(crate) fn on_network_noticed(cx: &mut StepContext<'_>, network: NetworkId) {
     tell_addresses(cx, network, failed);
     for other in cx.world.networks.ids().filter(|other| *other != network) {
         let known = cx.world.networks[other].failed;
-        let isolated = cx.world.links.without_routed_peer(&cx.estate.cluster, other, cx.world.view).difference(known);
+        let isolated =
+            cx.world.links.without_routed_peer(&cx.estate.cluster, other, cx.world.view).difference(known);
         if !isolated.is_empty() {
             set_failed(cx, other, known.union(isolated));
             tell_addresses(cx, other, isolated);
