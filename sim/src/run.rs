@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::containers::shared::Shared;
 use crate::engine::step::step_into;
+use crate::history::failovers::FailoverLog;
+pub use crate::history::failovers::{Failover, ListenerChange, MissingFact};
 pub use crate::history::overlaps::Overlap;
 use crate::history::overlaps::OverlapLog;
 use crate::history::record::{Record, RecordKind, Step};
@@ -43,6 +45,10 @@ pub struct Run {
     pub given_up: bool,
     /// When both sides of a split had a role, by start.
     pub overlaps: Vec<Overlap>,
+    /// The failovers of availability groups in order, and then those that groups wait for at the end.
+    pub failovers: Vec<Failover>,
+    /// The listeners of availability groups.
+    pub listeners: Vec<ListenerChange>,
 }
 
 /// An interruption of a resource that had been serving.
@@ -133,6 +139,7 @@ pub(crate) struct Playing<'a> {
     judge: Judge<'a>,
     service: ServiceLog,
     overlaps: OverlapLog,
+    failovers: FailoverLog,
     trace: Vec<Record>,
     told: Step,
     assumptions: AssumptionSet,
@@ -147,6 +154,7 @@ impl<'a> Playing<'a> {
             service: ServiceLog::new(scenario, &world),
             trace: Vec::new(),
             overlaps: OverlapLog::default(),
+            failovers: FailoverLog::new(scenario.in_force(world.estate), &world),
             told: Step::default(),
             assumptions: AssumptionSet::default(),
             steps_left: step_limit(world.resources.len()),
@@ -165,13 +173,17 @@ impl<'a> Playing<'a> {
         self.judge.observe(&self.world, &told.records);
         self.service.observe(self.scenario, &self.world);
         self.overlaps.observe(&self.scenario.estate, &self.world);
+        self.failovers.observe(self.scenario.in_force(self.world.estate), &self.world, &told.records);
         self.trace.append(&mut told.records);
         true
     }
 
     pub(crate) fn conclude(self) -> Run {
+        let failovers = self.failovers.failovers(self.scenario.in_force(self.world.estate), &self.world);
         Run {
-            judgements: self.judge.conclude(&self.world),
+            judgements: self.judge.conclude(&self.world, &failovers),
+            failovers,
+            listeners: self.failovers.into_listeners(),
             outages: self.service.conclude(),
             trace: self.trace,
             overlaps: self.overlaps.conclude(),

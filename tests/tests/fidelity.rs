@@ -17,7 +17,7 @@ fn claim(id: &str) -> Option<&'static Claim> {
 }
 
 fn is_id(word: &str) -> bool {
-    word.strip_prefix("W-").is_some_and(|rest| rest.contains('-'))
+    word.strip_prefix("W-").is_some_and(|rest| rest.contains('-')) || word.starts_with("AG-")
 }
 
 /// The ids that the title of a conformance scenario begins with: `W-FO-02, W-FO-05: a sentence`.
@@ -30,7 +30,9 @@ fn ids_of_title(text: &str) -> Vec<String> {
 
 fn conformance() -> Vec<(String, String)> {
     let library = workspace().join("scenarios");
-    let files = files_below(&library.join("windows-clustering"), &["toml"]);
+    let files = ["windows-clustering", "availability-groups"]
+        .map(|folder| files_below(&library.join(folder), &["toml"]))
+        .concat();
     let mut shown: Vec<(String, String)> = files
         .iter()
         .flat_map(|path| {
@@ -95,8 +97,10 @@ fn what_is_simulated_or_checked_is_shown() {
 #[test]
 fn what_the_engine_cites_is_simulated() {
     let reasons = read("sim/src/world/reason.rs");
-    let cited = reasons.split('"').filter(|text| text.starts_with("wsfc:"));
-    let ids = cited.chain(KNOBS.iter().map(|knob| knob.rule)).filter_map(|rule| rule.strip_prefix("wsfc:"));
+    let cited = reasons.split('"').filter(|text| text.starts_with("wsfc:") || text.starts_with("ag:"));
+    let ids = cited
+        .chain(KNOBS.iter().map(|knob| knob.rule))
+        .filter_map(|rule| rule.strip_prefix("wsfc:").or(rule.strip_prefix("ag:")));
     for id in ids {
         let row = claim(id).unwrap_or_else(|| panic!("the engine cites {id}, which has no row"));
         assert!(

@@ -70,6 +70,26 @@ pub(super) fn phrase(estate: &Estate, action: &Action) -> String {
             };
             format!("you set {} of {of} to {}", setting.property, host(&setting.value))
         }
+        Action::Failover { availability_group, to, allow_data_loss } => {
+            let role = role(&estate.resources[*availability_group].group);
+            let to = to.map(|to| format!(" to {}", node(&to))).unwrap_or_default();
+            match allow_data_loss {
+                true => format!("you force a failover of {role}{to}"),
+                false => format!("you fail {role} over{to}"),
+            }
+        }
+        Action::ResumeReplica { availability_group, node: of } => {
+            format!("you resume data movement of {} to {}", resource(availability_group), node(of))
+        }
+        Action::ModifyReplica { availability_group, node: of, change } => {
+            format!(
+                "you make the replica of {} on {} {}",
+                resource(availability_group),
+                node(of),
+                change.key_and_value().1
+            )
+        }
+        Action::ServiceStart(of) => format!("you start {}", service(estate, *of)),
         _ => format!("you run `{}`", action.verb().info().name),
     }
 }

@@ -1,5 +1,6 @@
 //! Which nodes may take a group, and what keeps the others from it (`wsfc:W-PLC-02`). Pure decisions.
 
+use super::availability::owners;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::states::NodeStatus;
@@ -42,6 +43,15 @@ pub enum Exclusion {
 impl<'a> Eligibility<'a> {
     /// What is known now of a group's chances.
     pub fn new(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
+        Self::among(estate, world, group, possible_owners_now(estate, world, group))
+    }
+
+    /// The same for an order of SQL Server itself, which sets the owners of its availability group as it needs them.
+    pub(crate) fn whatever_sql_server_allows(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
+        Self::among(estate, world, group, possible_owners(estate, group))
+    }
+
+    fn among(estate: &'a Estate, world: &'a World, group: GroupId, possible: NodeSet) -> Self {
         let owner = world.groups[group].owner;
         Eligibility {
             estate,
@@ -49,7 +59,7 @@ impl<'a> Eligibility<'a> {
             owner,
             missed: if world.view.contains(owner) { world.missed(owner) } else { NodeSet::EMPTY },
             owner_works: world.working_members().contains(owner),
-            possible: possible_owners(estate, group),
+            possible,
         }
     }
 
@@ -86,7 +96,10 @@ impl<'a> Eligibility<'a> {
         let narrow =
             |resource: &&ResourceId| !self.estate.resources[**resource].possible_owners.contains(node);
         let resource = self.estate.groups[group].resources.iter().find(narrow);
-        self.obstacle(node).or(resource.map(|resource| Exclusion::NotAPossibleOwner(*resource)))
+        let by_sql_server =
+            owners::possible(self.estate, self.world, group).filter(|(_, nodes)| !nodes.contains(node));
+        let resource = resource.copied().or(by_sql_server.map(|(resource, _)| resource));
+        self.obstacle(node).or(resource.map(Exclusion::NotAPossibleOwner))
     }
 }
 
@@ -106,6 +119,13 @@ pub fn possible_owners(estate: &Estate, group: GroupId) -> NodeSet {
     estate.groups[group].resources.iter().fold(estate.cluster.all_nodes(), |owners, resource| {
         owners.intersection(estate.resources[*resource].possible_owners)
     })
+}
+
+/// The same at one moment: SQL Server keeps changing those of an availability group (`ag:AG-40`).
+#[inline]
+pub fn possible_owners_now(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+    let stated = possible_owners(estate, group);
+    owners::possible(estate, world, group).map_or(stated, |(_, nodes)| nodes.intersection(stated))
 }
 
 impl Exclusion {

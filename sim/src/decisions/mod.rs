@@ -1,6 +1,7 @@
 //! Questions to a world, without side effects: who may own a group, who has quorum, who can connect.
 
 pub mod affinity;
+pub mod availability;
 pub mod clients;
 pub mod eligibility;
 pub mod placement;

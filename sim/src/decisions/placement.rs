@@ -1,8 +1,9 @@
 //! Choosing the node that takes a group (`wsfc.md` section 9.1). Pure decisions; the caller draws.
 
 use crate::decisions::affinity::{parted, separated};
+use crate::decisions::availability::owners;
 use crate::decisions::eligibility::Eligibility;
-pub use crate::decisions::eligibility::{Exclusion, possible_owners};
+pub use crate::decisions::eligibility::{Exclusion, possible_owners, possible_owners_now};
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -25,9 +26,9 @@ pub struct Placement {
 
 /// `NodeList`, as far as it is about these nodes: preferred owners in their order, then all others by NodeID
 /// (`wsfc:W-PLC-01`).
-fn node_list(estate: &Estate, group: GroupId, nodes: NodeSet) -> Vec<NodeId> {
+fn node_list(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
     let mut list = Vec::with_capacity(nodes.len() as usize);
-    list.extend(estate.groups[group].preferred_owners.iter().filter(|node| nodes.contains(**node)));
+    list.extend(preferred.iter().filter(|node| nodes.contains(**node)));
     let others = list.iter().fold(nodes, |others, node| others.difference(NodeSet::of(*node)));
     others.iter().for_each(|node| list.push(node));
     list
@@ -97,8 +98,8 @@ fn walk(
         }
         return CandidateOrder { order, random: false, rules: &["wsfc:W-Q-25"], cold: false };
     }
-    let list = node_list(estate, group, among);
-    let preferred = &estate.groups[group].preferred_owners;
+    let preferred = owners::preferred(estate, world, group);
+    let list = node_list(&preferred, among);
     let nobody_preferred = !preferred.iter().any(|node| eligible.contains(*node));
     let (rotates, random, rules): (bool, bool, &'static [&'static str]) = match cause {
         MoveCause::Operator | MoveCause::Drain | MoveCause::Failback => {
@@ -265,8 +266,9 @@ pub enum ColdPlacement {
 /// DefaultOwner, else the first preferred owner, else the node list.
 pub fn cold(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
     let first_preferred = estate.groups[group].preferred_owners.first().copied();
-    let named = world.groups[group].default_owner.or(first_preferred);
-    let possible = possible_owners(estate, group);
+    let named =
+        owners::primary_node(estate, world, group).or(world.groups[group].default_owner).or(first_preferred);
+    let possible = possible_owners_now(estate, world, group);
     match named.filter(|node| possible.contains(*node)) {
         Some(node) if !world.view.contains(node) => ColdPlacement::WaitFor(node),
         Some(node)

@@ -229,6 +229,12 @@ impl Reasons<'_> {
         );
         let hangs = self.world.is_hung(self.estate, resource);
         self.because(hangs, "its process is running but not responding", &["wsfc:W-GS-03", "wsfc:W-SQL-01"]);
+        let blocks = self.world.resources[resource].faults.blocks_commits;
+        self.because(
+            blocks,
+            "too few secondaries are synchronized, so nothing can be committed (988)",
+            &["ag:AG-09"],
+        );
         let deaf = self.world.lacks_interface(self.estate, resource);
         self.because(deaf, "the network interface for this address has failed", &["wsfc:W-IP-02"]);
         if let Some(wrong) =

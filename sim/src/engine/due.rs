@@ -60,6 +60,9 @@ fn object(estate: &Estate, world: &World, event: Event) -> Object {
         | Event::TerminateEnded(resource)
         | Event::RestartDue(resource)
         | Event::RetryDue(resource) => Object::Resource(resource),
+        Event::SessionTimedOut(replica) | Event::CaughtUp(replica) => {
+            Object::Resource(estate.replicas[replica].availability_group)
+        }
         Event::ServiceRecoveryDue(service) => Object::Service(service),
         Event::CheckpointSaveDue(checkpoint) => Object::Resource(estate.checkpoints[checkpoint].resource),
         Event::PackageFinished(number) => {
@@ -110,6 +113,12 @@ pub fn text(estate: &Estate, due: &Due) -> String {
         Event::VotesDue => "the nodes adjust their votes".to_owned(),
         Event::LeaseExpired(_) => format!("the lease of {name} expires"),
         Event::TerminateEnded(_) => format!("the cluster stops waiting for {name}"),
+        Event::SessionTimedOut(replica) => {
+            format!("the session timeout of replica {} of {name} ends", estate.replicas[replica].server_name)
+        }
+        Event::CaughtUp(replica) => {
+            format!("replica {} of {name} has caught up", estate.replicas[replica].server_name)
+        }
         Event::InterruptionEnded(_) => "the interruption ends".to_owned(),
         Event::PackageFinished(_) => format!("package {name} ends"),
     }
@@ -139,6 +148,8 @@ pub fn rules(event: Event) -> &'static [&'static str] {
         Event::ServiceRecoveryDue(_) => &["wsfc:W-GS-08"],
         Event::CheckpointSaveDue(_) => &["wsfc:W-CHK-02"],
         Event::ClusterServiceRestartDue(_) => &["observed:O-015"],
+        Event::SessionTimedOut(_) => &["ag:AG-06"],
+        Event::CaughtUp(_) => &["ag:AG-08"],
         Event::VotesDue => &["wsfc:W-Q-11"],
         Event::LeaseExpired(_) => &["observed:O-026"],
         Event::TerminateEnded(_) => &["observed:O-036"],

@@ -87,6 +87,7 @@ impl World {
             group_sets: estate.group_sets.iter().map(|_| GroupSetWorld::default()).collect(),
             clock: Millis::ZERO,
             queue: Queue::default(),
+            replication: Default::default(),
         };
         for node in world.nodes.ids() {
             world.set_cluster_service(node, world.nodes[node].cluster);
@@ -100,6 +101,7 @@ impl World {
         let lost_witness = lose_stated_witness(estate, &mut world);
         fail_stated_resources(estate, &mut world, lost_witness);
         bring_stated_resources_online(estate, &mut world);
+        crate::engine::resources::replicas::start::add_to(estate, &mut world);
         register_checkpoints(estate, &mut world);
         for node in estate.cluster.all_nodes().difference(world.database).iter() {
             world.nodes[node].old_copies = Some(world.checkpoints.clone());

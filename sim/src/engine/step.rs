@@ -8,6 +8,7 @@ use crate::engine::membership::{
     quarantine, regroup, votes, witness,
 };
 use crate::engine::operator::{orders, script, settings};
+use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{
     checkpoints, health, lease, monitors, offline, online, packages, pending, restart, services,
 };
@@ -88,6 +89,10 @@ pub(crate) fn conclude(cx: &mut StepContext<'_>) {
         hear(cx);
     }
     hear(cx);
+    // Replicas must see what the last news has changed, too.
+    while !cx.world.replication.is_empty() && (groups::follow_up(cx) || cx.has_news()) {
+        hear(cx);
+    }
     cx.note_settled();
 }
 
@@ -157,6 +162,8 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
         Event::TerminateEnded(resource) => lease::on_terminate_ended(cx, resource),
         Event::InterruptionEnded(line) => script::on_interruption_ended(cx, line),
+        Event::SessionTimedOut(replica) => sessions::on_session_timed_out(cx, replica),
+        Event::CaughtUp(replica) => sessions::on_caught_up(cx, replica),
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
 }

@@ -1,5 +1,6 @@
 //! What happened, why, and what Windows would log.
 
+pub mod failovers;
 pub(crate) mod overlaps;
 pub mod record;
 pub mod telling;

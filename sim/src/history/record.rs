@@ -2,6 +2,7 @@
 
 use crate::decisions::clients::Answer;
 use crate::model::assumptions::AssumptionSet;
+use crate::model::availability_group::FailoverKind;
 use crate::model::cluster::HangRecoveryAction;
 use crate::model::ids::*;
 pub use crate::model::object::Object;
@@ -502,6 +503,47 @@ pub enum RecordKind {
         nodes: NodeSet,
         /// By whom.
         by: NodeSet,
+    },
+    /// An availability group has come online by a failover.
+    PrimaryChanged {
+        /// The primary before.
+        from: ReplicaId,
+        /// The primary now; the same one where it was forced online.
+        to: ReplicaId,
+        /// How; whatever the cluster does by itself or by its own tools is automatic.
+        kind: FailoverKind,
+        /// Whether the new primary lacks committed transactions.
+        can_lose_data: bool,
+        /// Whether its readiness rests on a state that was not read.
+        state_is_unknown: bool,
+    },
+    /// A secondary replica has lost its session with the primary, or has a new one.
+    ReplicaConnected {
+        /// Which.
+        replica: ReplicaId,
+        /// Whether it has one now.
+        connected: bool,
+    },
+    /// The primary has stored in the cluster whether a secondary can take over without loss.
+    ReadinessChanged {
+        /// Which.
+        replica: ReplicaId,
+        /// Whether it can.
+        ready: bool,
+    },
+    /// Data movement to a replica was suspended or resumed.
+    DataMovementSuspended {
+        /// Which.
+        replica: ReplicaId,
+        /// Whether it is suspended now.
+        suspended: bool,
+    },
+    /// An availability group that is online cannot commit, or can again.
+    CommitsBlocked {
+        /// Its resource.
+        resource: ResourceId,
+        /// Whether it cannot.
+        blocked: bool,
     },
 }
 

@@ -187,7 +187,44 @@ fn told(estate: &Estate, record: &Record) -> Told {
     let votes_held = |held: u32, votes: Votes| {
         format!("{held} of {}, {} needed", votes_text(estate, votes), votes.needed())
     };
+    let server = |replica: ReplicaId| estate.replicas[replica].server_name.as_str();
+    let of_replica = |kind, replica: ReplicaId, sentence| {
+        plain(kind, Object::Resource(estate.replicas[replica].availability_group), sentence)
+            .to(server(replica))
+    };
     match &record.what {
+        RecordKind::PrimaryChanged { from, to, .. } => {
+            of_replica("primary-changed", *to, "{to} is the primary of {object}: {reason}")
+                .from(server(*from))
+        }
+        RecordKind::ReplicaConnected { replica, connected: true } => {
+            of_replica("replica-connected", *replica, "replica {to} of {object} is connected: {reason}")
+        }
+        RecordKind::ReplicaConnected { replica, connected: false } => {
+            of_replica("replica-disconnected", *replica, "replica {to} of {object} is disconnected: {reason}")
+        }
+        RecordKind::ReadinessChanged { replica, ready: true } => {
+            of_replica("replica-synchronized", *replica, "replica {to} of {object} is synchronized: {reason}")
+        }
+        RecordKind::ReadinessChanged { replica, ready: false } => of_replica(
+            "replica-not-synchronized",
+            *replica,
+            "replica {to} of {object} is not synchronized: {reason}",
+        ),
+        RecordKind::DataMovementSuspended { replica, suspended: true } => {
+            of_replica("replica-suspended", *replica, "replica {to} of {object} is suspended: {reason}")
+        }
+        RecordKind::DataMovementSuspended { replica, suspended: false } => {
+            of_replica("replica-resumed", *replica, "replica {to} of {object} is resumed: {reason}")
+        }
+        RecordKind::CommitsBlocked { resource, blocked: true } => plain(
+            "commits-blocked",
+            Object::Resource(*resource),
+            "{object} is online, but cannot commit (988): {reason}",
+        ),
+        RecordKind::CommitsBlocked { resource, blocked: false } => {
+            plain("commits-possible", Object::Resource(*resource), "{object} can commit again: {reason}")
+        }
         RecordKind::Injected { verb, object } => {
             plain("injected", *object, "{to} {object}").to(verb.info().name)
         }

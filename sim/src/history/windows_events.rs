@@ -146,6 +146,25 @@ pub(crate) fn of(
     }
 }
 
+/// What SQL Server writes to the Application log of the node on which a fact happened. The star matches any instance.
+pub(crate) fn of_sql_server(
+    estate: &Estate,
+    what: &RecordKind,
+    reason: &Reason,
+    node: Option<NodeId>,
+) -> Option<WindowsEvent> {
+    let id = match *what {
+        RecordKind::PrimaryChanged { .. } => Some(19406),
+        RecordKind::ResourceStateChanged { resource, .. }
+            if estate.availability_group(resource).is_none() =>
+        {
+            None
+        }
+        _ => reason.sql_error(),
+    };
+    Some(WindowsEvent { source: "MSSQL*", id: id?, node: node? })
+}
+
 /// The event source of the SSIS service has the number of its release. The star matches any, as in `Get-WinEvent`.
 fn ssis_source(estate: &Estate, what: &RecordKind) -> &'static str {
     let release = match what {

@@ -2,10 +2,12 @@
 
 mod log;
 pub mod promise;
+mod replicas;
 
 use crate::decisions::clients::Answer;
 use crate::decisions::ssis::{self, Effective};
 use crate::decisions::status;
+use crate::history::failovers::Failover;
 use crate::history::record::{Record, RecordKind};
 use crate::model::estate::Estate;
 use crate::model::expectation::*;
@@ -63,6 +65,7 @@ pub(crate) struct Judge<'a> {
     answers: Vec<Answered>,
     outages: Vec<OutageLog>,
     events: Vec<log::EventWatch<'a>>,
+    replicas: Vec<replicas::ReplicaWatch<'a>>,
     promises: Vec<promise::PromiseWatch<'a>>,
 }
 
@@ -83,6 +86,7 @@ impl<'a> Judge<'a> {
             never: expect.never.iter().map(watch).collect(),
             answers: Vec::new(),
             events: expect.events.iter().map(log::EventWatch::of).collect(),
+            replicas: expect.replicas.iter().map(replicas::ReplicaWatch::of).collect(),
             outages: expect
                 .outages
                 .iter()
@@ -121,6 +125,7 @@ impl<'a> Judge<'a> {
         for watch in &mut self.promises {
             watch.observe(estate, world);
         }
+        self.replicas.iter_mut().for_each(|watch| watch.observe(estate, world));
         self.events.iter_mut().for_each(|watch| watch.observe(records));
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
@@ -130,7 +135,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    pub(crate) fn conclude(self, world: &World) -> Vec<Judgement> {
+    pub(crate) fn conclude(self, world: &World, failovers: &[Failover]) -> Vec<Judgement> {
         let expect = &self.scenario.expect;
         let estate = self.scenario.in_force(world.estate);
         let findings = expect.findings.iter().map(Judgement::from);
@@ -152,6 +157,8 @@ impl<'a> Judge<'a> {
             .chain(clients)
             .chain(outages)
             .chain(logged)
+            .chain(self.replicas.iter().map(replicas::ReplicaWatch::conclude))
+            .chain(expect.data_loss.iter().map(|expected| replicas::judge_data_loss(expected, failovers)))
             .chain(promises)
             .collect()
     }

@@ -11,6 +11,7 @@ use crate::model::scenario::Scenario;
 use crate::model::ssis::{FolderStore, ServiceConfig, built_in_defaults};
 use crate::model::storage::{File, Volume};
 use crate::world::event::Event;
+use crate::world::replicas::{AvailabilityGroupWorld, FailoverRequest};
 use crate::world::*;
 
 /// The new id of each old thing that is still there.
@@ -24,6 +25,7 @@ struct Mapping {
     resources: NewIds<ResourceId>,
     services: NewIds<ServiceId>,
     checkpoints: NewIds<CheckpointId>,
+    replicas: NewIds<ReplicaId>,
 }
 
 /// The name of each thing of a kind, after that of its owner.
@@ -85,6 +87,7 @@ pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World 
     }) {
         new.resources[witness] = ResourceWorld { since: old.now, timer: None, ..stated };
     }
+    map.carry_replicas((before, &after.estate), old, &mut new);
     forget_timers(&mut new);
     for (due, event) in old.queue.find(|_| true) {
         let Some(event) = map.event(event) else { continue };
@@ -110,6 +113,12 @@ impl Mapping {
             }),
             services: new_ids(old, new, |of| {
                 of.services.iter().map(|one| (&*of.cluster.nodes[one.node].name, &*one.name)).collect()
+            }),
+            replicas: new_ids(old, new, |of| {
+                of.replicas
+                    .iter()
+                    .map(|one| (&*of.resources[one.availability_group].name, &*one.server_name))
+                    .collect()
             }),
             checkpoints: new_ids(old, new, |of| {
                 of.checkpoints.iter().map(|one| (&*of.resources[one.resource].name, &*one.key)).collect()
@@ -226,6 +235,46 @@ impl Mapping {
         }
     }
 
+    /// Modes and owners that the new estate changes count. Where it does not, those of the world stay.
+    fn carry_replicas(&self, (before, after): (&Estate, &Estate), old: &World, new: &mut World) {
+        for (from, to) in kept(&self.replicas) {
+            let (stated, mut state) = (after.replicas[to].modes, *old.replica(from));
+            if stated != before.replicas[from].modes {
+                state.modes = stated;
+            }
+            new.replication.replicas.set(to, state);
+        }
+        for group in &before.availability_groups {
+            let state = old.availability_group(group.resource);
+            let Some(next) = self.resources[group.resource].and_then(|to| after.availability_group(to))
+            else {
+                continue;
+            };
+            let Some(primary) = self.replicas[state.primary] else { continue };
+            let preferred = |estate: &Estate, resource: ResourceId| -> Vec<String> {
+                let owners = estate.groups[estate.resources[resource].group].preferred_owners.iter();
+                owners.map(|node| estate.cluster.nodes[*node].name.clone()).collect()
+            };
+            let fresh = *new.availability_group(next.resource);
+            let same_possible =
+                group.stated_possible_owners.map(|nodes| self.set(nodes)) == next.stated_possible_owners;
+            let same_preferred = preferred(before, group.resource) == preferred(after, next.resource);
+            *new.availability_group_mut(next.resource) = AvailabilityGroupWorld {
+                primary,
+                keeps_stated_possible_owners: if same_possible { state } else { &fresh }
+                    .keeps_stated_possible_owners,
+                keeps_stated_preferred_owners: if same_preferred { state } else { &fresh }
+                    .keeps_stated_preferred_owners,
+                request: state
+                    .request
+                    .and_then(|request| Some(FailoverRequest { to: self.replicas[request.to]?, ..request })),
+                ..*state
+            };
+        }
+        new.replication.stopped_instances =
+            carried(&self.resources, &old.replication.stopped_instances, |nodes| Some(self.set(*nodes)));
+    }
+
     fn loaded(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
         let source = match loaded.source {
             LoadedFrom::Configured(file) => LoadedFrom::Configured(self.file(&old.files[file], new)),
@@ -286,6 +335,8 @@ impl Mapping {
             Event::RetryDue(of) => Event::RetryDue(self.resources[of]?),
             Event::LeaseExpired(of) => Event::LeaseExpired(self.resources[of]?),
             Event::TerminateEnded(of) => Event::TerminateEnded(self.resources[of]?),
+            Event::SessionTimedOut(of) => Event::SessionTimedOut(self.replicas[of]?),
+            Event::CaughtUp(of) => Event::CaughtUp(self.replicas[of]?),
             Event::NetworkNoticed(of) => Event::NetworkNoticed(self.networks[of]?),
             Event::GroupSetReady(of) => Event::GroupSetReady(self.sets[of]?),
             Event::ServiceRecoveryDue(of) => Event::ServiceRecoveryDue(self.services[of]?),

@@ -41,6 +41,8 @@ pub enum Assumption {
     WitnessRetry,
     LostWitnessShare,
     FrozenFailoverDelay,
+    CatchUpTime,
+    SystemPermissions,
 }
 
 /// A set of assumptions.
@@ -176,6 +178,10 @@ knobs! {
         "whether the health check of a lost file share witness fails, or hangs and takes its monitor process down";
     FrozenFailoverDelay "frozen-failover-delay" AllowedValues::Time(Millis::seconds(60)), "wsfc:W-FO-02",
         "how long a SQL Server that does not respond delays the failover of its availability group";
+    CatchUpTime "catch-up-time" AllowedValues::Time(Millis::ZERO), "ag:AG-08",
+        "how long a replica without a `catch-up-time` needs to become synchronized again";
+    SystemPermissions "system-permissions" AllowedValues::Words(&["granted", "missing"]), "ag:AG-90",
+        "whether the cluster has its permissions on the instance of a replica without `granted-to-system`";
 }
 
 impl Assumption {

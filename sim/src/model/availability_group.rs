@@ -1,9 +1,12 @@
 //! SQL Server availability groups: their replicas, health check and listeners.
 
+use super::assumptions::{Assumption, Assumptions};
 use super::estate::Estate;
 use super::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
-use super::resource::SqlHealth;
+use super::resource::{Resource, ResourceKind};
+use super::service::ServiceKind;
 use super::time::Millis;
+use super::version::SqlVersion;
 
 /// The database of the SSIS catalog.
 pub const SSISDB: &str = "SSISDB";
@@ -17,18 +20,15 @@ pub struct AvailabilityGroup {
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
     pub primary: ReplicaId,
-    /// The health check of the primary's instance (`ag:AG-20`, `AG-21`).
-    pub health: SqlHealth,
     /// `DB_FAILOVER` (`ag:AG-17`).
     pub db_failover: bool,
     /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT` (`ag:AG-09`).
     pub required_synchronized_secondaries: u8,
     /// The names of its databases, sorted; `None` where the estate does not state them.
     pub databases: Option<Vec<String>>,
-    /// Whether the estate states the possible owners of its resource. They hold until SQL Server sets them (`ag:AG-40`).
-    pub states_possible_owners: bool,
-    /// The network names that it depends on.
-    pub listeners: Vec<Listener>,
+    /// The possible owners of its resource, if the estate states them. They hold until SQL Server sets them (`ag:AG-40`),
+    /// so the resource itself has every node that can ever be one.
+    pub stated_possible_owners: Option<NodeSet>,
 }
 
 impl AvailabilityGroup {
@@ -43,6 +43,8 @@ impl AvailabilityGroup {
 pub struct Listener {
     /// Its cluster resource.
     pub resource: ResourceId,
+    /// The resource of its availability group.
+    pub availability_group: ResourceId,
     /// `RegisterAllProvidersIP`: whether DNS has the addresses that are offline, too (`ag:AG-81`).
     pub register_all_providers_ip: bool,
     /// `HostRecordTTL`: how long clients can keep an address (`ag:AG-82`).
@@ -78,8 +80,9 @@ pub struct Replica {
 
 impl Replica {
     /// Whether the cluster can log on to its instance and bring the availability group online (`ag:AG-90`).
-    pub fn admits_cluster(&self) -> bool {
-        self.missing_permissions.as_ref().is_none_or(Vec::is_empty)
+    pub fn admits_cluster(&self, assumptions: &Assumptions) -> bool {
+        let by_default = || assumptions.is(Assumption::SystemPermissions, "granted");
+        self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
     }
 }
 
@@ -115,6 +118,107 @@ impl ReplicaModes {
     /// Whether SQL Server accepts the two together (`ag:AG-04`).
     pub fn is_valid(self) -> bool {
         self.is_synchronous() || !self.is_automatic()
+    }
+}
+
+/// A change of one mode of a replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ModeChange {
+    /// A new `AVAILABILITY_MODE`.
+    Availability(AvailabilityMode),
+    /// A new `FAILOVER_MODE`.
+    Failover(FailoverMode),
+}
+
+impl ModeChange {
+    /// The keys of the two modes, in the order of the variants.
+    pub const KEYS: [&'static str; 2] = ["availability-mode", "failover-mode"];
+
+    /// The key and the value, as an estate writes them.
+    pub fn key_and_value(self) -> (&'static str, &'static str) {
+        match self {
+            ModeChange::Availability(mode) => (Self::KEYS[0], mode.name()),
+            ModeChange::Failover(mode) => (Self::KEYS[1], mode.name()),
+        }
+    }
+
+    /// The modes after the change.
+    pub fn apply_to(self, modes: ReplicaModes) -> ReplicaModes {
+        match self {
+            ModeChange::Availability(availability) => ReplicaModes { availability, ..modes },
+            ModeChange::Failover(failover) => ReplicaModes { failover, ..modes },
+        }
+    }
+}
+
+/// The most replicas of one availability group, the primary included (`ag:AG-02`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ReplicaLimits {
+    /// In all.
+    pub replicas: usize,
+    /// With `SYNCHRONOUS_COMMIT`.
+    pub synchronous: usize,
+    /// With `AUTOMATIC` failover.
+    pub automatic: usize,
+}
+
+impl ReplicaLimits {
+    /// The limits of a release; those of the latest where it is not known.
+    pub fn of(release: Option<SqlVersion>) -> ReplicaLimits {
+        let (replicas, synchronous, automatic) = match release {
+            Some(release) if release <= SqlVersion::Sql2012 => (5, 3, 2),
+            Some(SqlVersion::Sql2014) => (9, 3, 2),
+            Some(SqlVersion::Sql2016 | SqlVersion::Sql2017) => (9, 3, 3),
+            _ => (9, 5, 5),
+        };
+        ReplicaLimits { replicas, synchronous, automatic }
+    }
+}
+
+/// The three kinds of failover (`ag:AG-10`, `AG-50`, `AG-51`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FailoverKind {
+    /// The cluster moves the role to an automatic partner.
+    Automatic,
+    /// A person fails over to a synchronized replica.
+    Planned,
+    /// A person allows data loss.
+    Forced,
+}
+
+impl FailoverKind {
+    /// Its name in answers.
+    pub fn name(self) -> &'static str {
+        match self {
+            FailoverKind::Automatic => "automatic",
+            FailoverKind::Planned => "planned",
+            FailoverKind::Forced => "forced",
+        }
+    }
+}
+
+/// The committed transactions that a failover loses. The order is from best to worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DataLoss {
+    /// None.
+    None,
+    /// The estate does not tell whether the new primary has them all.
+    Unknown,
+    /// Those that the new primary had not received.
+    Possible {
+        /// Its measured lag, plus the simulated time in which the primary worked without it; `None` when it is unknown.
+        estimate: Option<Millis>,
+    },
+}
+
+impl DataLoss {
+    /// Its name in files and answers.
+    pub fn name(self) -> &'static str {
+        match self {
+            DataLoss::None => "none",
+            DataLoss::Unknown => "unknown",
+            DataLoss::Possible { .. } => "possible",
+        }
     }
 }
 
@@ -172,6 +276,21 @@ impl Estate {
             return None;
         }
         self.groups[role].resources.iter().find_map(|resource| self.availability_group(*resource))
+    }
+
+    /// The stand-alone instances of SQL Server on a node: its services of the engine that no resource runs.
+    pub fn instances_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> {
+        self.services_on(node).filter(move |service| {
+            let ServiceKind::SqlServer { instance } = &self.services[*service].kind else { return false };
+            let runs_it = |resource: &Resource| match &resource.kind {
+                ResourceKind::SqlServer { instance_name, .. } => {
+                    instance_name.eq_ignore_ascii_case(instance) && resource.possible_owners.contains(node)
+                }
+                ResourceKind::GenericService { installed, .. } => installed[node] == Some(*service),
+                _ => false,
+            };
+            !self.resources.iter().any(runs_it)
+        })
     }
 
     /// The nodes on which the instance of a replica can run.

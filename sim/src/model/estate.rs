@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::assumptions::Assumptions;
-use super::availability_group::{AvailabilityGroup, Replica};
+use super::availability_group::{AvailabilityGroup, Listener, Replica};
 use super::client::Client;
 use super::cluster::Cluster;
 use super::domain::Domain;
@@ -88,6 +88,10 @@ pub struct Estate {
     pub availability_groups: Vec<AvailabilityGroup>,
     /// Their replicas, group by group.
     pub replicas: IdVec<ReplicaId, Replica>,
+    /// The listeners of all availability groups, with or without replicas.
+    pub listeners: Vec<Listener>,
+    /// The availability groups with neither replicas nor possible owners: nothing says where they may go.
+    pub unplaced_availability_groups: Vec<ResourceId>,
 }
 
 /// Every group but the core group, highest priority first (`wsfc:W-START-01`).

@@ -1,9 +1,10 @@
 //! What a scenario file promises about its run.
 
+use super::availability_group::{ReplicaRole, SynchronizationState};
 use super::estate::Estate;
 use super::ids::NodeSet;
-use super::ids::{ClientId, GroupId, NodeId, ResourceId};
-use super::time::SimTime;
+use super::ids::{ClientId, GroupId, NodeId, ReplicaId, ResourceId};
+use super::time::{Millis, SimTime};
 
 /// An event that a node logs.
 #[derive(Debug, Clone)]
@@ -50,6 +51,36 @@ pub struct Expectations {
     pub events: Vec<EventExpectation>,
     /// Who has a vote at the end.
     pub votes: Option<VotesExpectation>,
+    /// States of replicas.
+    pub replicas: Vec<ReplicaExpectation>,
+    /// The worst data loss of any failover.
+    pub data_loss: Option<DataLossExpectation>,
+}
+
+/// The state of a replica.
+#[derive(Debug, Clone)]
+pub struct ReplicaExpectation {
+    /// Which.
+    pub replica: ReplicaId,
+    /// Its role, when stated.
+    pub role: Option<ReplicaRole>,
+    /// Its synchronization state, when stated.
+    pub synchronization_state: Option<SynchronizationState>,
+    /// When; `None` is the end.
+    pub at: Option<SimTime>,
+    /// As the file words it.
+    pub text: String,
+}
+
+/// The data that the failovers of a run can lose.
+#[derive(Debug, Clone)]
+pub struct DataLossExpectation {
+    /// A name of [`super::availability_group::DataLoss`].
+    pub loss: &'static str,
+    /// Its estimate, when stated.
+    pub estimate: Option<Millis>,
+    /// As the file words it.
+    pub text: String,
 }
 
 /// An expectation of a finding, and whether it held.

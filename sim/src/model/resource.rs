@@ -80,6 +80,8 @@ pub struct Resource {
     pub restart_action_is_assumed: bool,
     /// `LeaseTimeout` of an availability group.
     pub lease_timeout: Option<Millis>,
+    /// The health check of an availability group with replicas, which watches the instance of the primary (`ag:AG-20`).
+    pub primary_health: Option<SqlHealth>,
 }
 
 /// A configuration error with which a resource cannot come online on any node.
@@ -246,11 +248,11 @@ impl Resource {
         time <= limit || self.reports_progress_every.is_some_and(|every| every <= limit)
     }
 
-    /// The health check of a failover cluster instance.
+    /// The health check of a failover cluster instance, or of an availability group with replicas.
     pub fn sql_health(&self) -> Option<SqlHealth> {
         match self.kind {
             ResourceKind::SqlServer { health, .. } => Some(health),
-            _ => None,
+            _ => self.primary_health,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The one verb table: what a scenario's script, a `what-if` and a sweep can do. A verb with its arguments is an
 //! [`Action`].
 
+use super::availability_group::ModeChange;
 use super::fault_class::FaultClass;
 use super::ids::*;
 use super::network::Reach;
@@ -84,8 +85,8 @@ verbs! {
     NodeReboot "node-reboot" Node [], [], "shuts Windows down and starts it again";
     Pause "pause" Node [], [],
         "pauses a node (Suspend-ClusterNode): it keeps its vote and its roles, but accepts no other roles";
-    Resume "resume" Node [], ["failback"],
-        "resumes a paused node (Resume-ClusterNode): `failback = \"no\"`, `\"immediate\"` (drained roles return now) or `\"policy\"` (by each role's failback settings)";
+    Resume "resume" Node [], ["failback", "node"],
+        "resumes a paused node (Resume-ClusterNode): `failback = \"no\"`, `\"immediate\"` (drained roles return now) or `\"policy\"` (by each role's failback settings); for an availability group, data movement to its replica on `node`";
     Drain "drain" Node [], ["to", "force"],
         "pauses a node and moves its roles to `to`, or to the best possible node (Suspend-ClusterNode -Drain, 2012 and later); `force` stops roles that cannot move";
     NetworkCut "network-cut" Network [], ["between", "on", "how", "lasts"],
@@ -121,7 +122,7 @@ verbs! {
     Fail "fail" Resource [], [], "the resource fails now, as after a failed health check",
         Resources ["wsfc:W-HP-05"];
     Restart "restart" Resource [], [], "takes a resource offline and brings it online again";
-    Set "set" Anything ["property", "value"], [],
+    Set "set" Anything ["property", "value"], ["node"],
         "changes a property of the running cluster, a node, a role or a resource; `property` is its key in the estate file";
     RegistryEdit "registry-edit" Node ["key"], ["value-name", "data"],
         "changes a registry value on one node; without `data` the value is deleted";
@@ -140,6 +141,10 @@ verbs! {
     NodeHang "node-hang" Node [], ["lasts"],
         "the whole machine stands still, as during a snapshot, and then goes on",
         Hangs ["wsfc:W-HB-02"];
+    Failover "failover" Group [], ["to", "allow-data-loss"],
+        "fails an availability group over in SQL Server, to the replica on `to` or the first synchronized one; `allow-data-loss` forces it";
+    ServiceStart "service-start" Service [], ["node"],
+        "starts a service that has stopped (Start-Service); for an availability group, its instances of SQL Server";
 }
 
 impl Verb {
@@ -227,6 +232,23 @@ pub enum Action {
         fault: Box<Action>,
         lasts: Millis,
     },
+    Failover {
+        availability_group: ResourceId,
+        to: Option<NodeId>,
+        allow_data_loss: bool,
+    },
+    /// `resume` of data movement to the replica on a node.
+    ResumeReplica {
+        availability_group: ResourceId,
+        node: NodeId,
+    },
+    /// `set` of a mode of the replica on a node. The modes are in the world, so no other estate comes into force.
+    ModifyReplica {
+        availability_group: ResourceId,
+        node: NodeId,
+        change: ModeChange,
+    },
+    ServiceStart(ServiceTarget),
 }
 
 /// A property of a running cluster gets another value: another estate comes into force.
@@ -430,6 +452,12 @@ impl Action {
             }
             Action::Client { client, .. } => (Object::Client(client), None),
             Action::Set(ref setting) => (setting.of.object(), None),
+            Action::Failover { availability_group, to, .. } => (Object::Resource(availability_group), to),
+            Action::ResumeReplica { availability_group, node }
+            | Action::ModifyReplica { availability_group, node, .. } => {
+                (Object::Resource(availability_group), Some(node))
+            }
+            Action::ServiceStart(service) => (service.object(), None),
         }
     }
 
@@ -444,7 +472,9 @@ impl Action {
             Action::NetworkCut(_) | Action::OneWayCut(_) => Verb::NetworkCut,
             Action::NetworkHeal(_) => Verb::NetworkHeal,
             Action::Pause(_) => Verb::Pause,
-            Action::Resume { .. } => Verb::Resume,
+            Action::Resume { .. } | Action::ResumeReplica { .. } => Verb::Resume,
+            Action::Failover { .. } => Verb::Failover,
+            Action::ServiceStart(_) => Verb::ServiceStart,
             Action::Drain { .. } => Verb::Drain,
             Action::Clock { .. } => Verb::Clock,
             Action::WitnessLoss => Verb::WitnessLoss,
@@ -461,7 +491,7 @@ impl Action {
             Action::CheckpointAdd(_) => Verb::CheckpointAdd,
             Action::CheckpointRemove(_) => Verb::CheckpointRemove,
             Action::PackageRun { .. } => Verb::PackageRun,
-            Action::Set(_) => Verb::Set,
+            Action::Set(_) | Action::ModifyReplica { .. } => Verb::Set,
             Action::Client { request, .. } => match request.action {
                 RequestAction::List => Verb::ClientList,
                 RequestAction::Load => Verb::ClientLoad,

@@ -132,6 +132,7 @@ impl<'a> Encoding<'a> {
             clock: _,
             queue: _,
             before_force,
+            replication,
         } = world;
         (estate, view, forced, forming, others, missed, drains).hash(parts);
         (blocked, failbacks, leaving, waited_for, database, votes, before_force).hash(parts);
@@ -150,6 +151,9 @@ impl<'a> Encoding<'a> {
         let restated =
             |run: RunningPackage| RunningPackage { since: canonical::on_scale(*now, run.since), ..run };
         running.iter().map(|run| run.map(restated)).collect::<Vec<_>>().hash(parts);
+        if !replication.is_empty() {
+            replication.hash(parts);
+        }
         parts.close();
         (files, checkpoints, packages, services).hash(parts);
         parts.close();

@@ -1,6 +1,9 @@
 //! What can go wrong in an estate: the faults that a sweep tries, and that two estates are compared over.
 
+use std::collections::BTreeSet;
+
 pub use super::idle_paths::IdlePaths;
+use crate::model::availability_group::Instance;
 use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::*;
@@ -93,7 +96,11 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     match class {
         FaultClass::Nodes => estate.cluster.nodes.ids().map(Action::NodePowerOff).collect(),
         FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
-        FaultClass::Services => processes().map(ServiceTarget::Resource).map(Action::ServiceKill).collect(),
+        FaultClass::Services => processes()
+            .map(ServiceTarget::Resource)
+            .chain(secondaries(estate))
+            .map(Action::ServiceKill)
+            .collect(),
         FaultClass::Hangs => {
             let services = processes().map(ServiceTarget::Resource).map(Fault::ServiceHang);
             let dlls = estate.resources.ids().map(Fault::DllHang);
@@ -117,6 +124,20 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
         FaultClass::Witness => estate.cluster.witness.iter().map(|_| Action::WitnessLoss).collect(),
         FaultClass::Directory => [Fault::DnsLoss, Fault::AdLoss].map(Action::Fault).into(),
     }
+}
+
+/// The stand-alone instances of the secondary replicas. That of a primary is the process of its availability group.
+fn secondaries(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
+    let groups = estate.availability_groups.iter();
+    let replicas =
+        groups.flat_map(|group| group.replicas.iter().filter(|replica| **replica != group.primary));
+    let services: BTreeSet<ServiceId> = replicas
+        .filter_map(|replica| match estate.replicas[*replica].instance {
+            Instance::StandAlone(service) => Some(service),
+            Instance::Clustered(_) => None,
+        })
+        .collect();
+    services.into_iter().map(ServiceTarget::Service)
 }
 
 /// Whether something behind a resource can end or hang while the rest of its node keeps running.

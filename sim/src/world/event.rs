@@ -1,6 +1,8 @@
 //! Something that is due to happen, named for what will be true when it fires.
 
-use crate::model::ids::{CheckpointId, GroupId, GroupSetId, NetworkId, NodeId, ResourceId, ServiceId};
+use crate::model::ids::{
+    CheckpointId, GroupId, GroupSetId, NetworkId, NodeId, ReplicaId, ResourceId, ServiceId,
+};
 
 /// A due event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -79,6 +81,10 @@ pub enum Event {
     TerminateEnded(ResourceId),
     /// The interruption that a line of the script began is over.
     InterruptionEnded(u16),
+    /// A secondary replica has been silent for its session timeout.
+    SessionTimedOut(ReplicaId),
+    /// A secondary replica has received the log that it missed.
+    CaughtUp(ReplicaId),
 }
 
 impl Event {

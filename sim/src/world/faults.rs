@@ -17,6 +17,8 @@ pub struct Faults {
     pub address_in_use: bool,
     /// An availability group: its lease expired while its machine stood still.
     pub lease_expired: bool,
+    /// An availability group: it is online with too few synchronized secondaries to commit (`ag:AG-09`).
+    pub blocks_commits: bool,
 }
 
 impl Faults {

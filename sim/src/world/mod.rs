@@ -11,6 +11,7 @@ pub mod links;
 pub mod partition;
 pub mod queue;
 pub mod reason;
+pub mod replicas;
 pub mod restarts;
 mod waiting;
 
@@ -123,6 +124,8 @@ pub struct World {
     pub queue: Queue,
     /// What the nodes know that have not met the cluster since it was started by force: who has the newest database, and the votes.
     pub before_force: Option<(NodeSet, Votes)>,
+    /// Availability groups and their replicas.
+    pub replication: replicas::Replication,
 }
 
 /// A node.
@@ -496,6 +499,7 @@ impl World {
         let is_address = matches!(estate.resources[resource].kind, ResourceKind::IpAddress { .. });
         self.resources[resource].state == ResourceState::Online
             && !self.resources[resource].broken
+            && !self.resources[resource].faults.blocks_commits
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)
             && (!is_address || !self.lacks_interface(estate, resource))

@@ -30,6 +30,8 @@ pub(crate) enum Occasion {
     DefaultsRead,
     /// A running package was lost.
     PackageLost,
+    /// SQL Server reported an error, or wrote a message to its log.
+    SqlServerReports,
 }
 
 /// `Name { fields } (sentence) rules, events;`
@@ -312,8 +314,52 @@ reasons! {
     ClusterServiceManual ("its Cluster service has the startup type Manual, so Windows does not start it at boot") &["wsfc:W-NODE-03"];
     OtherSideHasQuorum ("the other side has quorum without it") &["wsfc:W-Q-14", "wsfc:W-Q-15"];
     NoAnswerInRegroup ("no answer in the regroup") &["wsfc:W-NODE-04", "observed:O-001"];
-    LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"];
+    LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"], &[(SqlServerReports, &[19407])];
     DiskIsOffline ("no node has the disk online") &[];
+    InstanceDoesNotRun ("SQL Server is not running there, and the cluster does not start it") &["ag:AG-31"];
+    NoReplica ("the availability group has no replica there") &["ag:AG-01"];
+    SystemLacksPermissions ("NT AUTHORITY\\SYSTEM lacks permissions on the instance (41131)")
+        &["ag:AG-90"], &[(SqlServerReports, &[41131])];
+    FailoverModeIsManual ("the replica or the primary has manual failover (41134)")
+        &["ag:AG-04", "ag:AG-10"], &[(SqlServerReports, &[41134])];
+    QuorumWasForced ("quorum was forced, so only a forced failover brings it online (41125)")
+        &["ag:AG-62"], &[(SqlServerReports, &[41125])];
+    ReplicaIsAsynchronous ("the replica or the primary is asynchronous, so the replica is never synchronized (41142)")
+        &["ag:AG-03", "ag:AG-05"], &[(SqlServerReports, &[41142])];
+    ReplicaIsSuspended ("data movement to the replica is suspended (41142)")
+        &["ag:AG-05", "ag:AG-07"], &[(SqlServerReports, &[41142])];
+    ReplicaIsNotSynchronized ("the replica is not synchronized (41142)")
+        &["ag:AG-05", "ag:AG-12"], &[(SqlServerReports, &[41142])];
+    NoReadySecondary ("no secondary replica is synchronized and can take over (41142)")
+        &["ag:AG-50"], &[(SqlServerReports, &[41142])];
+    ReplicaLacksQuorum ("the node of the replica has no quorum (41005)") &["ag:AG-60"], &[(SqlServerReports, &[41005])];
+    NoListenerAddress ("the listener has no address for the subnet of that node (19456)")
+        &["ag:AG-80"], &[(SqlServerReports, &[19456])];
+    AlreadyPrimary ("that replica is the primary already") &["ag:AG-50"];
+    NoPrimary ("it must be run on the primary replica, and there is none") &["ag:AG-72"];
+    AutomaticNeedsSynchronous ("automatic failover needs synchronous commit") &["ag:AG-04"];
+    ClusteredInstanceIsManual ("a failover cluster instance can have only manual failover") &["ag:AG-91"];
+    TooManyReplicasInMode ("this release of SQL Server allows no more replicas in that mode") &["ag:AG-02"];
+    SqlServerSetsOwners ("SQL Server sets the owners of the role again") &["ag:AG-40"];
+    ManualFailover ("a DBA fails the availability group over") &["ag:AG-50", "ag:AG-51"];
+    PrimaryIsBack ("its primary replica is available") &["ag:AG-13", "ag:AG-92"];
+    AutomaticFailover ("it is a synchronized partner with automatic failover") &["ag:AG-10", "ag:AG-14"];
+    PlannedFailover ("a planned failover loses no data") &["ag:AG-50"];
+    ForcedFailover ("a forced failover loses what it had not received") &["ag:AG-51"];
+    ForcedFailoverWithoutLoss ("the failover is forced, but it has every committed transaction") &["ag:AG-52", "ag:AG-63"];
+    SecondPrimary ("the old primary goes on in the other cluster, and what it commits will be lost") &["ag:AG-51", "ag:AG-65"];
+    SuspendedByForcedFailover ("the failover was forced") &["ag:AG-51", "ag:AG-64"], &[(SqlServerReports, &[35264])];
+    DbaResumes ("a DBA resumes it") &["ag:AG-51"];
+    ResumeRollsBack ("a DBA resumes it, which rolls back what only this replica had") &["ag:AG-64"];
+    SessionTimeout { after: Millis } ("it was silent for its session timeout ({})", after.spoken())
+        &["ag:AG-06"], &[(SqlServerReports, &[35206])];
+    CatchesUp { time: Millis } ("it needs {} to catch up", time.spoken()) &["ag:AG-08"];
+    HasCaughtUp ("it is synchronous and has caught up") &["ag:AG-05", "ag:AG-08"];
+    PrimaryGoesOnAlone ("the primary commits without it") &["ag:AG-06", "ag:AG-11"];
+    CommitsAreAsynchronous ("commits do not wait for it") &["ag:AG-03", "ag:AG-07"];
+    RequiredSecondaries { required: u8 } ("REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}") &["ag:AG-09"];
+    CatalogWentOffline ("SSISDB went offline with its availability group, and packages do not restart automatically")
+        &["ag:AG-110"];
 }
 
 /// What a resource needed to come online, and how long a disk's reservation kept it.
@@ -337,6 +383,11 @@ impl Reason {
     /// The events that Windows logs on an occasion to tell this reason.
     pub(crate) fn events_when(self, occasion: Occasion) -> &'static [u16] {
         self.events().iter().find(|(when, _)| *when == occasion).map_or(&[], |(_, events)| events)
+    }
+
+    /// The number of SQL Server's error or message for this reason.
+    pub fn sql_error(self) -> Option<u16> {
+        self.events_when(Occasion::SqlServerReports).first().copied()
     }
 
     /// The events of a type that say why a resource failed; 1069 follows them (`wsfc:W-GS-02`, `W-DISK-03`).

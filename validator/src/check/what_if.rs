@@ -1,11 +1,13 @@
 //! The entry point for what-ifs: an estate and the words of a command line in, a chain ready to be simulated. No rule
 //! is asked: only what leaves nothing to simulate stops it.
 
-use callboard_sim::chain::{Chain, Ends, Start, Turn};
+use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
+use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Expectations;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::world::World;
 
 use super::acknowledge;
 use crate::check;
@@ -126,8 +128,7 @@ fn read_question(
     if !survey.is_sound() || lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    let asked: Vec<RequestedAction> =
-        asked.iter().flat_map(|one| script::everyday::expand(one, &survey)).collect();
+    let asked = script::everyday::expand(asked, &survey, &|earlier| state_after(files, name, earlier));
     let spoken = ParsedActions::read(&asked, &survey, &mut reader);
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
@@ -149,6 +150,13 @@ fn read_question(
     let chain =
         spoken.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
     Ok(Question { chain, asked, report: check::report(reader, Some(&survey), None) })
+}
+
+/// The estate in force and its state after some verbs; `None` where they cannot be simulated.
+fn state_after(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
+    let chain = read(files, name, asked, None).ok()?;
+    let world = chain::play(&chain, &mut Nominal).ok()?.run.last;
+    Some((chain.scenario.in_force(world.estate).clone(), world))
 }
 
 fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {

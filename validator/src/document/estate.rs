@@ -669,7 +669,7 @@ pub struct FailureDocument {
     pub on: Field<String>,
     /// Time to failure.
     pub mttf: Field<Spread>,
-    /// How long it takes to repair it; "service-kill" and "fail" need no repair.
+    /// How long it takes to repair it; "service-kill" and "fail" need no repair, except for the SQL Server of an availability group (default: `manual-restart`).
     pub mttr: Field<Spread>,
     /// How several targets are repaired: "together" or "each" by itself. Default "together".
     pub repair: Field<String>,

@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::Deserialize;
 
 use super::any_value::AnyValue;
-use super::values::{Quantity, Side};
+use super::values::{Flag, Quantity, Side};
 use crate::source::{Located, Place};
 use crate::syntax::field::{Entries, Field};
 
@@ -63,6 +63,8 @@ impl ExpectDocument {
             .chain(of(&self.outage))
             .chain(of(&self.event))
             .chain(self.votes.first().map(|first| first.place))
+            .chain(of(&self.replica))
+            .chain(self.data_loss.place().or(self.estimated_data_loss.place()))
             .chain(self.promises.place())
             .collect()
     }
@@ -71,8 +73,20 @@ impl ExpectDocument {
 impl ScenarioDocument {
     /// Whether it simulates or expects anything that only a run could show.
     pub fn wants_run(&self) -> bool {
-        let ExpectDocument { validate: _, last, by, never, client, outage, promises, event, votes } =
-            &self.expect;
+        let ExpectDocument {
+            validate: _,
+            last,
+            by,
+            never,
+            client,
+            outage,
+            promises,
+            event,
+            votes,
+            replica,
+            data_loss,
+            estimated_data_loss,
+        } = &self.expect;
         let expects_nothing = last.0.is_empty()
             && by.is_empty()
             && never.is_empty()
@@ -80,6 +94,9 @@ impl ScenarioDocument {
             && outage.is_empty()
             && event.is_empty()
             && votes.is_empty()
+            && replica.is_empty()
+            && data_loss.0.is_none()
+            && estimated_data_loss.0.is_none()
             && promises.0.is_none();
         !self.script.is_empty() || !expects_nothing
     }
@@ -112,11 +129,11 @@ pub struct ScriptDocument {
     pub verb: Field<String>,
     /// What it is done to.
     pub target: Field<String>,
-    /// Where to: a node (`move`, `drain`).
+    /// Where to: a node (`move`, `drain`, `failover`).
     pub to: Field<String>,
     /// How: "cluster-service" or "shutdown" (`node-stop`); "normal", "force-quorum", "prevent-quorum" or "clear-quarantine" (`node-start`).
     pub how: Field<String>,
-    /// On which node (`service-kill`, `service-hang`, `package-run` without a resource, `file-edit` of a local file, `disk-path-loss`).
+    /// On which node (`service-kill`, `service-hang`, `package-run` without a resource, `file-edit` of a local file, `disk-path-loss`, `service-start`), or that of a replica (`resume`, `set`).
     pub node: Field<String>,
     /// A registry key relative to HKEY_LOCAL_MACHINE (`registry-edit`, `checkpoint-add`, `checkpoint-remove`).
     pub key: Field<String>,
@@ -146,6 +163,8 @@ pub struct ScriptDocument {
     pub value: Field<AnyValue>,
     /// The cluster's local time, such as "22:30" (`clock`).
     pub time_of_day: Field<String>,
+    /// Whether the failover is forced, as with FORCE_FAILOVER_ALLOW_DATA_LOSS (`failover`).
+    pub allow_data_loss: Field<Flag>,
 }
 
 /// The outcome of a random choice.
@@ -183,6 +202,28 @@ pub struct ExpectDocument {
     pub event: Vec<Located<EventDocument>>,
     /// The nodes that have a vote at the end, and `witness` if it has one.
     pub votes: Vec<Located<String>>,
+    /// States of replicas.
+    pub replica: Vec<Located<ReplicaExpectDocument>>,
+    /// The worst loss of any failover that happens, or that an availability group waits for at the end: "none", "possible" or "unknown".
+    pub data_loss: Field<String>,
+    /// The estimate of that loss, in s.
+    pub estimated_data_loss: Field<Quantity>,
+}
+
+/// The state of a replica.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct ReplicaExpectDocument {
+    /// The availability group.
+    pub object: Field<String>,
+    /// The node or the name of the replica.
+    pub node: Field<String>,
+    /// "PRIMARY", "SECONDARY" or "RESOLVING".
+    pub role: Field<String>,
+    /// "SYNCHRONIZED", "SYNCHRONIZING" or "NOT SYNCHRONIZING".
+    pub synchronization_state: Field<String>,
+    /// The moment at which it holds. Default: the end.
+    pub at: Field<Quantity>,
 }
 
 /// A state reached in time.

@@ -66,7 +66,16 @@ pub(super) fn read(document: &ExpectDocument, survey: &Survey, ids: &Ids, reader
         .filter_map(|event| super::expected_log::event(event, survey, ids, &mut words.moments, words.reader))
         .collect();
     let votes = super::expected_log::votes(&document.votes, survey, ids, words.reader);
+    let replicas = document
+        .replica
+        .iter()
+        .filter_map(|one| {
+            super::expected_replicas::replica(one, survey, ids, &mut words.moments, words.reader)
+        })
+        .collect();
     let expectations = Expectations {
+        replicas,
+        data_loss: super::expected_replicas::data_loss(document, words.reader),
         last,
         by,
         never,

@@ -8,6 +8,7 @@ mod configuration;
 mod directory;
 mod expectations;
 mod expected_log;
+mod expected_replicas;
 mod group_sets;
 mod groups;
 mod health;
@@ -253,6 +254,8 @@ impl Lowering<'_, '_> {
             unknown: self.unknown_facts(),
             availability_groups: Vec::new(),
             replicas: IdVec::new(),
+            listeners: Vec::new(),
+            unplaced_availability_groups: Vec::new(),
         };
         self.add_availability_groups(&mut estate);
         self.want_standby_addresses(&mut estate);

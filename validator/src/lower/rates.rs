@@ -4,6 +4,8 @@ mod package_runs;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::rates::{Chance, Failure, Rates, Repair};
+use callboard_sim::model::resource::Resource;
+use callboard_sim::model::scenario::ServiceTarget;
 use callboard_sim::model::scenario::{Action, StartKind};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::verb::{VERBS, Verb};
@@ -110,6 +112,9 @@ impl RatesLowering<'_, '_> {
         let verb = strikes.first()?.verb();
         let name = document.name.text().map_or_else(|| spoken(document), str::to_owned);
         let mends: Vec<Action> = strikes.iter().filter_map(Action::end).collect();
+        if strikes.iter().any(|strike| self.restart_by_hand(strike).is_some()) {
+            return self.crash_of_instance(written, name, strikes);
+        }
         let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
         match (mends.is_empty(), document.mttr.place()) {
             (true, Some(place)) => {
@@ -120,8 +125,7 @@ impl RatesLowering<'_, '_> {
             _ => {}
         }
         if document.mttf.0.is_none() {
-            let message = format!("the failure `{name}` has no `mttf`");
-            self.reader.report("SYN005", &name, written.place, message).help("set its mean time to failure");
+            self.lacks_mttf(&name, written.place);
         }
         let mttr = mttr.filter(|_| !mends.is_empty());
         (mends.is_empty() || mttr.is_some()).then_some(Failure {
@@ -132,6 +136,45 @@ impl RatesLowering<'_, '_> {
             mttr,
             repair: self.repair(&document.repair),
         })
+    }
+
+    /// The order that starts SQL Server again, if a fault ends an instance that has an availability group.
+    fn restart_by_hand(&self, strike: &Action) -> Option<Action> {
+        let Action::ServiceKill(target) = *strike else { return None };
+        let estate = self.estate;
+        let is_instance = match target {
+            ServiceTarget::Resource(resource) => estate.resources[resource].is_availability_group(),
+            ServiceTarget::Service(service) => {
+                estate.instances_on(estate.services[service].node).any(|instance| instance == service)
+                    && estate.resources.iter().any(Resource::is_availability_group)
+            }
+        };
+        is_instance.then_some(Action::ServiceStart(target))
+    }
+
+    /// The cluster does not start such an instance, so somebody has to: after `mttr`, or else after `manual-restart`.
+    fn crash_of_instance(
+        &mut self,
+        written: &Located<FailureDocument>,
+        name: String,
+        mut strikes: Vec<Action>,
+    ) -> Option<Failure> {
+        let document = &written.value;
+        if document.mttf.0.is_none() {
+            self.lacks_mttf(&name, written.place);
+        }
+        // Each repair belongs to the fault at the same position.
+        strikes.sort_by_key(|strike| self.restart_by_hand(strike).is_none());
+        let mends = strikes.iter().filter_map(|strike| self.restart_by_hand(strike)).collect();
+        let by_hand = self.survey.document.rates.manual_restart.value().and_then(Spread::rate);
+        let mttr = self.rate(&document.mttr).or(by_hand).unwrap_or(Rates::default().manual_restart);
+        let (mttf, repair) = (self.rate(&document.mttf)?, self.repair(&document.repair));
+        Some(Failure { name, strikes, mends, mttf, mttr: Some(mttr), repair })
+    }
+
+    fn lacks_mttf(&mut self, name: &str, place: Place) {
+        let message = format!("the failure `{name}` has no `mttf`");
+        self.reader.report("SYN005", name, place, message).help("set its mean time to failure");
     }
 
     /// The same verb on each target, read as lines of a script are.

@@ -6,7 +6,7 @@ use callboard_sim::model::ids::{Id, ReplicaId};
 use callboard_sim::model::resource::SqlHealth;
 use callboard_sim::model::time::Millis;
 
-use super::{Lowering, in_id_order};
+use super::Lowering;
 use crate::document::values::Unit;
 use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
@@ -18,25 +18,53 @@ impl Lowering<'_, '_> {
     /// Adds the availability groups to an estate that has everything else.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
         let survey = self.survey;
-        if survey.replicas.is_empty() {
-            return;
+        let mut groups: Vec<usize> = survey.of_kind(ResourceType::AvailabilityGroup).collect();
+        groups.sort_by_key(|index| self.ids.resources[*index]);
+        for index in groups {
+            estate.listeners.extend(self.listeners(index));
+            match survey.primary_of(index) {
+                Some(primary) => self.add_with_replicas(estate, index, primary),
+                None if self.states_possible_owners(index) => {}
+                None => estate.unplaced_availability_groups.push(self.ids.resources[index]),
+            }
         }
-        for index in in_id_order(&self.ids.resources) {
-            let Some(primary) = survey.primary_of(index) else { continue };
-            let before = survey.replicas_of(index).take_while(|one| one.position != primary.position).count();
-            let primary_id = ReplicaId::from_index(estate.replicas.len() + before);
-            let replicas =
-                survey.replicas_of(index).map(|one| estate.replicas.push(self.replica(one))).collect();
-            let group = self.availability_group(index, replicas, primary_id);
-            let role = estate.resources[group.resource].group;
-            if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
-                estate.groups[role].owner_node = match estate.replicas[primary_id].instance {
+    }
+
+    fn states_possible_owners(&self, index: usize) -> bool {
+        self.survey.document.resource[index]
+            .value
+            .possible_owners
+            .value()
+            .is_some_and(|owners| !owners.is_empty())
+    }
+
+    fn add_with_replicas(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
+        let (survey, resource) = (self.survey, self.ids.resources[index]);
+        let before = survey.replicas_of(index).take_while(|one| one.position != primary.position).count();
+        let primary = ReplicaId::from_index(estate.replicas.len() + before);
+        let replicas = survey.replicas_of(index).map(|one| estate.replicas.push(self.replica(one))).collect();
+        let mut group = self.availability_group(index, replicas, primary);
+        group.stated_possible_owners =
+            self.states_possible_owners(index).then_some(estate.resources[resource].possible_owners);
+        let stated = group.stated_possible_owners.unwrap_or_default();
+        estate.resources[resource].possible_owners =
+            group.replicas.iter().fold(stated, |nodes, replica| nodes.union(estate.replica_nodes(*replica)));
+        let document = &survey.document.resource[index].value;
+        estate.resources[resource].primary_health = Some(SqlHealth {
+            health_check_timeout: self
+                .at_least(&document.health_check_timeout, 15_000)
+                .unwrap_or(Millis(30_000)),
+            failure_condition_level: self.small(&document.failure_condition_level, 1..=5, 3),
+            components: self.components(document),
+        });
+        if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
+            estate.groups[estate.resources[resource].group].owner_node =
+                match estate.replicas[primary].instance {
                     Instance::StandAlone(service) => estate.services[service].node,
                     Instance::Clustered(sql) => estate.groups[estate.resources[sql].group].owner_node,
                 };
-            }
-            estate.availability_groups.push(group);
         }
+        estate.availability_groups.push(group);
     }
 
     fn availability_group(
@@ -53,24 +81,10 @@ impl Lowering<'_, '_> {
             names.dedup();
             names
         });
-        let providers =
-            survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
-        let names =
-            providers.filter(|provider| survey.resources[*provider].kind == ResourceType::NetworkName);
-        let mut listeners: Vec<Listener> = names.map(|name| self.listener(name)).collect();
-        listeners.sort_by_key(|listener| listener.resource);
-        listeners.dedup();
         AvailabilityGroup {
             resource: self.ids.resources[index],
             replicas,
             primary,
-            health: SqlHealth {
-                health_check_timeout: self
-                    .at_least(&document.health_check_timeout, 15_000)
-                    .unwrap_or(Millis(30_000)),
-                failure_condition_level: self.small(&document.failure_condition_level, 1..=5, 3),
-                components: self.components(document),
-            },
             db_failover: self.flag(&document.db_failover, false),
             required_synchronized_secondaries: self.small(
                 &document.required_synchronized_secondaries_to_commit,
@@ -78,20 +92,32 @@ impl Lowering<'_, '_> {
                 0,
             ),
             databases,
-            states_possible_owners: document.possible_owners.value().is_some_and(|owners| !owners.is_empty()),
-            listeners,
+            stated_possible_owners: None,
         }
     }
 
-    fn listener(&self, index: usize) -> Listener {
-        let document = &self.survey.document.resource[index].value;
-        Listener {
-            resource: self.ids.resources[index],
-            register_all_providers_ip: self.flag(&document.register_all_providers_ip, true),
-            host_record_ttl: Millis::seconds(
-                document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
-            ),
-        }
+    /// The network names that an availability group depends on.
+    fn listeners(&self, group: usize) -> Vec<Listener> {
+        let survey = self.survey;
+        let providers =
+            survey.resources[group].depends_on.providers().filter_map(|provider| provider.resource);
+        let names =
+            providers.filter(|provider| survey.resources[*provider].kind == ResourceType::NetworkName);
+        let listener = |index: usize| {
+            let document = &survey.document.resource[index].value;
+            Listener {
+                resource: self.ids.resources[index],
+                availability_group: self.ids.resources[group],
+                register_all_providers_ip: self.flag(&document.register_all_providers_ip, true),
+                host_record_ttl: Millis::seconds(
+                    document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
+                ),
+            }
+        };
+        let mut listeners: Vec<Listener> = names.map(listener).collect();
+        listeners.sort_by_key(|listener| listener.resource);
+        listeners.dedup();
+        listeners
     }
 
     fn replica(&mut self, facts: &ReplicaFacts) -> Replica {

@@ -113,6 +113,7 @@ impl Lowering<'_, '_> {
             lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
                 .then(|| survey.lease_timeout(index)),
             restart_action_is_assumed,
+            primary_health: None,
         }
     }
 

@@ -201,6 +201,21 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
             client: ids.clients[*client],
             request: Request { action: *action, store: *store, package: name.as_deref().map(package) },
         },
+        Step::Failover { availability_group, to, allow_data_loss } => Action::Failover {
+            availability_group: ids.resources[*availability_group],
+            to: to.map(|node| ids.nodes[node]),
+            allow_data_loss: *allow_data_loss,
+        },
+        Step::ResumeReplica { availability_group, node } => Action::ResumeReplica {
+            availability_group: ids.resources[*availability_group],
+            node: ids.nodes[*node],
+        },
+        Step::ModifyReplica { availability_group, node, change } => Action::ModifyReplica {
+            availability_group: ids.resources[*availability_group],
+            node: ids.nodes[*node],
+            change: *change,
+        },
+        Step::ServiceStart(target) => Action::ServiceStart(service(target)),
         Step::Set(_) => unreachable!("a setting is lowered with the estates it leads to"),
     }
 }

@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     severity: Severity::Warning,
     summary: "half of an availability group's lease timeout should be shorter than the heartbeat timeout",
     grade: Grade::Documented,
-    sources: &["wsfc:W-SQL-07"],
+    sources: &["wsfc:W-SQL-07", "ag:AG-26"],
     page: include_str!("lease_outlasts_heartbeats.md"),
     harm: Harm::None("callboard does not simulate the replicas of an availability group"),
     checks: &[Check::Estate(check)],

@@ -50,6 +50,16 @@ impl Survey {
                 };
                 self.checkpoints.retain(|checkpoint| !removed(checkpoint));
             }
+            Step::ModifyReplica { availability_group, node, change } => {
+                let position = self.replica_on(*availability_group, *node).map(|replica| replica.position);
+                if let Some(replica) =
+                    self.replicas.iter_mut().find(|replica| Some(replica.position) == position)
+                {
+                    replica.modes = Some(change.apply_to(replica.modes))
+                        .filter(|modes| modes.is_valid())
+                        .unwrap_or(replica.modes);
+                }
+            }
             _ => {}
         }
     }

@@ -82,6 +82,12 @@ impl Survey {
         self.resources_in(group).find(|resource| self.replicas_of(*resource).next().is_some())
     }
 
+    /// The same by the name of the role, or of any resource in it.
+    pub fn availability_group_named(&self, name: &str) -> Option<usize> {
+        let of_resource = self.resource(name).and_then(|resource| self.resources[resource].group);
+        self.availability_group_in(self.group(name).or(of_resource)?)
+    }
+
     /// The nodes on which the instance of a replica can run.
     pub fn replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
         match &replica.instance {

@@ -154,7 +154,7 @@ pub struct Source {
 impl Source {
     /// The rules that rest on it.
     pub(crate) fn rules(&self) -> impl Iterator<Item = &'static Rule> {
-        let names_it = |named: &&str| *named == self.id || named.strip_prefix("wsfc:") == Some(self.id);
+        let names_it = |named: &&str| *named == self.id || fidelity::id_in(named) == Some(self.id);
         RULES.iter().copied().filter(move |rule| rule.sources.iter().any(names_it))
     }
 
@@ -173,8 +173,8 @@ impl Source {
         let advice = advice().iter().find(|advice| is(advice.id));
         let advice =
             advice.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
-        let of_cluster = id.get(..5).filter(|sheet| sheet.eq_ignore_ascii_case("wsfc:")).and_then(|_| {
-            let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(&id[5..]))?;
+        let of_cluster = fidelity::id_in(id).and_then(|id| {
+            let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
         statement.or(tension).or(advice).or(of_cluster).or_else(|| {

@@ -1,5 +1,6 @@
-//! How callboard covers every rule of the WSFC sheet, and what shows it.
+//! How callboard covers every rule of failover clustering and of availability groups, and what shows it.
 
+mod availability_groups;
 mod groups;
 mod membership;
 mod page;
@@ -60,9 +61,16 @@ const CONFORMANCE: &str = include_str!("conformance.txt");
 
 /// Every claim, in the order of the sheet.
 pub fn claims() -> impl Iterator<Item = &'static Claim> {
-    [membership::CLAIMS, quorum::CLAIMS, resources::CLAIMS, groups::CLAIMS, types::CLAIMS]
-        .into_iter()
-        .flatten()
+    [
+        membership::CLAIMS,
+        quorum::CLAIMS,
+        resources::CLAIMS,
+        groups::CLAIMS,
+        types::CLAIMS,
+        availability_groups::CLAIMS,
+    ]
+    .into_iter()
+    .flatten()
 }
 
 impl RuleCoverage {
@@ -89,6 +97,13 @@ impl RuleCoverage {
     }
 }
 
+/// The id of a claim in a source such as `wsfc:W-FO-02` or `ag:AG-10`, in any letter case.
+pub(crate) fn id_in(source: &str) -> Option<&str> {
+    let (sheet, id) = source.split_once(':')?;
+    let is_of_group = id.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("AG-"));
+    sheet.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
+}
+
 impl Claim {
     /// Scenarios and tests that show it: those named, and the conformance scenarios that carry its id.
     pub fn evidence(&self) -> impl Iterator<Item = &'static str> {
@@ -99,7 +114,7 @@ impl Claim {
 
     /// The validator's rules that rest on it.
     pub fn codes(&self) -> impl Iterator<Item = &'static str> {
-        let rests_on_it = |source: &&str| source.strip_prefix("wsfc:") == Some(self.id);
+        let rests_on_it = |source: &&str| id_in(source) == Some(self.id);
         RULES.iter().filter(move |rule| rule.sources.iter().any(rests_on_it)).map(|rule| rule.code)
     }
 }

@@ -9,14 +9,15 @@ use super::{Claim, RuleCoverage, claims};
 const HEAD: &str = "\
 # Fidelity
 
-How callboard covers each rule of Windows Server Failover Clustering. `callboard rules --fidelity` prints this page.
+How callboard covers each rule of Windows Server Failover Clustering (W-) and of SQL Server availability groups (AG-).
+`callboard rules --fidelity` prints this page.
 
 * **simulated**: the simulation follows the rule. The listed scenarios and tests show it.
 * **checked**: `callboard validate` reports files that break the rule.
 * **carried**: callboard knows the rule or accepts the setting, but it has no effect on a run.
 * **out of scope**: callboard does not cover the rule.
 
-The grade says how reliable the rule is: *documented* by Microsoft, *secondary* (from books and the community), *derived*
+The grade says how reliable the rule is: *documented* by Microsoft, *secondary* (from books and the community), *observed* on real systems, *derived*
 from documented rules, or *assumed*. Years are releases of Windows Server, and other numbers in parentheses are event IDs.
 
 ## Rules
@@ -80,6 +81,6 @@ fn assumption_row(assumption: &AssumptionInfo) -> String {
         AllowedValues::Words(words) => words[0].to_owned(),
         AllowedValues::Time(default) => default.to_string(),
     };
-    let rule = assumption.rule.strip_prefix("wsfc:").unwrap_or(assumption.rule);
+    let rule = super::id_in(assumption.rule).unwrap_or(assumption.rule);
     format!("| `{}` | `{default}` | {rule} | {} |\n", assumption.name, assumption.meaning)
 }

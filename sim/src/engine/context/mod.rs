@@ -70,6 +70,10 @@ impl<'a> StepContext<'a> {
         }
     }
 
+    pub(crate) fn has_news(&self) -> bool {
+        !self.news.is_empty()
+    }
+
     pub(crate) fn next_news(&mut self) -> Option<News> {
         self.news.pop_front()
     }
@@ -144,6 +148,7 @@ impl<'a> StepContext<'a> {
     fn logged(&self, node: Option<NodeId>, what: &RecordKind, reason: &Reason) -> Vec<WindowsEvent> {
         let members = self.world.view.intersection(self.world.alive());
         let mut events = windows_events::of(self.estate, what, reason, node, members);
+        events.extend(windows_events::of_sql_server(self.estate, what, reason, node));
         events.retain(|event| self.can_log(event));
         events
     }

@@ -1,6 +1,7 @@
 //! Groups go back to a better owner that is up again (`wsfc:W-FB-01` to `W-FB-08`), by the cluster's local time.
 
 use super::{drain, moves, ownership};
+use crate::decisions::availability::owners;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
@@ -21,6 +22,10 @@ fn policy(cx: &StepContext<'_>, group: GroupId) -> Option<FailbackWindow> {
 /// Preferred owners that rank above the current owner, best first. Without a list there are none, and failback does
 /// nothing (`wsfc:W-FB-01`).
 fn better_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
+    // Once SQL Server has set them, the primary is first, and nothing fails back (`ag:AG-15`).
+    if !owners::keeps_stated_preferred(cx.estate, cx.world, group) {
+        return &[];
+    }
     let preferred = &cx.estate.groups[group].preferred_owners;
     let owner = cx.world.groups[group].owner;
     let rank = preferred.iter().position(|node| *node == owner).unwrap_or(preferred.len());

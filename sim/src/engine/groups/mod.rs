@@ -2,6 +2,7 @@
 
 pub(crate) mod anti_affinity;
 pub(crate) mod attempts;
+mod availability;
 pub(crate) mod cold_start;
 pub(crate) mod drain;
 pub(crate) mod failback;
@@ -23,9 +24,10 @@ pub(crate) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
 /// What other changes of this step have made possible: waiting groups start, drains continue, failbacks begin. Whether
 /// anything did.
 pub(crate) fn follow_up(cx: &mut StepContext<'_>) -> bool {
+    let requested = availability::follow_up(cx);
     group_sets::observe(cx);
     let started = start_order::release(cx);
     let drained = drain::advance_all(cx);
     let freed = anti_affinity::retry(cx);
-    started || drained || freed || failback::begin_due(cx)
+    requested || started || drained || freed || failback::begin_due(cx)
 }

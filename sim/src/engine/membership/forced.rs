@@ -5,6 +5,7 @@ use super::{forming, joining, regroup, votes};
 use crate::decisions::quorum;
 use crate::engine::context::StepContext;
 use crate::engine::groups::failover;
+use crate::engine::resources::replicas::primary;
 use crate::history::record::RecordKind;
 use crate::model::ids::*;
 use crate::world::reason::Reason;
@@ -34,6 +35,7 @@ pub(super) fn try_again(cx: &mut StepContext<'_>) {
 fn take_up_forced(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
     cx.world.view = partition.view;
     cx.world.forced = partition.forced;
+    primary::on_cluster_formed(cx, partition.forced);
     for node in partition.view.iter() {
         cx.world.nodes[node].stale_roles.clear();
         inform(cx, node);
@@ -83,7 +85,9 @@ fn run_beside(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
                 cx.estate.is_alternative(*one) || cx.estate.resources[*one].possible_owners.contains(*node)
             })
         };
-        if let Some(node) = partition.nodes.iter().find(may_own) {
+        // After a forced start an availability group waits for a forced failover (`ag:AG-62`).
+        let waits = partition.forced && cx.estate.availability_group_in(role).is_some();
+        if let Some(node) = partition.nodes.iter().find(may_own).filter(|_| !waits) {
             cx.world.nodes[node].stale_roles.push(role);
         }
     }

@@ -9,6 +9,7 @@ use crate::decisions::quorum;
 use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
+use crate::engine::resources::replicas::primary;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::cluster::{Witness, WitnessKind};
@@ -145,6 +146,7 @@ pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     let from_witness = reason != Reason::Forced && witness_has_database(cx);
     take_database_of(cx, members, from_witness);
     cx.world.forming = true;
+    primary::on_cluster_formed(cx, reason == Reason::Forced);
     heartbeats::forget_silences_of(cx, members, members);
     cx.record(members.iter().next(), RecordKind::ClusterFormed, reason);
     for node in members.iter() {

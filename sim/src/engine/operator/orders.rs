@@ -96,7 +96,7 @@ pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
     if has_locked(cx, group) {
         return refuse(cx, Verb::Online, Object::Group(group), Reason::Locked);
     }
-    if !placement::possible_owners(cx.estate, group).contains(cx.world.groups[group].owner) {
+    if !placement::possible_owners_now(cx.estate, cx.world, group).contains(cx.world.groups[group].owner) {
         return refuse(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
     }
     place(cx, group);

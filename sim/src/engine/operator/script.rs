@@ -1,9 +1,9 @@
 //! The script: each line is one verb.
 
-use super::{faults, orders, settings};
+use super::{faults, instances, orders, replicas, settings};
 use crate::engine::groups::{drain, failback};
 use crate::engine::membership::{cluster_service, network, nodes, witness};
-use crate::engine::resources::{checkpoints, packages, services};
+use crate::engine::resources::checkpoints;
 use crate::world::event::Event;
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::delegation::mode::Mode;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::ids::*;
-use crate::model::scenario::{Action, StopKind};
+use crate::model::scenario::{Action, Fault, StopKind};
 use crate::model::storage::Volume;
 use crate::model::verb::Verb;
 use crate::second_hop::follow;
@@ -56,7 +56,10 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         Action::Clock { time_of_day } => failback::set_clock(cx, time_of_day),
         Action::WitnessLoss => witness::lose(cx),
         Action::WitnessReturn => witness::regain(cx),
-        Action::ServiceKill(target) => services::kill(cx, target),
+        Action::ServiceKill(target) => instances::kill(cx, target),
+        Action::ServiceStart(target) => instances::start(cx, target),
+        Action::Fault(Fault::ServiceHang(target)) => instances::hang(cx, target),
+        Action::FaultEnds(Fault::ServiceHang(target)) => instances::end_hang(cx, target),
         Action::Fault(fault) => faults::begin(cx, fault),
         Action::FaultEnds(fault) => faults::end(cx, fault),
         Action::OnlineResource(resource) => orders::online_resource(cx, resource),
@@ -70,12 +73,19 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         Action::FileEdit { file, content } => edit_file(cx, file, content),
         Action::CheckpointAdd(checkpoint) => checkpoints::add(cx, checkpoint),
         Action::CheckpointRemove(checkpoint) => checkpoints::remove(cx, checkpoint),
-        Action::PackageRun { service, package, lasts } => packages::run(cx, service, package, lasts),
+        Action::PackageRun { service, package, lasts } => instances::run_package(cx, service, package, lasts),
         Action::Client { client, request } => {
             let answer = clients::ask(cx.estate, cx.world, client, request);
             answer_client(cx, answer);
         }
         Action::Set(ref setting) => settings::set(cx, setting),
+        Action::Failover { availability_group, to, allow_data_loss } => {
+            replicas::fail_over(cx, availability_group, to, allow_data_loss);
+        }
+        Action::ResumeReplica { availability_group, node } => replicas::resume(cx, availability_group, node),
+        Action::ModifyReplica { availability_group, node, change } => {
+            replicas::modify(cx, availability_group, node, change)
+        }
     }
 }
 
@@ -103,6 +113,9 @@ fn is_announced(action: &Action) -> bool {
         | Action::OfflineGroup(_)
         | Action::Move { .. }
         | Action::Fail(_)
+        | Action::Failover { .. }
+        | Action::ResumeReplica { .. }
+        | Action::ServiceStart(_)
         | Action::Restart(_) => true,
         Action::FaultEnds(_)
         | Action::Interruption { .. }
@@ -113,6 +126,7 @@ fn is_announced(action: &Action) -> bool {
         | Action::CheckpointRemove(_)
         | Action::PackageRun { .. }
         | Action::Client { .. }
+        | Action::ModifyReplica { .. }
         | Action::Set(_) => false,
     }
 }

@@ -8,6 +8,7 @@ use crate::model::cluster::Cluster;
 use crate::model::dependency::DependencyExpression;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Settable, Setting};
 use crate::model::verb::Verb;
 use crate::world::ResourceState;
@@ -31,12 +32,13 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
     };
     cx.record(member, RecordKind::PropertySet { object, property, value }, reason);
     restore_remembered(cx, setting);
+    super::replicas::on_set(cx, setting);
     on_changed(cx, before);
     // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they run, and don't start
     // it again (github.com/dataplat/dbatools/issues/7885).
     if let Settable::Resource(resource) = setting.of
         && setting.property == "service-account"
-        && after.resources[resource].sql_health().is_some()
+        && matches!(after.resources[resource].kind, ResourceKind::SqlServer { .. })
     {
         super::orders::offline_resource(cx, resource);
     }
@@ -49,7 +51,11 @@ fn refusal(cx: &StepContext<'_>, of: Settable, member: Option<NodeId>, after: &E
     }
     let Settable::Resource(resource) = of else { return None };
     let new = &after.resources[resource];
-    refusal_to_change(cx.estate, cx.world, resource, &new.depends_on, new.possible_owners)
+    let stated = after.availability_group(resource).and_then(|group| group.stated_possible_owners);
+    let is_new =
+        stated != cx.estate.availability_group(resource).and_then(|group| group.stated_possible_owners);
+    let owners = stated.filter(|_| is_new).unwrap_or(new.possible_owners);
+    refusal_to_change(cx.estate, cx.world, resource, &new.depends_on, owners)
 }
 
 /// Why a resource cannot get these dependencies and possible owners at this moment.

@@ -9,5 +9,6 @@ pub(crate) mod offline;
 pub(crate) mod online;
 pub(crate) mod packages;
 pub(crate) mod pending;
+pub(crate) mod replicas;
 pub(crate) mod restart;
 pub(crate) mod services;

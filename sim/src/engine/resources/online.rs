@@ -138,6 +138,9 @@ fn refused_at_once(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId
                 .or_else(|| tries().find(|tried| *tried == Err(Reason::InterfaceFailed)))
                 .unwrap_or(Err(Reason::NetworkNotForClients))
         }
+        _ if cx.estate.resources[resource].is_availability_group() => {
+            super::replicas::instance::check_online_call(cx, resource, owner)
+        }
         _ => Ok(()),
     }
 }

@@ -44,7 +44,7 @@ fn await_return(cx: &mut StepContext<'_>, resource: ResourceId, stuck: Option<Si
 /// the last report on (`wsfc:W-GS-05`).
 pub(crate) fn stall(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
-    let limit = info.pending_limit();
+    let limit = stall_limit(cx, resource);
     let pending_for = cx.world.since(cx.world.resources[resource].since);
     let reported = match info.reports_progress_every {
         Some(every) if every <= limit && every > Millis::ZERO => every.times(pending_for.0 / every.0),
@@ -53,6 +53,12 @@ pub(crate) fn stall(cx: &mut StepContext<'_>, resource: ResourceId) {
     let left = Millis((reported + limit).0.saturating_sub(pending_for.0));
     cx.world.resources[resource].stalled = true;
     cx.set_timer(resource, left, Event::PendingExpired(resource));
+}
+
+/// How long the watchdog waits for a process that does not answer.
+fn stall_limit(cx: &mut StepContext<'_>, resource: ResourceId) -> Millis {
+    let limit = cx.estate.resources[resource].pending_limit();
+    super::replicas::instance::online_call_limit(cx, resource).map_or(limit, |own| own.min(limit))
 }
 
 /// The process answers again, or is gone: what waited for it is complete.
@@ -74,7 +80,9 @@ pub(crate) fn on_pending_expired(cx: &mut StepContext<'_>, resource: ResourceId)
     if cx.world.resources[resource].faults.dll_hangs.is_some() {
         return await_return(cx, resource, None);
     }
-    let reason = Reason::PendingTimeout { limit: info.pending_limit() };
+    let limit =
+        if cx.world.resources[resource].stalled { stall_limit(cx, resource) } else { info.pending_limit() };
+    let reason = Reason::PendingTimeout { limit };
     match cx.world.resources[resource].state {
         ResourceState::OfflinePending => end_offline(cx, resource, reason),
         _ => failure::fail(cx, resource, reason),

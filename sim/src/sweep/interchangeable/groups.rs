@@ -55,6 +55,7 @@ fn keeps_to_itself(estate: &Estate, group: GroupId) -> bool {
         !service && !hosts_witness && info.checkpoints.is_empty() && info.shared_identifiers.is_empty()
     };
     !info.virtual_machine
+        && estate.availability_group_in(group).is_none()
         && info.set.is_none()
         && info.failback.is_none()
         && !named_by_promise
@@ -113,6 +114,7 @@ fn are_in_the_same_condition(estate: &Estate, world: &World, one: GroupId, other
         (blocked, failback, world.failovers.get(group), world.waiting.has(group))
     };
     a == b
+        && world.replication.stopped_instances.is_empty()
         && stands(one) == stands(other)
         && !world.waiting.has(one)
         && resources.into_iter().all(|(one, other)| {

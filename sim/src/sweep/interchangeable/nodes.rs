@@ -133,6 +133,7 @@ fn are_in_the_same_condition(world: &World, one: NodeId, other: NodeId) -> bool 
     };
     world.nodes[one] == world.nodes[other]
         && world.links.whole()
+        && world.replication.stopped_instances.values().all(|stopped| both(*stopped))
         && is_idle(one)
         && is_idle(other)
         && sets.into_iter().chain(missed).chain(failed).chain(paths).chain(parts).all(both)

@@ -27,7 +27,7 @@ pub struct RequestedAction {
 pub type Asked = RequestedAction;
 
 /// Keys whose values are not plain text.
-const VALUES: [&str; 3] = ["between", "force", "value"];
+const VALUES: [&str; 4] = ["allow-data-loss", "between", "force", "value"];
 
 /// The lines that each is: one for every target, all at the same moment.
 pub(crate) fn lines(

@@ -1,5 +1,8 @@
 //! Everyday words as verbs of a command line: `patch N2`, `reboot N2`, `failover SQLG`.
 
+use callboard_sim::model::estate::Estate;
+use callboard_sim::world::World;
+
 use super::asked::{RequestedAction, plainly};
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
@@ -16,30 +19,50 @@ const VERBS: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["failover"], &["drain"], Some("move")),
 ];
 
+/// Simulates some verbs, and gives the estate in force and its state after them.
+pub(crate) type StateAfter<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
+
 /// The verbs of a script that are meant. `then` between two of them works as `--then` does.
-pub(crate) fn expand(asked: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> {
+pub(crate) fn expand(
+    asked: &[RequestedAction],
+    survey: &Survey,
+    state_after: StateAfter<'_>,
+) -> Vec<RequestedAction> {
     let is_name = |word: &str| {
         [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word).is_some())
     };
-    let mut at = asked.at.clone();
-    asked
-        .words
-        .split(|word| word == "then" && !is_name(word))
-        .flat_map(|words| expand_one(&RequestedAction { words: words.to_vec(), at: at.take() }, survey))
-        .collect()
+    let mut meant = Vec::new();
+    for one in asked {
+        let mut at = one.at.clone();
+        for words in one.words.split(|word| word == "then" && !is_name(word)) {
+            let one = RequestedAction { words: words.to_vec(), at: at.take() };
+            let plain = plainly(&one, survey);
+            match plain.words.split_first() {
+                Some((verb, rest)) if same_word(verb, "patch") => {
+                    // The order of a rolling upgrade depends on where the primaries are by then.
+                    let state = if survey.replicas.is_empty() { None } else { state_after(&meant) };
+                    meant.extend(patch(rest, plain.at.clone(), survey, state));
+                }
+                _ => meant.push(expand_one(&one, plain, survey)),
+            }
+        }
+    }
+    meant
 }
 
-fn expand_one(asked: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> {
-    let plain = plainly(asked, survey);
-    let Some((verb, rest)) = plain.words.split_first() else { return vec![plain] };
-    if same_word(verb, "patch") {
-        return patch(rest, plain.at.clone(), survey);
-    }
+fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) -> RequestedAction {
+    let Some((verb, rest)) = plain.words.split_first() else { return plain };
     let is_node = rest.first().is_some_and(|name| {
         let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
         let is_mistyped = || survey.group(name).is_none() && nearest(name, nodes).is_some();
         survey.resource(name).is_none() && (survey.node(name).is_some() || is_mistyped())
     });
+    let is_for_sql_server = |word: &String| {
+        word.starts_with("allow-data-loss=") || !is_node && survey.availability_group_named(word).is_some()
+    };
+    if same_word(verb, "failover") && rest.iter().any(is_for_sql_server) {
+        return plain;
+    }
     let meant = VERBS
         .iter()
         .find(|(words, ..)| one_of(verb, words).is_some())
@@ -48,20 +71,21 @@ fn expand_one(asked: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> 
         Some((meant, arguments)) if meant != verb => {
             let words =
                 [*meant].into_iter().chain(rest.iter().map(String::as_str)).chain(arguments.iter().copied());
-            vec![RequestedAction { words: words.map(str::to_owned).collect(), at: plain.at.clone() }]
+            RequestedAction { words: words.map(str::to_owned).collect(), at: plain.at.clone() }
         }
-        _ => vec![asked.clone()],
+        _ => asked.clone(),
     }
 }
 
 /// Each node in turn is drained, restarted and resumed; without a name, all of them. Before Windows Server 2012 there is no
-/// drain: the shutdown moves the roles.
-fn patch(words: &[String], mut at: Option<String>, survey: &Survey) -> Vec<RequestedAction> {
-    let (arguments, mut nodes): (Vec<&String>, Vec<&String>) =
-        words.iter().partition(|word| word.contains('='));
-    if nodes.is_empty() {
-        nodes = survey.nodes.iter().map(|node| &node.name.value).collect();
-    }
+/// drain: the shutdown moves the roles. With replicas the steps are those of a rolling upgrade, from `state`.
+fn patch(
+    words: &[String],
+    mut at: Option<String>,
+    survey: &Survey,
+    state: Option<(Estate, World)>,
+) -> Vec<RequestedAction> {
+    let (arguments, nodes): (Vec<&String>, Vec<&String>) = words.iter().partition(|word| word.contains('='));
     at = at.or_else(|| arguments.iter().find_map(|word| word.strip_prefix("at=")).map(str::to_owned));
     let (of_resume, of_drain): (Vec<&String>, Vec<&String>) = arguments
         .into_iter()
@@ -70,14 +94,21 @@ fn patch(words: &[String], mut at: Option<String>, survey: &Survey) -> Vec<Reque
     let first =
         if survey.windows.is_some_and(|windows| windows.has_priorities()) { "drain" } else { "pause" };
     let steps = [(first, of_drain), ("node-reboot", Vec::new()), ("resume", of_resume)];
-    let all = nodes.into_iter().flat_map(|node| {
-        steps.iter().map(move |(verb, arguments)| {
+    let patch_node = |node: &str| -> Vec<Vec<String>> {
+        let words = |(verb, arguments): &(&str, Vec<&String>)| {
             [*verb, node]
                 .into_iter()
                 .chain(arguments.iter().map(|word| word.as_str()))
                 .map(str::to_owned)
                 .collect()
-        })
+        };
+        steps.iter().map(words).collect()
+    };
+    let upgrade = state
+        .and_then(|(estate, world)| super::upgrade::words(&nodes, survey, (&estate, &world), patch_node));
+    let all = upgrade.unwrap_or_else(|| match nodes.is_empty() {
+        true => survey.nodes.iter().flat_map(|node| patch_node(&node.name.value)).collect(),
+        false => nodes.iter().flat_map(|node| patch_node(node)).collect(),
     });
-    all.map(|words| RequestedAction { words, at: at.take() }).collect()
+    all.into_iter().map(|words| RequestedAction { words, at: at.take() }).collect()
 }

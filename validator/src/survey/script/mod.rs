@@ -7,11 +7,14 @@ mod files;
 mod lost_edits;
 pub mod network;
 mod nodes;
+mod replicas;
 pub mod setting;
+mod upgrade;
 mod whereabouts;
 mod words;
 pub mod written;
 
+use callboard_sim::model::availability_group::ModeChange;
 use callboard_sim::model::scenario::{RequestAction, ResumeFailback, StartKind, StopKind, StoreName};
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::model::time::{Millis, SimTime};
@@ -88,6 +91,10 @@ pub enum Step {
     ClusterServiceKill(usize),
     OneWayCut(Cut),
     Interruption { fault: Box<Step>, lasts: Millis },
+    Failover { availability_group: usize, to: Option<usize>, allow_data_loss: bool },
+    ResumeReplica { availability_group: usize, node: usize },
+    ModifyReplica { availability_group: usize, node: usize, change: ModeChange },
+    ServiceStart(ServiceRef),
 }
 
 /// A fault that lasts.
@@ -177,6 +184,7 @@ impl<'a> LineReader<'a, '_> {
             Verb::NodeStart => Step::NodeStart { node: self.node(target?)?, how: self.how_to_start()? },
             Verb::NodeReboot => Step::NodeReboot(self.node(target?)?),
             Verb::Pause => Step::Pause(self.node(target?)?),
+            Verb::Resume if self.names_replica(target?) => self.resume_replica(target?)?,
             Verb::Resume => Step::Resume { node: self.node(target?)?, failback: self.failback()? },
             Verb::Drain => self.drain(target?)?,
             Verb::ServiceKill => match self.line.value.node.located() {
@@ -221,6 +229,9 @@ impl<'a> LineReader<'a, '_> {
             Verb::ClientList => self.client(target?, RequestAction::List)?,
             Verb::ClientLoad => self.client(target?, RequestAction::Load)?,
             Verb::ClientSave => self.client(target?, RequestAction::Save)?,
+            Verb::Failover => self.failover(target?)?,
+            Verb::ServiceStart => self.service_start(target?)?,
+            Verb::Set if self.names_replica(target?) => self.modify_replica(target?)?,
             Verb::Set => self.setting(target?)?,
         })
     }

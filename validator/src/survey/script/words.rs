@@ -127,6 +127,7 @@ impl LineReader<'_, '_> {
             ("property", document.property.place()),
             ("value", document.value.place()),
             ("time-of-day", document.time_of_day.place()),
+            ("allow-data-loss", document.allow_data_loss.place()),
         ];
         for (key, place) in present {
             let takes = info.required.contains(&key) || info.optional.contains(&key);

@@ -1,0 +1,101 @@
+//! The conditions of automatic, planned and forced failover (`ag:AG-10`, `AG-50` to `AG-52`, `AG-62`).
+
+use super::GroupView;
+use crate::decisions::eligibility::Eligibility;
+use crate::model::availability_group::FailoverKind;
+use crate::model::ids::{NodeId, ReplicaId};
+use crate::world::reason::Reason;
+use crate::world::replicas::FailoverRequest;
+
+impl GroupView<'_> {
+    fn request_for(self, replica: ReplicaId) -> Option<FailoverRequest> {
+        self.world.availability_group(self.group.resource).request.filter(|request| request.to == replica)
+    }
+
+    /// The kind of failover by which a replica comes online; `None` where the primary just goes on.
+    pub(crate) fn failover_kind(self, replica: ReplicaId) -> Option<FailoverKind> {
+        match self.request_for(replica) {
+            Some(request) if request.is_forced => Some(FailoverKind::Forced),
+            _ if replica == self.primary() => None,
+            Some(_) => Some(FailoverKind::Planned),
+            None => Some(FailoverKind::Automatic),
+        }
+    }
+
+    /// Checks whether SQL Server lets the cluster bring the group online on a node.
+    pub fn may_come_online(self, node: NodeId) -> Result<ReplicaId, Reason> {
+        let replica = self.replica_at(node).ok_or(Reason::NoReplica)?;
+        if !self.runs(replica) {
+            return Err(Reason::InstanceDoesNotRun);
+        }
+        if !self.estate.replicas[replica].admits_cluster(&self.estate.assumptions) {
+            return Err(Reason::SystemLacksPermissions);
+        }
+        let kind = self.failover_kind(replica);
+        self.may_take_over(replica, kind)?;
+        match kind == Some(FailoverKind::Automatic) && !self.is_automatic_partner(replica) {
+            true => Err(Reason::FailoverModeIsManual),
+            false => Ok(replica),
+        }
+    }
+
+    /// Checks what only a forced failover can do without.
+    fn may_take_over(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
+        match kind {
+            Some(FailoverKind::Forced) => Ok(()),
+            _ if self.world.availability_group(self.group.resource).needs_forced_failover => {
+                Err(Reason::QuorumWasForced)
+            }
+            _ if self.has_all_commits(replica) => Ok(()),
+            _ if !self.is_synchronous(replica) => Err(Reason::ReplicaIsAsynchronous),
+            _ if self.world.replica(replica).is_suspended => Err(Reason::ReplicaIsSuspended),
+            _ => Err(Reason::ReplicaIsNotSynchronized),
+        }
+    }
+
+    /// Checks whether SQL Server accepts a manual failover that is run on a replica.
+    pub fn may_fail_over(self, replica: ReplicaId, is_forced: bool) -> Result<(), Reason> {
+        let (node, role) = (self.node_of(replica), self.estate.resources[self.group.resource].group);
+        if !self.responds(replica) {
+            return Err(Reason::InstanceDoesNotRun);
+        }
+        if self.is_in_second_cluster(replica) {
+            return if is_forced { Ok(()) } else { Err(Reason::QuorumWasForced) };
+        }
+        if !self.is_up(replica) {
+            return Err(Reason::ReplicaLacksQuorum);
+        }
+        if replica == self.primary() && self.has_active_primary() {
+            return Err(Reason::AlreadyPrimary);
+        }
+        self.may_take_over(
+            replica,
+            Some(if is_forced { FailoverKind::Forced } else { FailoverKind::Planned }),
+        )?;
+        if self.world.nodes[node].paused {
+            return Err(Reason::NodeIsPaused);
+        }
+        if self.world.groups[role].moving.is_some() {
+            return Err(Reason::AlreadyMoving);
+        }
+        if !super::listener::has_address_on(self.estate, self.group.resource, node) {
+            return Err(Reason::NoListenerAddress);
+        }
+        match Eligibility::whatever_sql_server_allows(self.estate, self.world, role).nodes().contains(node) {
+            true => Ok(()),
+            false => Err(Reason::TargetNotEligible),
+        }
+    }
+
+    /// Whether a replica is on a node that was started by force while the cluster runs elsewhere (`wsfc:W-Q-21`).
+    pub(crate) fn is_in_second_cluster(self, replica: ReplicaId) -> bool {
+        let node = self.node_of(replica);
+        self.world.others.iter().any(|side| side.forced && side.nodes.contains(node))
+    }
+
+    /// The target of a planned failover that names none: the first ready secondary, automatic ones first.
+    pub fn planned_target(self) -> Option<ReplicaId> {
+        let ready = self.secondaries().filter(|replica| self.may_fail_over(*replica, false).is_ok());
+        ready.min_by_key(|replica| !self.world.replica(*replica).modes.is_automatic())
+    }
+}

@@ -1,0 +1,143 @@
+//! The steps of a rolling upgrade, in Microsoft's order (`ag:AG-100`).
+
+use super::GroupView;
+use crate::model::availability_group::{AvailabilityMode, FailoverMode, Instance, ModeChange};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use crate::world::World;
+
+/// One step of patching a cluster that has availability groups.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum UpgradeStep {
+    /// T-SQL on the primary: `MODIFY REPLICA`.
+    SetMode(ReplicaId, ModeChange),
+    /// T-SQL on this replica, once it is synchronized: a planned `FAILOVER`.
+    FailOver(ReplicaId),
+    /// The cluster moves the role of a failover cluster instance that is the primary.
+    MoveInstance(GroupId, NodeId),
+    /// Drain, update, restart and resume a node.
+    Patch(NodeId),
+}
+
+/// The steps that patch some nodes in the given order, or without any all nodes in the best order.
+pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<UpgradeStep> {
+    let mut groups: Vec<GroupUpgrade<'_>> = GroupView::all(estate, world).map(GroupUpgrade::new).collect();
+    let mut nodes = nodes.to_vec();
+    if nodes.is_empty() {
+        nodes.extend(estate.cluster.nodes.ids());
+        nodes.sort_by_key(|node| groups.iter().map(|group| group.turn_of(*node)).max());
+    }
+    let set_automatic_ones = |groups: &[GroupUpgrade<'_>], mode| -> Vec<UpgradeStep> {
+        let replicas = groups.iter().flat_map(|group| &group.view.group.replicas).copied();
+        let automatic = replicas.filter(|replica| world.replica(*replica).modes.is_automatic());
+        automatic.map(|replica| UpgradeStep::SetMode(replica, ModeChange::Failover(mode))).collect()
+    };
+    let (mut steps, mut patched) = (set_automatic_ones(&groups, FailoverMode::Manual), NodeSet::EMPTY);
+    for node in nodes {
+        groups.iter_mut().for_each(|group| group.leave(node, patched, &mut steps));
+        steps.push(UpgradeStep::Patch(node));
+        patched.insert(node);
+    }
+    groups.iter().for_each(|group| group.restore_asynchronous(&mut steps));
+    steps.extend(set_automatic_ones(&groups, FailoverMode::Automatic));
+    steps
+}
+
+/// When a node is patched, earliest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Turn {
+    NoActiveReplica,
+    Asynchronous,
+    RemoteSynchronous,
+    LocalSynchronous,
+    Primary,
+}
+
+/// An availability group in the course of an upgrade.
+struct GroupUpgrade<'a> {
+    /// The group before the first step.
+    view: GroupView<'a>,
+    primary: ReplicaId,
+    primary_node: NodeId,
+    /// The replicas that were made synchronous for a failover.
+    made_synchronous: Vec<ReplicaId>,
+}
+
+impl<'a> GroupUpgrade<'a> {
+    fn new(view: GroupView<'a>) -> Self {
+        let primary = view.primary();
+        GroupUpgrade { view, primary, primary_node: view.node_of(primary), made_synchronous: Vec::new() }
+    }
+
+    fn is_remote(&self, node: NodeId) -> bool {
+        let nodes = &self.view.estate.cluster.nodes;
+        let (one, other) = (&nodes[node], &nodes[self.primary_node]);
+        (&one.site, &one.subnet) != (&other.site, &other.subnet)
+    }
+
+    fn is_synchronous(&self, replica: ReplicaId) -> bool {
+        self.view.world.replica(replica).modes.is_synchronous() || self.made_synchronous.contains(&replica)
+    }
+
+    fn turn_of(&self, node: NodeId) -> Turn {
+        match self.view.replica_at(node) {
+            None => Turn::NoActiveReplica,
+            Some(replica) if replica == self.primary => Turn::Primary,
+            Some(replica) if !self.is_synchronous(replica) => Turn::Asynchronous,
+            Some(_) if self.is_remote(node) => Turn::RemoteSynchronous,
+            Some(_) => Turn::LocalSynchronous,
+        }
+    }
+
+    /// Adds the steps that take the primary off a node, to a patched one if possible.
+    fn leave(&mut self, node: NodeId, patched: NodeSet, steps: &mut Vec<UpgradeStep>) {
+        let view = self.view;
+        if node != self.primary_node {
+            return;
+        }
+        let passive = view.estate.replica_nodes(self.primary).intersection(view.world.working_members());
+        let passive =
+            passive.iter().filter(|other| *other != node).min_by_key(|other| !patched.contains(*other));
+        if let (Instance::Clustered(instance), Some(to)) =
+            (view.estate.replicas[self.primary].instance, passive)
+        {
+            steps.push(UpgradeStep::MoveInstance(view.estate.resources[instance].group, to));
+            self.primary_node = to;
+            return;
+        }
+        let drawbacks = |replica: &ReplicaId| {
+            let (state, node) = (view.world.replica(*replica), view.node_of(*replica));
+            let never_ready = state.is_suspended || state.stays_behind || !view.is_up(*replica);
+            let is_manual = !state.modes.is_automatic();
+            (
+                never_ready,
+                !self.is_synchronous(*replica),
+                !patched.contains(node),
+                self.is_remote(node),
+                is_manual,
+            )
+        };
+        let others = view.group.replicas.iter().copied().filter(|replica| *replica != self.primary);
+        let Some(target) = others.min_by_key(drawbacks) else { return };
+        for replica in [self.primary, target] {
+            if !self.is_synchronous(replica) {
+                steps.push(UpgradeStep::SetMode(
+                    replica,
+                    ModeChange::Availability(AvailabilityMode::SynchronousCommit),
+                ));
+                self.made_synchronous.push(replica);
+            }
+        }
+        steps.push(UpgradeStep::FailOver(target));
+        (self.primary, self.primary_node) = (target, view.node_of(target));
+    }
+
+    /// Fails back from a replica that is meant to be asynchronous, and makes it so again.
+    fn restore_asynchronous(&self, steps: &mut Vec<UpgradeStep>) {
+        if self.primary != self.view.primary() && self.made_synchronous.contains(&self.primary) {
+            steps.push(UpgradeStep::FailOver(self.view.primary()));
+        }
+        let change = ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
+        steps.extend(self.made_synchronous.iter().map(|replica| UpgradeStep::SetMode(*replica, change)));
+    }
+}

@@ -1,0 +1,120 @@
+//! SQL Server asks the cluster to move the role of an availability group: for a manual failover (`ag:AG-50`, `AG-51`),
+//! and when the primary is back (`ag:AG-13`, `AG-92`).
+
+use super::{attempts, moves, ownership, start_order};
+use crate::engine::context::StepContext;
+use crate::engine::resources::replicas::{self, view};
+use crate::model::availability_group::AvailabilityGroup;
+use crate::model::ids::{GroupId, NodeId};
+use crate::world::reason::Reason;
+use crate::world::replicas::FailoverRequest;
+use crate::world::{MoveCause, ResourceState};
+
+/// Updates the replicas, and begins the moves that they call for. Whether one began.
+#[inline]
+pub(super) fn follow_up(cx: &mut StepContext<'_>) -> bool {
+    !cx.world.replication.is_empty() && follow_all(cx)
+}
+
+fn follow_all(cx: &mut StepContext<'_>) -> bool {
+    replicas::follow_up(cx);
+    let mut began = false;
+    for group in &cx.estate.availability_groups {
+        note_return_of_primary(cx, group);
+        began |= match cx.world.availability_group(group.resource).request {
+            Some(request) => follow_request(cx, group, request),
+            None => return_to_primary(cx, group),
+        };
+    }
+    began
+}
+
+/// Whether the role can be given an order. The owner may be lost without anybody knowing yet.
+fn takes_orders(cx: &StepContext<'_>, role: GroupId) -> bool {
+    let state = &cx.world.groups[role];
+    ownership::owner_works(cx, role)
+        && !cx.world.links.frozen.contains(state.owner)
+        && state.moving.is_none()
+        && !state.arriving
+}
+
+/// Whether nothing more is going to be tried for the role, except for a retry much later.
+fn is_at_rest(cx: &StepContext<'_>, role: GroupId) -> bool {
+    let restarts = |resource: &_| {
+        let state = &cx.world.resources[*resource];
+        state.state == ResourceState::Failed && !state.parked && state.timer.is_some()
+    };
+    ownership::has_settled(cx, role)
+        && !cx.world.waiting.has(role)
+        && !cx.estate.groups[role].resources.iter().any(restarts)
+}
+
+fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: FailoverRequest) -> bool {
+    let (view, role) = (view(cx, group), cx.estate.resources[group.resource].group);
+    if view.is_in_second_cluster(request.to) {
+        return false;
+    }
+    let (target, is_up) = (view.node_of(request.to), view.is_up(request.to));
+    let destination = cx.world.groups[role].moving.map_or(view.owner(), |moving| moving.to);
+    let is_over = request.has_begun && (destination != target || is_at_rest(cx, role));
+    if is_over || !is_up {
+        cx.world.availability_group_mut(group.resource).request = None;
+        return false;
+    }
+    if request.has_begun || !takes_orders(cx, role) {
+        return false;
+    }
+    cx.world.availability_group_mut(group.resource).request =
+        Some(FailoverRequest { has_begun: true, ..request });
+    start_order::forget(cx, role);
+    start_order::include_in_start(cx, role);
+    cx.world.groups[role].persistent = true;
+    let was_online = cx.world.resources[group.resource].state == ResourceState::Online;
+    for resource in &cx.estate.groups[role].resources {
+        let is_needed = *resource == group.resource || !cx.estate.resources[*resource].dependents.is_empty();
+        cx.world.resources[*resource].wanted |= is_needed && !was_online;
+    }
+    bring_to(cx, role, target, MoveCause::Operator, Reason::ManualFailover);
+    true
+}
+
+fn note_return_of_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    let is_available = view(cx, group).is_primary_available();
+    let state = cx.world.availability_group_mut(group.resource);
+    state.returns_to_primary = is_available && (state.returns_to_primary || !state.primary_was_available);
+    state.primary_was_available = is_available;
+}
+
+/// A role that is down goes to its primary as soon as that is back, without waiting for the next retry.
+fn return_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
+    let (state, role) =
+        (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
+    if !state.returns_to_primary || !takes_orders(cx, role) || !is_at_rest(cx, role) {
+        return false;
+    }
+    let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
+    let node = view.node_of(view.primary());
+    let is_online_there = resource.state == ResourceState::Online && view.owner() == node;
+    let returns = !is_online_there && resource.wanted && !resource.held && !state.needs_forced_failover;
+    let may_own = view.owner() == node || super::drain::may_take(cx, role, node);
+    cx.world.availability_group_mut(group.resource).returns_to_primary = false;
+    if returns && may_own {
+        bring_to(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
+    }
+    returns && may_own
+}
+
+/// Brings a role online on a node, with a new series of restarts.
+fn bring_to(cx: &mut StepContext<'_>, role: GroupId, node: NodeId, cause: MoveCause, reason: Reason) {
+    if cx.world.groups[role].owner != node {
+        return moves::begin_move(cx, role, node, cause, reason);
+    }
+    for resource in &cx.estate.groups[role].resources {
+        if cx.world.resources[*resource].state == ResourceState::Failed {
+            cx.cancel_timer(*resource);
+            cx.world.restarts.take(*resource);
+        }
+        cx.world.resources[*resource].parked = false;
+    }
+    attempts::come_online(cx, role, reason);
+}

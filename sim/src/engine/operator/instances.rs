@@ -1,0 +1,186 @@
+//! Verbs for a service. An availability group stands for the instance of its primary, and without replicas a node's
+//! instance of SQL Server stands for the availability groups there.
+
+use super::faults;
+use crate::engine::context::StepContext;
+use crate::engine::resources::replicas::{group_of, view};
+use crate::engine::resources::{health, packages, services};
+use crate::history::record::{Object, RecordKind};
+use crate::model::availability_group::Instance;
+use crate::model::ids::{NodeId, PackageId, ReplicaId, ResourceId, ServiceId};
+use crate::model::scenario::{Fault, ServiceTarget};
+use crate::model::service::{ServiceKind, StartType};
+use crate::model::time::Millis;
+use crate::model::verb::Verb;
+use crate::world::reason::Reason;
+use crate::world::{Machine, ResourceState};
+
+fn target_of(cx: &StepContext<'_>, replica: ReplicaId) -> ServiceTarget {
+    match cx.estate.replicas[replica].instance {
+        Instance::StandAlone(service) => ServiceTarget::Service(service),
+        Instance::Clustered(resource) => ServiceTarget::Resource(resource),
+    }
+}
+
+/// The primary, if the target is an availability group with replicas.
+fn primary_of(cx: &StepContext<'_>, target: ServiceTarget) -> Option<ReplicaId> {
+    let ServiceTarget::Resource(resource) = target else { return None };
+    cx.estate.availability_group(resource).map(|group| view(cx, group).primary())
+}
+
+/// The availability groups without replicas that a service may be the instance of.
+fn groups_without_replicas(cx: &StepContext<'_>, service: ServiceId) -> Vec<ResourceId> {
+    let (estate, info) = (cx.estate, &cx.estate.services[service]);
+    if !matches!(info.kind, ServiceKind::SqlServer { .. })
+        || !estate.instances_on(info.node).any(|one| one == service)
+    {
+        return Vec::new();
+    }
+    let is_there = |resource: &ResourceId| {
+        let of = &estate.resources[*resource];
+        of.is_availability_group()
+            && of.possible_owners.contains(info.node)
+            && estate.availability_group(*resource).is_none()
+    };
+    estate.resources.ids().filter(is_there).collect()
+}
+
+fn is_active_on(cx: &StepContext<'_>, resource: ResourceId, node: NodeId) -> bool {
+    let state = cx.world.resources[resource].state;
+    cx.world.owner_of(cx.estate, resource) == node && (state == ResourceState::Online || state.is_pending())
+}
+
+/// A process ends. Nothing in the cluster starts an instance of SQL Server again (`ag:AG-31`).
+pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
+    match primary_of(cx, target).map_or(target, |primary| target_of(cx, primary)) {
+        ServiceTarget::Resource(resource) if cx.estate.resources[resource].is_availability_group() => {
+            let node = cx.world.owner_of(cx.estate, resource);
+            let is_online = cx.world.resources[resource].state == ResourceState::Online;
+            match cx
+                .estate
+                .instances_on(node)
+                .find(|service| is_online && cx.world.services[*service].is_some())
+            {
+                Some(service) => kill(cx, ServiceTarget::Service(service)),
+                None => {
+                    if is_online {
+                        cx.world.replication.stopped_instances.entry(resource).insert(node);
+                    }
+                    services::kill(cx, target);
+                }
+            }
+        }
+        ServiceTarget::Service(service) if cx.world.services[service].is_some() => {
+            services::kill(cx, ServiceTarget::Service(service));
+            let node = cx.estate.services[service].node;
+            for resource in groups_without_replicas(cx, service) {
+                cx.world.replication.stopped_instances.entry(resource).insert(node);
+                if is_active_on(cx, resource, node) {
+                    cx.world.resources[resource].diagnostics.hung = false;
+                    health::break_resource(cx, resource);
+                }
+            }
+        }
+        other => services::kill(cx, other),
+    }
+}
+
+/// `Start-Service`. For an availability group: on each node whose instance has stopped.
+pub(crate) fn start(cx: &mut StepContext<'_>, target: ServiceTarget) {
+    let estate = cx.estate;
+    let (stopped, object): (Vec<ServiceId>, _) = match target {
+        ServiceTarget::Service(service) => (vec![service], Object::Service(service)),
+        ServiceTarget::Resource(resource) => (instances_of(cx, resource), Object::Resource(resource)),
+    };
+    let mut result = match target {
+        ServiceTarget::Resource(resource)
+            if cx.world.replication.stopped_instances.take(resource).is_some() =>
+        {
+            Ok(())
+        }
+        _ => Err(Reason::AlreadyInThatState),
+    };
+    for service in stopped {
+        let info = &estate.services[service];
+        result = result.or(match cx.world.services[service] {
+            Some(_) => Err(Reason::AlreadyInThatState),
+            None if cx.world.nodes[info.node].machine != Machine::On => Err(Reason::MachineIsOff),
+            None if info.start_type == StartType::Disabled => Err(Reason::ServiceDisabled),
+            None => {
+                services::start_outside_cluster(cx, service, Reason::Script);
+                Ok(())
+            }
+        });
+    }
+    if let Err(reason) = result {
+        cx.record(cx.node_of(object), RecordKind::Refused { verb: Verb::ServiceStart, object }, reason);
+    }
+}
+
+/// The services behind a resource that the cluster does not start.
+fn instances_of(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ServiceId> {
+    let estate = cx.estate;
+    let Some(group) = estate.availability_group(resource) else {
+        let stopped = cx.world.replication.stopped_instances.get(resource).copied().unwrap_or_default();
+        return stopped.iter().flat_map(|node| estate.instances_on(node)).collect();
+    };
+    let stand_alone = |replica: &ReplicaId| match estate.replicas[*replica].instance {
+        Instance::StandAlone(service) => Some(service),
+        Instance::Clustered(_) => None,
+    };
+    group.replicas.iter().filter_map(stand_alone).collect()
+}
+
+/// A process stops responding.
+pub(crate) fn hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
+    if let Some(primary) = primary_of(cx, target) {
+        faults::begin(cx, Fault::ServiceHang(target_of(cx, primary)));
+        let group = group_of(cx, primary);
+        cx.world.replica_mut(primary).hung_as_primary = view(cx, group).hangs(primary);
+        return;
+    }
+    faults::begin(cx, Fault::ServiceHang(target));
+    for resource in active_groups_without_replicas(cx, target) {
+        faults::begin(cx, Fault::ServiceHang(ServiceTarget::Resource(resource)));
+    }
+}
+
+/// It responds again. The instance that hung as the primary may be a secondary by now.
+pub(crate) fn end_hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
+    if let Some(primary) = primary_of(cx, target) {
+        let group = group_of(cx, primary);
+        let hung =
+            group.replicas.iter().copied().filter(|replica| cx.world.replica(*replica).hung_as_primary);
+        if let Some(replica) = hung.min_by_key(|replica| *replica == primary) {
+            cx.world.replica_mut(replica).hung_as_primary = false;
+            faults::end(cx, Fault::ServiceHang(target_of(cx, replica)));
+        }
+        return;
+    }
+    faults::end(cx, Fault::ServiceHang(target));
+    for resource in active_groups_without_replicas(cx, target) {
+        faults::end(cx, Fault::ServiceHang(ServiceTarget::Resource(resource)));
+    }
+}
+
+fn active_groups_without_replicas(cx: &StepContext<'_>, target: ServiceTarget) -> Vec<ResourceId> {
+    let ServiceTarget::Service(service) = target else { return Vec::new() };
+    let mut groups = groups_without_replicas(cx, service);
+    let (node, runs) = (cx.estate.services[service].node, cx.world.services[service].is_some());
+    groups.retain(|resource| runs && is_active_on(cx, *resource, node));
+    groups
+}
+
+/// A package starts. One of the SSIS catalog runs on the primary of the availability group with SSISDB (`ag:AG-110`).
+pub(crate) fn run_package(
+    cx: &mut StepContext<'_>,
+    target: ServiceTarget,
+    package: PackageId,
+    lasts: Millis,
+) {
+    let catalog = primary_of(cx, target).filter(|primary| {
+        let group = group_of(cx, *primary);
+        group.has_ssisdb() && cx.world.serving(cx.estate, group.resource)
+    });
+    packages::run(cx, catalog.map_or(target, |primary| target_of(cx, primary)), package, lasts);
+}

@@ -1,0 +1,164 @@
+//! What a DBA runs in SQL Server: a failover, a change of modes, resuming data movement (`ag:AG-04`, `AG-50`, `AG-51`).
+
+use crate::engine::context::StepContext;
+use crate::engine::resources::replicas::{group_of, primary, sessions, view};
+use crate::history::record::{Object, RecordKind};
+use crate::model::availability_group::{
+    AvailabilityGroup, FailoverKind, Instance, ModeChange, ReplicaLimits,
+};
+use crate::model::estate::Estate;
+use crate::model::ids::{NodeId, ReplicaId, ResourceId};
+use crate::model::scenario::{Settable, Setting};
+use crate::model::verb::Verb;
+use crate::world::reason::Reason;
+use crate::world::replicas::FailoverRequest;
+
+fn refuse(cx: &mut StepContext<'_>, verb: Verb, resource: ResourceId, node: NodeId, reason: Reason) {
+    cx.record(Some(node), RecordKind::Refused { verb, object: Object::Resource(resource) }, reason);
+}
+
+fn with_replicas<'a>(cx: &StepContext<'a>, resource: ResourceId) -> &'a AvailabilityGroup {
+    cx.estate.availability_group(resource).expect("these verbs are read only for a group with replicas")
+}
+
+/// The replica that an order names by a node: the one that is there, or a failover cluster instance that can be.
+fn named(cx: &StepContext<'_>, group: &AvailabilityGroup, node: NodeId) -> Result<ReplicaId, Reason> {
+    view(cx, group).replica_at(node).or_else(|| cx.estate.replica_on(group, node)).ok_or(Reason::NoReplica)
+}
+
+/// `ALTER AVAILABILITY GROUP ... FAILOVER`, or `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Option<NodeId>, is_forced: bool) {
+    let (group, role) = (with_replicas(cx, resource), cx.estate.resources[resource].group);
+    let view = view(cx, group);
+    let target = match to {
+        Some(node) => named(cx, group, node)
+            .and_then(|replica| view.may_fail_over(replica, is_forced).map(|()| replica)),
+        None if cx.world.availability_group(resource).needs_forced_failover => Err(Reason::QuorumWasForced),
+        None => view.planned_target().ok_or(Reason::NoReadySecondary),
+    };
+    let is_locked = cx.estate.groups[role].resources.iter().any(|one| cx.estate.resources[*one].locked);
+    let to = match target {
+        Ok(replica) if !is_locked => replica,
+        _ => {
+            return refuse(
+                cx,
+                Verb::Failover,
+                resource,
+                to.unwrap_or(view.owner()),
+                target.err().unwrap_or(Reason::Locked),
+            );
+        }
+    };
+    if view.is_in_second_cluster(to) {
+        // Both sides take writes until they meet. Then the forced one wins, and the request is carried out.
+        let node = view.node_of(to);
+        primary::record_change(cx, group, to, FailoverKind::Forced);
+        if !cx.world.nodes[node].stale_roles.contains(&role) {
+            cx.world.nodes[node].stale_roles.push(role);
+        }
+    }
+    cx.world.availability_group_mut(resource).request =
+        Some(FailoverRequest { to, is_forced, has_begun: false });
+}
+
+/// `ALTER DATABASE ... SET HADR RESUME`, for every database of a replica.
+pub(crate) fn resume(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
+    let group = with_replicas(cx, resource);
+    let checked = named(cx, group, node).and_then(|replica| match view(cx, group) {
+        view if !view.responds(replica) => Err(Reason::InstanceDoesNotRun),
+        view if !view.is_up(replica) => Err(Reason::ReplicaLacksQuorum),
+        _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
+        _ => Ok(replica),
+    });
+    let replica = match checked {
+        Ok(replica) => replica,
+        Err(reason) => return refuse(cx, Verb::Resume, resource, node, reason),
+    };
+    let state = cx.world.replica_mut(replica);
+    state.is_suspended = false;
+    let reason =
+        if std::mem::take(&mut state.has_diverged) { Reason::ResumeRollsBack } else { Reason::DbaResumes };
+    cx.record(Some(node), RecordKind::DataMovementSuspended { replica, suspended: false }, reason);
+}
+
+/// `ALTER AVAILABILITY GROUP ... MODIFY REPLICA`, which runs on the primary.
+pub(crate) fn modify(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, change: ModeChange) {
+    let group = with_replicas(cx, resource);
+    let replica = match named(cx, group, node).and_then(|replica| check_modes(cx, group, replica, change)) {
+        Ok(replica) => replica,
+        Err(reason) => return refuse(cx, Verb::Set, resource, node, reason),
+    };
+    let (property, value) = change.key_and_value();
+    let property = format!("{property} of {}", cx.estate.replicas[replica].server_name);
+    let what =
+        RecordKind::PropertySet { object: Object::Resource(resource), property, value: value.to_owned() };
+    cx.record(Some(node), what, Reason::SqlServerSetsOwners);
+    change_modes(cx, replica, change);
+}
+
+fn check_modes(
+    cx: &StepContext<'_>,
+    group: &AvailabilityGroup,
+    replica: ReplicaId,
+    change: ModeChange,
+) -> Result<ReplicaId, Reason> {
+    let modes = change.apply_to(cx.world.replica(replica).modes);
+    let all =
+        group.replicas.iter().map(|one| if *one == replica { modes } else { cx.world.replica(*one).modes });
+    let limits = ReplicaLimits::of(cx.estate.sql_server);
+    let is_too_many = match change {
+        ModeChange::Availability(_) => {
+            modes.is_synchronous() && all.filter(|one| one.is_synchronous()).count() > limits.synchronous
+        }
+        ModeChange::Failover(_) => {
+            modes.is_automatic() && all.filter(|one| one.is_automatic()).count() > limits.automatic
+        }
+    };
+    if !view(cx, group).has_active_primary() {
+        Err(Reason::NoPrimary)
+    } else if !modes.is_valid() {
+        Err(Reason::AutomaticNeedsSynchronous)
+    } else if modes.is_automatic() && matches!(cx.estate.replicas[replica].instance, Instance::Clustered(_)) {
+        Err(Reason::ClusteredInstanceIsManual)
+    } else if is_too_many {
+        Err(Reason::TooManyReplicasInMode)
+    } else {
+        Ok(replica)
+    }
+}
+
+/// A replica gets another mode. Those that become synchronous with the primary have to catch up (`ag:AG-07`).
+pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change: ModeChange) {
+    let group = group_of(cx, replica);
+    let before = view(cx, group);
+    let asynchronous: Vec<ReplicaId> =
+        before.secondaries().filter(|one| !before.is_synchronous(*one)).collect();
+    let state = cx.world.replica_mut(replica);
+    state.modes = change.apply_to(state.modes);
+    for secondary in asynchronous {
+        if view(cx, group).is_synchronous(secondary) {
+            sessions::disconnect(cx, secondary);
+        }
+    }
+    let state = cx.world.availability_group_mut(group.resource);
+    (state.keeps_stated_possible_owners, state.keeps_stated_preferred_owners) = (false, false);
+}
+
+/// Owners that an administrator sets hold until SQL Server sets them again (`ag:AG-41`).
+pub(super) fn on_set(cx: &mut StepContext<'_>, setting: &Setting) {
+    let estate: &Estate = cx.estate;
+    match (setting.of, setting.property.as_str()) {
+        (Settable::Resource(resource), "possible-owners")
+            if estate.availability_group(resource).is_some() =>
+        {
+            cx.world.availability_group_mut(resource).keeps_stated_possible_owners = true;
+        }
+        (Settable::Group(role), "preferred-owners") => {
+            if let Some(group) = estate.availability_group_in(role) {
+                let is_stated = !estate.groups[role].preferred_owners.is_empty();
+                cx.world.availability_group_mut(group.resource).keeps_stated_preferred_owners = is_stated;
+            }
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,117 @@
+//! The resource of an availability group watches an instance that the cluster neither starts nor ends (`ag:AG-20` to
+//! `AG-25`, `AG-31`).
+
+use super::view;
+use crate::engine::context::StepContext;
+use crate::engine::resources::{health, lease, pending};
+use crate::history::record::RecordKind;
+use crate::model::assumptions::Assumption;
+use crate::model::availability_group::{AvailabilityGroup, Instance};
+use crate::model::ids::{NodeId, ReplicaId, ResourceId};
+use crate::model::time::Millis;
+use crate::world::reason::Reason;
+use crate::world::{Machine, ResourceState};
+
+/// Checks what the Online call of an availability group finds on a node.
+pub(crate) fn check_online_call(
+    cx: &mut StepContext<'_>,
+    resource: ResourceId,
+    node: NodeId,
+) -> Result<(), Reason> {
+    let Some(group) = cx.estate.availability_group(resource) else {
+        let stopped = cx.world.replication.stopped_instances.get(resource);
+        return if stopped.is_some_and(|nodes| nodes.contains(node)) {
+            Err(Reason::InstanceDoesNotRun)
+        } else {
+            Ok(())
+        };
+    };
+    let view = view(cx, group);
+    let result = view.may_come_online(node);
+    let is_unstated = |replica: ReplicaId| {
+        let decides =
+            result == Err(Reason::SystemLacksPermissions) || result.is_ok() && replica != view.primary();
+        decides && cx.estate.replicas[replica].missing_permissions.is_none()
+    };
+    if view.replica_at(node).is_some_and(is_unstated) {
+        cx.assume(Assumption::SystemPermissions);
+    }
+    result.map(|_| ())
+}
+
+/// How long the Online call of an availability group waits for an instance that does not respond (`observed:O-036`).
+pub(crate) fn online_call_limit(cx: &mut StepContext<'_>, resource: ResourceId) -> Option<Millis> {
+    let is_starting = cx.world.resources[resource].state == ResourceState::OnlinePending;
+    (is_starting && cx.estate.availability_group(resource).is_some())
+        .then(|| cx.assumed_time(Assumption::FrozenFailoverDelay))
+}
+
+/// Makes the resource share the fate of the instance on its node. A restart of the resource ends no hang.
+pub(super) fn watch(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    let state = cx.world.resources[group.resource].state;
+    if state != ResourceState::Online {
+        lose_catalog_packages(cx, group);
+    }
+    if (state == ResourceState::Online || state.is_pending()) && cx.world.is_alive(view(cx, group).owner()) {
+        follow_instance(cx, group);
+    }
+}
+
+fn follow_instance(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    let (resource, view) = (group.resource, view(cx, group));
+    let replica = view.replica_at(view.owner()).filter(|replica| view.runs(*replica));
+    let hangs = replica.is_some_and(|replica| view.hangs(replica));
+    let (now, state) = (cx.world.now, cx.world.resources[resource]);
+    if hangs && !state.diagnostics.hung {
+        let interval = cx.estate.resources[resource].sql_health().map(|health| health.repeat_interval());
+        cx.world.resources[resource].diagnostics.hang(state.since, interval.unwrap_or_default(), now);
+        if state.state == ResourceState::Online {
+            lease::stop_renewing(cx, resource);
+        }
+        health::recheck(cx, resource);
+    } else if !hangs && state.diagnostics.hung {
+        cx.world.resources[resource].diagnostics.mend(now);
+        lease::renew(cx, resource);
+        health::recheck(cx, resource);
+        pending::answer(cx, resource);
+    }
+    let state = &cx.world.resources[resource];
+    if replica.is_none()
+        && !state.broken
+        && !matches!(state.state, ResourceState::Failed | ResourceState::Offline)
+    {
+        health::break_resource(cx, resource);
+    }
+}
+
+/// Packages of the SSIS catalog end when its database closes (`ag:AG-110`).
+fn lose_catalog_packages(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    if cx.world.running.is_empty() || !group.has_ssisdb() {
+        return;
+    }
+    let estate = cx.estate;
+    let hosts = |service| {
+        group.replicas.iter().any(|one| estate.replicas[*one].instance == Instance::StandAlone(service))
+    };
+    for number in 0..cx.world.running.len() {
+        if let Some(run) = cx.world.running[number].take_if(|run| hosts(run.service)) {
+            let what = RecordKind::PackageLost { package: run.package, since: run.since };
+            cx.record(Some(estate.services[run.service].node), what, Reason::CatalogWentOffline);
+        }
+    }
+}
+
+/// Without replicas, a crashed instance is back once its machine or its service has been started again.
+pub(super) fn forget_restarted(cx: &mut StepContext<'_>) {
+    let (estate, mut stopped) = (cx.estate, std::mem::take(&mut cx.world.replication.stopped_instances));
+    let stays_down = |node: &NodeId| {
+        let mut services = estate.instances_on(*node).peekable();
+        let runs = services.peek().is_some() && services.all(|service| cx.world.services[service].is_some());
+        cx.world.nodes[*node].machine == Machine::On && !runs
+    };
+    stopped.retain(|_, nodes| {
+        *nodes = nodes.iter().filter(stays_down).collect();
+        !nodes.is_empty()
+    });
+    cx.world.replication.stopped_instances = stopped;
+}

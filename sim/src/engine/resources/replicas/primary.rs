@@ -1,0 +1,93 @@
+//! Another replica becomes the primary (`ag:AG-15`, `AG-40`, `AG-42`, `AG-50` to `AG-52`, `AG-62` to `AG-64`).
+
+use super::{sessions, view};
+use crate::engine::context::StepContext;
+use crate::history::record::RecordKind;
+use crate::model::availability_group::{AvailabilityGroup, FailoverKind};
+use crate::model::ids::ReplicaId;
+use crate::world::ResourceState;
+use crate::world::reason::Reason;
+use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld, Session};
+
+/// The running cluster has formed. After a forced start every availability group waits for a forced failover.
+pub(crate) fn on_cluster_formed(cx: &mut StepContext<'_>, by_force: bool) {
+    for state in cx.world.replication.groups.values_mut() {
+        state.needs_forced_failover = by_force;
+    }
+}
+
+/// The replica on which the resource has come online is the primary.
+pub(super) fn follow_resource(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+    let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
+    if resource.state != ResourceState::Online || resource.since != cx.world.now || resource.broken {
+        return;
+    }
+    let Some(replica) = view.replica_at(view.owner()) else { return };
+    if let Some(kind) = view.failover_kind(replica) {
+        promote(cx, group, replica, kind);
+    }
+}
+
+fn promote(cx: &mut StepContext<'_>, group: &AvailabilityGroup, to: ReplicaId, kind: FailoverKind) {
+    let before = view(cx, group);
+    let (from, can_lose_data) = (before.primary(), !before.has_all_commits(to));
+    let was_lost = !cx.world.view.contains(before.node_of(from));
+    let was_forced = cx.world.availability_group(group.resource).needs_forced_failover;
+    let suspends = kind == FailoverKind::Forced && (can_lose_data || was_forced || from == to);
+    record_change(cx, group, to, kind);
+    *cx.world.availability_group_mut(group.resource) = AvailabilityGroupWorld {
+        primary: to,
+        keeps_stated_possible_owners: false,
+        keeps_stated_preferred_owners: false,
+        needs_forced_failover: false,
+        request: None,
+        primary_was_available: true,
+        returns_to_primary: false,
+    };
+    let old = cx.world.replica_mut(from);
+    (old.has_diverged, old.is_withdrawn) = (can_lose_data, was_lost);
+    sessions::cancel_timers(cx, to);
+    let new = cx.world.replica_mut(to);
+    *new = ReplicaWorld {
+        session: Session::Connected,
+        is_failover_ready: false,
+        is_suspended: false,
+        stays_behind: false,
+        state_is_unknown: false,
+        has_diverged: false,
+        is_withdrawn: false,
+        was_stopped: false,
+        ..*new
+    };
+    for replica in view(cx, group).secondaries().collect::<Vec<_>>() {
+        if suspends {
+            sessions::suspend(cx, group, replica);
+        } else if !view(cx, group).reaches_primary(replica) {
+            sessions::disconnect(cx, replica);
+        }
+    }
+}
+
+/// Records a failover, as the state before it decides.
+pub(crate) fn record_change(
+    cx: &mut StepContext<'_>,
+    group: &AvailabilityGroup,
+    to: ReplicaId,
+    kind: FailoverKind,
+) {
+    let view = view(cx, group);
+    let (from, can_lose_data, node) = (view.primary(), !view.has_all_commits(to), view.node_of(to));
+    let reason = match kind {
+        _ if view.is_in_second_cluster(to) => Reason::SecondPrimary,
+        FailoverKind::Automatic => Reason::AutomaticFailover,
+        FailoverKind::Planned => Reason::PlannedFailover,
+        FailoverKind::Forced if can_lose_data => Reason::ForcedFailover,
+        FailoverKind::Forced => Reason::ForcedFailoverWithoutLoss,
+    };
+    let state_is_unknown = cx.world.replica(to).state_is_unknown;
+    cx.record(
+        Some(node),
+        RecordKind::PrimaryChanged { from, to, kind, can_lose_data, state_is_unknown },
+        reason,
+    );
+}

@@ -1,0 +1,251 @@
+//! The failovers of availability groups in a run, with the data that each can lose, and what became of their listeners.
+
+use crate::decisions::availability::GroupView;
+use crate::decisions::availability::listener::{ClientDelay, Registration};
+use crate::decisions::availability::recovery::{Recovery, RecoveryAction};
+use crate::history::record::{Record, RecordKind};
+use crate::model::availability_group::{DataLoss, FailoverKind};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, IdVec, NodeId, ReplicaId, ResourceId};
+use crate::model::time::{Millis, SimTime};
+use crate::world::reason::Reason;
+use crate::world::replicas::Session;
+use crate::world::{MoveCause, ResourceState, World};
+
+/// A failover of an availability group: one that happened, or the one that it waits for at the end of a run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Failover {
+    /// The resource of the availability group.
+    pub availability_group: ResourceId,
+    /// The node of the new primary.
+    pub to: NodeId,
+    /// The new primary; `None` where the estate states no replicas.
+    pub replica: Option<ReplicaId>,
+    /// Its kind. A move or a drain counts as planned.
+    pub kind: FailoverKind,
+    /// When it happened; `None` while it waits for a person.
+    pub at: Option<SimTime>,
+    /// What it loses.
+    pub loss: DataLoss,
+    /// The fact that it rests on, and that the estate lacks.
+    pub rests_on: Option<MissingFact>,
+}
+
+/// A fact without which nobody can say that a failover works.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MissingFact {
+    /// The synchronization state of the new primary was not read.
+    SynchronizationState,
+    /// The estate states neither replicas nor possible owners.
+    Replicas,
+}
+
+/// A listener before and after a run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ListenerChange {
+    /// Its registration at the start.
+    pub first: Registration,
+    /// Its latest one.
+    pub last: Registration,
+}
+
+impl ListenerChange {
+    /// What a client with or without `MultiSubnetFailover=True` notices at the end, if it was connected at the start.
+    pub fn delay(&self, multi_subnet_failover: bool) -> ClientDelay {
+        self.last.delay(&self.first, multi_subnet_failover)
+    }
+}
+
+/// How far a replica is behind the primary.
+#[derive(Debug, Clone, Copy)]
+struct Lag {
+    /// Its lag when it last received the log.
+    connected: Option<Millis>,
+    /// For how long the primary has worked without it since.
+    missed: Millis,
+    is_missing: bool,
+    is_ready: bool,
+}
+
+/// Finds them in the states and records of a run.
+#[derive(Debug, Default)]
+pub(crate) struct FailoverLog {
+    has_groups: bool,
+    now: SimTime,
+    lags: IdVec<ReplicaId, Lag>,
+    /// The availability groups without replicas, each with the node on which it was last online.
+    unstated: Vec<(ResourceId, NodeId)>,
+    /// The roles whose last move was an order.
+    moved_by_order: Vec<GroupId>,
+    /// The replicas that were forced online in a second cluster, which has not taken over yet.
+    second_primaries: Vec<ReplicaId>,
+    failovers: Vec<Failover>,
+    listeners: Vec<ListenerChange>,
+}
+
+impl FailoverLog {
+    pub(crate) fn new(estate: &Estate, world: &World) -> FailoverLog {
+        let groups =
+            estate.resources.ids().filter(|resource| estate.resources[*resource].is_availability_group());
+        let unstated = groups.filter(|resource| estate.availability_group(*resource).is_none());
+        let unstated: Vec<_> =
+            unstated.map(|resource| (resource, world.owner_of(estate, resource))).collect();
+        let lag = |(replica, info): (ReplicaId, &crate::model::availability_group::Replica)| {
+            let is_ready = world.replica(replica).is_failover_ready;
+            let connected = info.estimated_data_loss.or(is_ready.then_some(Millis::ZERO));
+            Lag { connected, missed: Millis::ZERO, is_missing: false, is_ready }
+        };
+        let listeners = estate.listeners.iter().map(|listener| Registration::of(estate, world, *listener));
+        let mut log = FailoverLog {
+            has_groups: !unstated.is_empty() || !estate.replicas.is_empty(),
+            now: world.now,
+            lags: estate.replicas.pairs().map(lag).collect(),
+            unstated,
+            listeners: listeners.map(|first| ListenerChange { last: first.clone(), first }).collect(),
+            ..FailoverLog::default()
+        };
+        log.observe(estate, world, &[]);
+        log
+    }
+
+    /// Takes note of a step.
+    #[inline]
+    pub(crate) fn observe(&mut self, estate: &Estate, world: &World, records: &[Record]) {
+        if self.has_groups {
+            let passed = world.now.since(std::mem::replace(&mut self.now, world.now));
+            self.lags
+                .iter_mut()
+                .filter(|lag| lag.is_missing)
+                .for_each(|lag| lag.missed = lag.missed + passed);
+            records.iter().for_each(|record| self.note(estate, world, record));
+            GroupView::all(estate, world).for_each(|view| self.update_lags(view));
+        }
+    }
+
+    fn update_lags(&mut self, view: GroupView<'_>) {
+        let is_active = view.has_active_primary();
+        for replica in view.group.replicas.iter().copied() {
+            let (state, lag) = (view.world.replica(replica), &mut self.lags[replica]);
+            let is_ready = view.has_all_commits(replica);
+            lag.is_missing = is_active && matches!(state.session, Session::Silent | Session::Disconnected);
+            if is_ready && (!lag.is_ready || replica == view.primary()) {
+                lag.connected = Some(Millis::ZERO);
+            }
+            if is_active && state.session == Session::Connected {
+                lag.missed = Millis::ZERO;
+                if !is_ready {
+                    lag.connected = view.estate.replicas[replica].estimated_data_loss;
+                }
+            }
+            lag.is_ready = is_ready;
+        }
+    }
+
+    fn loss(&self, replica: ReplicaId, is_possible: bool, is_unknown: bool) -> DataLoss {
+        let lag = self.lags[replica];
+        match is_possible {
+            true => DataLoss::Possible { estimate: lag.connected.map(|connected| connected + lag.missed) },
+            false if is_unknown => DataLoss::Unknown,
+            false => DataLoss::None,
+        }
+    }
+
+    fn note(&mut self, estate: &Estate, world: &World, record: &Record) {
+        match (&record.what, record.node) {
+            (RecordKind::GroupMoved { group, cause, .. }, _) => {
+                self.moved_by_order.retain(|role| role != group);
+                if matches!(cause, MoveCause::Operator | MoveCause::Drain | MoveCause::Failback) {
+                    self.moved_by_order.push(*group);
+                }
+            }
+            (&RecordKind::PrimaryChanged { to, kind, can_lose_data, state_is_unknown, .. }, Some(node)) => {
+                if let Some(known) = self.second_primaries.iter().position(|replica| *replica == to) {
+                    self.second_primaries.remove(known);
+                    if kind == FailoverKind::Forced {
+                        return;
+                    }
+                }
+                let is_second = record.reason == Reason::SecondPrimary;
+                self.second_primaries.extend(is_second.then_some(to));
+                let resource = estate.replicas[to].availability_group;
+                // SQL Server refuses any other failover to a replica that is not synchronized, so only a forced one loses data.
+                let is_forced = kind == FailoverKind::Forced;
+                self.failovers.push(Failover {
+                    availability_group: resource,
+                    to: node,
+                    replica: Some(to),
+                    kind: if kind == FailoverKind::Automatic {
+                        self.kind_of_move(estate, resource)
+                    } else {
+                        kind
+                    },
+                    at: Some(record.at),
+                    loss: self.loss(to, can_lose_data || is_second, state_is_unknown && is_forced),
+                    rests_on: state_is_unknown.then_some(MissingFact::SynchronizationState),
+                });
+            }
+            (&RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }, Some(node)) => {
+                self.note_online(estate, world, resource, node);
+            }
+            _ => {}
+        }
+    }
+
+    fn kind_of_move(&self, estate: &Estate, resource: ResourceId) -> FailoverKind {
+        match self.moved_by_order.contains(&estate.resources[resource].group) {
+            true => FailoverKind::Planned,
+            false => FailoverKind::Automatic,
+        }
+    }
+
+    fn note_online(&mut self, estate: &Estate, world: &World, resource: ResourceId, node: NodeId) {
+        if let Some(change) =
+            self.listeners.iter_mut().find(|change| change.first.listener.resource == resource)
+            && let Some(listener) = estate.listeners.iter().find(|listener| listener.resource == resource)
+        {
+            change.last = Registration::of(estate, world, *listener);
+        }
+        let Ok(position) = self.unstated.binary_search_by_key(&resource, |(group, _)| *group) else { return };
+        if std::mem::replace(&mut self.unstated[position].1, node) != node {
+            self.failovers.push(Failover {
+                availability_group: resource,
+                to: node,
+                replica: None,
+                kind: self.kind_of_move(estate, resource),
+                at: Some(world.now),
+                loss: DataLoss::Unknown,
+                rests_on: estate
+                    .unplaced_availability_groups
+                    .contains(&resource)
+                    .then_some(MissingFact::Replicas),
+            });
+        }
+    }
+
+    /// The failovers so far, and then those that groups wait for in this state.
+    pub(crate) fn failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
+        let awaited = GroupView::all(estate, world).filter_map(|view| {
+            let Recovery { replica, action, can_lose_data, .. } = view.recovery()?;
+            let kind = match action {
+                RecoveryAction::StartRole => return None,
+                RecoveryAction::PlannedFailover => FailoverKind::Planned,
+                RecoveryAction::ForcedFailover => FailoverKind::Forced,
+            };
+            let is_unknown = world.replica(replica).state_is_unknown;
+            Some(Failover {
+                availability_group: view.group.resource,
+                to: view.node_of(replica),
+                replica: Some(replica),
+                kind,
+                at: None,
+                loss: self.loss(replica, can_lose_data, is_unknown && kind == FailoverKind::Forced),
+                rests_on: is_unknown.then_some(MissingFact::SynchronizationState),
+            })
+        });
+        self.failovers.iter().copied().chain(awaited).collect()
+    }
+
+    pub(crate) fn into_listeners(self) -> Vec<ListenerChange> {
+        self.listeners
+    }
+}

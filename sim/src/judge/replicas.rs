@@ -1,0 +1,59 @@
+//! Expectations about availability groups: the states of replicas, and data loss.
+
+use super::Judgement;
+use crate::decisions::availability::GroupView;
+use crate::history::failovers::Failover;
+use crate::model::availability_group::{DataLoss, ReplicaRole, SynchronizationState};
+use crate::model::estate::Estate;
+use crate::model::expectation::{DataLossExpectation, ReplicaExpectation};
+use crate::world::World;
+
+/// A replica, and its last state up to the moment of an expectation.
+pub(super) struct ReplicaWatch<'a> {
+    expected: &'a ReplicaExpectation,
+    role: Option<ReplicaRole>,
+    state: SynchronizationState,
+}
+
+impl<'a> ReplicaWatch<'a> {
+    pub(super) fn of(expected: &'a ReplicaExpectation) -> Self {
+        ReplicaWatch { expected, role: None, state: SynchronizationState::NotSynchronizing }
+    }
+
+    pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
+        let replica = self.expected.replica;
+        let group = estate.availability_group(estate.replicas[replica].availability_group);
+        if let Some(group) = group.filter(|_| self.expected.at.is_none_or(|at| world.now <= at)) {
+            let view = GroupView { estate, world, group };
+            (self.role, self.state) = (view.role(replica), view.synchronization_state(replica));
+        }
+    }
+
+    pub(super) fn conclude(&self) -> Judgement {
+        let ReplicaExpectation { role, synchronization_state, at, text, .. } = self.expected;
+        Judgement {
+            text: text.clone(),
+            held: role.is_none_or(|role| self.role == Some(role))
+                && synchronization_state.is_none_or(|state| state == self.state),
+            at: *at,
+            detail: format!("{}, {}", self.role.map_or("not running", ReplicaRole::name), self.state.name()),
+        }
+    }
+}
+
+/// Compares the worst loss of the failovers that happened or are waited for.
+pub(super) fn judge_data_loss(expected: &DataLossExpectation, failovers: &[Failover]) -> Judgement {
+    let worst = failovers.iter().max_by_key(|failover| failover.loss);
+    let loss = worst.map_or(DataLoss::None, |failover| failover.loss);
+    let estimate = match loss {
+        DataLoss::Possible { estimate } => estimate,
+        DataLoss::None | DataLoss::Unknown => None,
+    };
+    let about = estimate.map(|time| format!(", about {}", time.spoken())).unwrap_or_default();
+    Judgement {
+        text: expected.text.clone(),
+        held: loss.name() == expected.loss && expected.estimate.is_none_or(|time| estimate == Some(time)),
+        at: worst.and_then(|failover| failover.at),
+        detail: format!("{}{about}", loss.name()),
+    }
+}

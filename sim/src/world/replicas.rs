@@ -1,0 +1,115 @@
+//! The state of availability groups and their replicas.
+
+use crate::containers::sparse::Sparse;
+use crate::model::availability_group::ReplicaModes;
+use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
+use crate::world::World;
+
+/// The state of all availability groups. It is empty where the estate has none.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub struct Replication {
+    /// Each availability group with replicas, by its resource.
+    pub groups: Sparse<ResourceId, AvailabilityGroupWorld>,
+    /// Each replica.
+    pub replicas: Sparse<ReplicaId, ReplicaWorld>,
+    /// The nodes on which SQL Server has crashed, for each availability group whose replicas are not stated.
+    pub stopped_instances: Sparse<ResourceId, NodeSet>,
+}
+
+impl Replication {
+    /// Whether there is no state to keep up to date.
+    #[inline]
+    pub(crate) fn is_empty(&self) -> bool {
+        self.groups.is_empty() && self.stopped_instances.is_empty()
+    }
+}
+
+/// An availability group with replicas.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct AvailabilityGroupWorld {
+    /// The primary replica, or the last one while the group is not online.
+    pub primary: ReplicaId,
+    /// Whether the possible owners that the estate states still hold (`ag:AG-40`).
+    pub keeps_stated_possible_owners: bool,
+    /// The same for the preferred owners of its role.
+    pub keeps_stated_preferred_owners: bool,
+    /// Whether quorum was forced, so that only a forced failover brings it online (`ag:AG-62`).
+    pub needs_forced_failover: bool,
+    /// The manual failover that is under way.
+    pub request: Option<FailoverRequest>,
+    /// Whether the primary could have run the group after the last step.
+    pub(crate) primary_was_available: bool,
+    /// Whether the primary is back and the role has yet to return to it (`ag:AG-13`).
+    pub(crate) returns_to_primary: bool,
+}
+
+/// An `ALTER AVAILABILITY GROUP ... FAILOVER` that SQL Server has accepted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct FailoverRequest {
+    /// The replica on which it was run.
+    pub to: ReplicaId,
+    /// `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+    pub is_forced: bool,
+    /// Whether the cluster has begun to carry it out.
+    pub(crate) has_begun: bool,
+}
+
+/// A replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct ReplicaWorld {
+    /// Its modes.
+    pub modes: ReplicaModes,
+    /// Its session with the primary.
+    pub session: Session,
+    /// `is_failover_ready`, as the cluster has stored it: the replica has every committed transaction (`ag:AG-05`, `AG-12`).
+    pub is_failover_ready: bool,
+    /// Whether data movement to it is suspended (`ag:AG-07`, `AG-51`).
+    pub is_suspended: bool,
+    /// Whether it is synchronous and never catches up, as the estate states.
+    pub stays_behind: bool,
+    /// Whether its readiness still rests on a state that was not read.
+    pub state_is_unknown: bool,
+    /// Whether it was the primary before a forced failover, and can have transactions that the new one lacks (`ag:AG-64`).
+    pub has_diverged: bool,
+    /// Whether it was lost as the primary, and is no possible owner until it is ready (`ag:AG-42`).
+    pub(crate) is_withdrawn: bool,
+    /// Whether its instance has stopped since it last had a session.
+    pub(crate) was_stopped: bool,
+    /// Whether a `service-hang` of the availability group hit its instance.
+    pub(crate) hung_as_primary: bool,
+}
+
+/// The session between a secondary replica and the primary (`ag:AG-06`, `AG-08`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Session {
+    /// It receives the log as the primary writes it.
+    Connected,
+    /// It does not answer, and its session timeout has not passed.
+    Silent,
+    /// The primary goes on without it.
+    Disconnected,
+    /// It receives the log that it missed.
+    CatchingUp,
+}
+
+const AT_START: &str = "a world starts with a state for each availability group and replica";
+
+impl World {
+    /// The state of an availability group that has replicas.
+    pub fn availability_group(&self, resource: ResourceId) -> &AvailabilityGroupWorld {
+        self.replication.groups.get(resource).expect(AT_START)
+    }
+
+    pub(crate) fn availability_group_mut(&mut self, resource: ResourceId) -> &mut AvailabilityGroupWorld {
+        self.replication.groups.get_mut(resource).expect(AT_START)
+    }
+
+    /// The state of a replica.
+    pub fn replica(&self, replica: ReplicaId) -> &ReplicaWorld {
+        self.replication.replicas.get(replica).expect(AT_START)
+    }
+
+    pub(crate) fn replica_mut(&mut self, replica: ReplicaId) -> &mut ReplicaWorld {
+        self.replication.replicas.get_mut(replica).expect(AT_START)
+    }
+}

@@ -1,0 +1,115 @@
+//! Verbs for an availability group with replicas: `failover`, and `resume` and `set` with a `node`.
+
+use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, ModeChange};
+
+use super::{LineReader, ServiceRef, Step};
+use crate::source::Located;
+use crate::survey::replicas::keyword;
+use crate::survey::{ResourceType, same_name};
+use crate::syntax::field::Field;
+use crate::syntax::tree::Tree;
+
+impl LineReader<'_, '_> {
+    /// An availability group with replicas, by its name or that of its role or of another resource in the role.
+    fn availability_group(&mut self, target: Located<&String>) -> Option<usize> {
+        if self.survey.availability_group_named(target.value).is_none() {
+            if self.survey.node(target.value).is_none() {
+                self.group(target)?;
+            }
+            self.wrong(
+                target.place,
+                format!("`{}` is not an availability group with replicas", target.value),
+            )
+            .help("state its replicas with `[[replica]]`; `move` moves any other role");
+        }
+        self.survey.availability_group_named(target.value)
+    }
+
+    /// A node, also by the name of the replica on it.
+    fn replica_node(&mut self, group: usize, name: Located<&String>) -> Option<usize> {
+        let replica =
+            self.survey.replicas_of(group).find(|replica| same_name(&replica.name.value, name.value));
+        replica.and_then(|replica| self.survey.replica_node(replica)).or_else(|| self.node(name))
+    }
+
+    /// The group of `target`, and the node of `node`, which must have a replica of it.
+    fn replica(&mut self, target: Located<&String>) -> Option<(usize, usize)> {
+        let group = self.availability_group(target)?;
+        let Some(name) = self.line.value.node.located() else {
+            self.missing("node", "add the node of the replica");
+            return None;
+        };
+        let node = self.replica_node(group, name)?;
+        if self.survey.replica_on(group, node).is_none() {
+            let names: Vec<&str> =
+                self.survey.replicas_of(group).map(|replica| replica.name.value.as_str()).collect();
+            self.wrong(name.place, format!("`{}` has no replica on `{}`", target.value, name.value))
+                .help(format!("its replicas: {}", names.join(", ")));
+            return None;
+        }
+        Some((group, node))
+    }
+
+    pub(super) fn failover(&mut self, target: Located<&String>) -> Option<Step> {
+        let availability_group = self.availability_group(target)?;
+        let allow_data_loss = self.line.value.allow_data_loss.value().is_some_and(|allows| allows.0);
+        let to = match self.line.value.to.located() {
+            Some(to) => Some(self.replica_node(availability_group, to)?),
+            None if allow_data_loss => {
+                self.missing("to", "a forced failover can lose data, so name the replica to go on with");
+                return None;
+            }
+            None => None,
+        };
+        Some(Step::Failover { availability_group, to, allow_data_loss })
+    }
+
+    /// Whether a `resume` or a `set` is about a replica.
+    pub(super) fn names_replica(&self, target: Located<&String>) -> bool {
+        let is_mode = self.line.value.property.text().is_none_or(|key| ModeChange::KEYS.contains(&key));
+        let is_group = self.survey.node(target.value).is_none()
+            && self.survey.availability_group_named(target.value).is_some();
+        self.line.value.node.0.is_some() || is_mode && is_group
+    }
+
+    pub(super) fn resume_replica(&mut self, target: Located<&String>) -> Option<Step> {
+        if let Some(place) = self.line.value.failback.place() {
+            self.wrong(place, "data movement has no `failback`".to_owned()).help("remove it");
+        }
+        let (availability_group, node) = self.replica(target)?;
+        Some(Step::ResumeReplica { availability_group, node })
+    }
+
+    pub(super) fn modify_replica(&mut self, target: Located<&String>) -> Option<Step> {
+        let (availability_group, node) = self.replica(target)?;
+        let property = self.line.value.property.located()?;
+        let value = Tree::from(*self.line.value.value.0.clone()?);
+        let written =
+            self.reader.sources.get(value.place.source).text.get(value.place.span()).unwrap_or_default();
+        let word = Field::of(Located::new(value.text().unwrap_or(written).to_owned(), value.place));
+        let change = match ModeChange::KEYS.iter().position(|key| key == property.value) {
+            Some(0) => ModeChange::Availability(keyword(self.reader, &word, AvailabilityMode::NAMED)?),
+            Some(_) => ModeChange::Failover(keyword(self.reader, &word, FailoverMode::NAMED)?),
+            None => {
+                self.wrong(property.place, format!("`set` cannot change `{}` of a replica", property.value))
+                    .help(format!("with `node` it changes one of: {}", ModeChange::KEYS.join(", ")));
+                return None;
+            }
+        };
+        Some(Step::ModifyReplica { availability_group, node, change })
+    }
+
+    /// A service of a node, or an availability group for its instances. The cluster starts any other resource.
+    pub(super) fn service_start(&mut self, target: Located<&String>) -> Option<Step> {
+        match self.service(target)? {
+            ServiceRef::Resource(resource)
+                if self.survey.resources[resource].kind != ResourceType::AvailabilityGroup =>
+            {
+                self.wrong(target.place, format!("the cluster starts `{}`", target.value))
+                    .help("use `online`");
+                None
+            }
+            service => Some(Step::ServiceStart(service)),
+        }
+    }
+}
