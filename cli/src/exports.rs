@@ -76,10 +76,9 @@ fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, 
     Ok(Some((name, imported)))
 }
 
-/// Why the exports of a path may not show the cluster as it is.
-pub(crate) fn doubts(path: &Path, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
-    let notes = imported(path, io)?.into_iter().flat_map(|(_, imported)| imported.notes.doubts);
-    Ok(notes.map(|note| format!("{}: {}", note.place, note.text)).collect())
+/// The notes of an import of a path; none if it is no export.
+pub(crate) fn notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
+    Ok(imported(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
 }
 
 /// Whether an import would take anything from a file.

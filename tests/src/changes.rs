@@ -11,10 +11,13 @@ use crate::{Said, callboard, fresh};
 /// `current.toml` and `desired.toml`.
 pub struct Change(pub TempDir);
 
+/// A failover cluster instance with two disks. It may stand for the name of a shipped estate.
+pub const FCI: &str = "tests/tests/fixtures/fci.toml";
+
 /// A shipped estate with some things changed, by their names. `remove = true` takes one out, and `false` a key.
 pub fn estate(shipped: &str, patches: &[&str]) -> String {
-    let text =
-        fresh::read(&format!("scenarios/estates/{shipped}.toml")).replace("= \"k2", "= \"shipped:estates/k2");
+    let path = if shipped == FCI { FCI.to_owned() } else { format!("scenarios/estates/{shipped}.toml") };
+    let text = fresh::read(&path).replace("= \"k2", "= \"shipped:estates/k2");
     let mut estate: Table = text.parse().expect("an estate is TOML");
     for patch in patches {
         lay_over(&mut estate, patch.parse().expect("a patch is TOML"));
@@ -160,5 +163,46 @@ pub fn everyday() -> Vec<(&'static str, Change)> {
         ),
         ("add a node", Change::between(&estate("m4w", &[WITHOUT_N4]), &estate("m4w", &[ON_N4]))),
         ("evict a node", Change::between(&estate("m4w", &[ON_N4]), &estate("m4w", &[WITHOUT_N4]))),
+        (
+            "move an address to another subnet",
+            Change::of(
+                FCI,
+                "",
+                "resource = [{ name = 'SQL IP', address = '198.51.100.20', network = 'New' }]",
+            ),
+        ),
+        ("rename a resource", renamed(&[("SQL Name", "SQL Listener")])),
+        ("rename a role with its address", renamed(&[("\"SQL\"", "\"Sales\""), ("SQL IP", "Sales IP")])),
+        ("rename a network", renamed(&[("\"Old\"", "\"Public\"")])),
+    ]
+}
+
+fn renamed(names: &[(&str, &str)]) -> Change {
+    let current = estate(FCI, &[]);
+    Change::between(&current, &names.iter().fold(current.clone(), |text, (old, new)| text.replace(old, new)))
+}
+
+/// A patch for [`FCI`] that replaces its log disk, which has L:.
+pub fn new_disk(letter: &str) -> String {
+    format!(
+        "resource = [{{ name = 'Log', remove = true }}, {{ name = 'Log New', type = 'Physical Disk', group = 'SQL', volumes = ['{letter}'] }},
+            {{ name = 'SQL Server', depends-on = ['SQL Name', 'Data', 'Log New'] }}]"
+    )
+}
+
+/// Everyday changes in which a person does some steps, by name.
+pub fn with_a_person() -> Vec<(&'static str, Change)> {
+    let account = |name| format!(r"resource = [{{ name = 'SQL Server', service-account = 'CORP\{name}' }}]");
+    let third = "node = [{ name = 'A3' }]";
+    let replaced = "node = [{ name = 'A1', remove = true }, { name = 'A3' }]
+        group = [{ name = 'Cluster Group', owner-node = 'A3' }, { name = 'SQL', owner-node = 'A3' }]";
+    vec![
+        ("add a node of an instance", Change::of(FCI, "", third)),
+        ("replace a node of an instance", Change::of(FCI, "", replaced)),
+        ("evict a node of an instance", Change::between(&estate(FCI, &[third]), &estate(FCI, &[]))),
+        ("replace a disk", Change::of(FCI, "", &new_disk("N:"))),
+        ("replace a disk and keep its letter", Change::of(FCI, "", &new_disk("L:"))),
+        ("change a drive letter", Change::of(FCI, "", "resource = [{ name = 'Log', volumes = ['N:'] }]")),
+        ("change a service account", Change::of(FCI, &account("svc-old"), &account("svc-new"))),
     ]
 }

@@ -52,6 +52,7 @@ mod placement;
 mod plain_english;
 mod plan;
 mod plan_laws;
+mod plan_procedures;
 mod predicted_harm;
 mod printed_commands;
 mod promises;

@@ -1,12 +1,15 @@
 //! The answer of `plan`: may it be handed over, what does it interrupt, and is there a way back?
 
-use callboard_validator::change::{Kind, Setting};
+use std::collections::BTreeSet;
 
-use super::unknown;
-use crate::output::answer::{AnswerV1, RoleV1, TableV1, Verdict};
+use callboard_sim::verdict::{Influence, Unread};
+use callboard_validator::change::Setting;
+
+use super::{risks, unknown};
+use crate::output::answer::{AnswerV1, RoleV1, TableV1};
 use crate::output::plan::{PlanV1, StepV1};
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME, holder_of};
+use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
 use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 
@@ -19,7 +22,7 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
     let steps = plural(made.steps.len(), "step");
     let mut answer = AnswerV1::new(match (made.gate.open, made.steps.len()) {
         (false, _) => {
-            format!("Not ready: the gate is closed, for {}.", plural(made.gate.reasons().count(), "reason"))
+            format!("Not ready: the gate is closed, for {}.", plural(made.gate.texts().count(), "reason"))
         }
         (true, 0) if !made.not_included.is_empty() => {
             "Nothing to change by script; the rest is for a person.".to_owned()
@@ -28,7 +31,7 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
         (true, _) => format!("Ready: {steps}. {}. {}", cut(&made.title, 120), interruptions(plan, made)),
     });
     answer.sentences.extend(made.override_line());
-    answer.sentences.extend(first_of(made.gate.reasons().cloned().collect()));
+    answer.sentences.extend(first_of(made.gate.texts().cloned().collect()));
     if made.gate.open && !made.phases.is_empty() {
         answer.sentences.extend(made.other_orders.iter().take(1).cloned());
     }
@@ -53,7 +56,7 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
             .collect(),
     ));
     if !made.older_errors.is_empty() {
-        let codes: std::collections::BTreeSet<String> =
+        let codes: BTreeSet<String> =
             made.older_errors.iter().flat_map(|one| one.rule).map(str::to_owned).collect();
         answer
             .sentences
@@ -66,27 +69,17 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
             if may_be_accepted { ", or accept this: --override REASON" } else { "." }
         ));
     } else {
+        answer.to_do.extend(first_of(made.preparations.clone()));
         answer.to_do.extend((!made.steps.is_empty()).then(|| next.to_owned()));
         answer.to_do.extend(first_of(made.not_included.clone()));
     }
     answer.table =
         TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], made.steps.iter().map(row).collect(), MOST_STEPS);
     answer.roles = roles(plan, made);
-    let lacks_facts = add_limits(&mut answer, plan);
-    let needs_person = !made.not_included.is_empty() || made.steps.iter().any(StepV1::needs_person);
-    answer.verdict = Some(match made.gate.open {
-        false if made.gate.unread.is_empty() => Verdict::No,
-        false => Verdict::Unknown,
-        true if lacks_facts => Verdict::Unknown,
-        true if needs_person
-            || made.interruptions.iter().any(|one| one.for_good)
-            || !made.gate.objections.is_empty()
-            || !plan.gate.cautions.is_empty() =>
-        {
-            Verdict::YesIf
-        }
-        true => Verdict::Yes,
-    });
+    add_limits(&mut answer, plan);
+    add_moves(&mut answer, plan);
+    let has_manual_steps = made.steps.iter().any(StepV1::needs_person);
+    answer.verdict = Some(plan.verdict(made.gate.overridden.is_some(), has_manual_steps).into());
     if made.gate.open && !made.steps.is_empty() {
         answer.sentences.push(format!("Hash to approve: {}", made.hash));
     }
@@ -95,8 +88,10 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
     } else {
         String::new()
     };
-    answer.basis =
-        format!("Simulated: each step, its failures and its undo; your cluster was not touched.{promises}");
+    let but = numbers(made, |step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
+    answer.basis = format!(
+        "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
+    );
     answer
 }
 
@@ -121,23 +116,35 @@ fn interruptions(plan: &Plan, made: &PlanV1) -> String {
         .take(MOST_LINES)
         .map(|one| format!("{} is {}", name(&one.of), one.length()))
         .collect();
-    match made.interruptions.len() - shown.len() {
-        _ if shown.is_empty() => "Nothing is interrupted.".to_owned(),
-        0 if plan.workloads.names().count() > shown.len() => {
+    let not_simulated = made.not_simulated_line();
+    let others_stay =
+        plan.workloads.names().iter().any(|name| made.interruptions.iter().all(|one| one.of != **name));
+    let known = match made.interruptions.len() - shown.len() {
+        _ if shown.is_empty() => {
+            return not_simulated.unwrap_or_else(|| "Nothing is interrupted.".to_owned());
+        }
+        0 if others_stay && not_simulated.is_none() => {
             format!("{}; all else stays online.", shown.join(", "))
         }
         0 => format!("{}.", shown.join(", ")),
         more => format!("{}, and {more} more.", shown.join(", ")),
-    }
+    };
+    [known].into_iter().chain(not_simulated).collect::<Vec<_>>().join(" ")
 }
 
 fn row(step: &StepV1) -> Vec<String> {
     let interrupts = match &step.interrupts[..] {
+        _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),
         [_] => cut(&step.interruption, 40),
         several => plural(several.len(), "resource"),
     };
-    vec![format!("{} {}", step.id, cut(&step.title, 70)), step.who.to_owned(), interrupts, step.undo.clone()]
+    vec![
+        format!("{} {}", step.id, cut(&step.title, 70)),
+        step.who.to_owned(),
+        interrupts,
+        cut(&step.undo, 38),
+    ]
 }
 
 fn roles(plan: &Plan, made: &PlanV1) -> Vec<RoleV1> {
@@ -165,10 +172,9 @@ fn roles(plan: &Plan, made: &PlanV1) -> Vec<RoleV1> {
     roles
 }
 
-/// Tells whether something that is not known may decide.
-fn add_limits(answer: &mut AnswerV1, plan: &Plan) -> bool {
+fn add_limits(answer: &mut AnswerV1, plan: &Plan) {
     if plan.steps.is_empty() {
-        return false;
+        return;
     }
     let (start, interrupted) = (&plan.start, plan.workloads.interruptions(&plan.start, &plan.end));
     answer.assumed.push(format!(
@@ -201,15 +207,20 @@ fn add_limits(answer: &mut AnswerV1, plan: &Plan) -> bool {
             }),
     );
     answer.unknown.extend(plan.gate.open_promises.iter().map(|promise| format!("whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired estate")));
-    let changed = plan.steps.iter().flat_map(|one| &one.step.changes).filter_map(|change| change.role());
-    let roles: Vec<_> = changed
-        .chain(interrupted.keys().map(|one| start.description().role_of(one)))
-        .filter_map(|role| start.role(role).ok())
-        .collect();
-    let touches_votes = plan.settings.iter().any(|setting| {
-        matches!(setting, Setting::Node(_) | Setting::Witness | Setting::Property(..))
-            && holder_of(setting).0 < Kind::Role
-    });
-    unknown::add_of_change(answer, start.estate(), &roles, touches_votes)
-        || !plan.gate.open_promises.is_empty()
+    unknown::add(answer, start.estate(), &plan.unread_facts());
+}
+
+/// Adds the risks and the unread facts that `what-if` has for the same moves.
+fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
+    for one in &plan.moves {
+        answer
+            .risks
+            .extend(one.assessment.effects.aftermath.risks.iter().map(|risk| risks::data(&one.estate, risk)));
+        answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
+        let deciding: Vec<Unread> =
+            one.assessment.unread.iter().filter(|fact| fact.influence < Influence::Detail).copied().collect();
+        unknown::add(answer, &one.estate, &deciding);
+    }
+    let mut seen = BTreeSet::new();
+    answer.unknown.retain(|line| seen.insert(line.clone()));
 }

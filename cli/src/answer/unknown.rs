@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
@@ -15,10 +14,6 @@ use callboard_validator::keys::reading_command;
 use super::wording::{node, resource};
 use crate::output::answer::AnswerV1;
 use crate::text::phrases::{list, name};
-
-/// The keys on which it depends whether the cluster keeps running.
-const OF_QUORUM: [&str; 6] =
-    ["quorum", "quorum-type", "quorum-resource", "dynamic-quorum", "node-weight", "node"];
 
 pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> String {
     let to_do = match gap {
@@ -63,22 +58,4 @@ pub(crate) fn summary(estate: &Estate, facts: impl Iterator<Item = UnknownFact>)
 
 fn owner(estate: &Estate, fact: &UnknownFact) -> String {
     if fact.of == Object::Cluster { "the cluster".to_owned() } else { name(&object_name(estate, fact.of)) }
-}
-
-/// For a plan: the facts of the roles that it touches, and of the votes if it touches those. Tells whether one may decide.
-pub(super) fn add_of_change(
-    answer: &mut AnswerV1,
-    estate: &Estate,
-    roles: &[GroupId],
-    touches_votes: bool,
-) -> bool {
-    let decides = |fact: &&UnknownFact| match fact.role(estate) {
-        Some(role) => roles.contains(&role) && ["possible-owners", "depends-on"].contains(&fact.key),
-        None => touches_votes && OF_QUORUM.contains(&fact.key),
-    };
-    let facts = estate.unknown.iter().filter(decides);
-    let facts: Vec<Unread> =
-        facts.map(|fact| Unread { fact: *fact, influence: Influence::Verdict }).collect();
-    add(answer, estate, &facts);
-    !facts.is_empty()
 }

@@ -1,6 +1,9 @@
 //! `checklist.md`: the steps of a plan for people, each with its menu path and its command.
 
-use crate::output::plan::{ByHandV1, ChangeV1, PlanV1, StepV1};
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::output::plan::{ByHandV1, ChangeV1, FactV1, PlanV1, StepV1, WarningV1};
+use crate::text::phrases::agree;
 use crate::text::printable;
 
 /// The words of Microsoft's page for its steps. It describes Cluster Administrator; today's program is Failover Cluster Manager.
@@ -50,32 +53,18 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     if !plan.gate.open {
         section(
             "The gate is closed: do not make this change",
-            bullets("", plan.gate.reasons().cloned().collect()),
+            bullets("", plan.gate.texts().cloned().collect()),
         );
         return blocks.join("\n\n") + "\n";
     }
+    section("Outage", bullets("", plan.interruption_lines()));
+    section("Risks", bullets("", risks(plan)));
+    section("The way back", bullets("", way_back(plan)));
     section(
         "Approval",
         format!(
             "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.",
             plan.hash
-        ),
-    );
-    section(
-        "Override",
-        bullets("", plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned()).collect()),
-    );
-    section("What is interrupted, if the script does it", bullets("", plan.interruption_lines()));
-    section(
-        "Warnings",
-        bullets(
-            "",
-            plan.warnings
-                .iter()
-                .map(|one| one.line())
-                .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
-                .map(|line| line.replace('`', "\""))
-                .collect(),
         ),
     );
     section(
@@ -96,8 +85,10 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
         "Before you start",
         bullets(
             "[ ] ",
-            [place]
-                .into_iter()
+            plan.preparations
+                .iter()
+                .cloned()
+                .chain([place])
                 .chain(plan.needs.iter().map(|fact| format!("{} is {}.", fact.what, fact.is)))
                 .collect(),
         ),
@@ -108,16 +99,66 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
         bullets("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
     );
     section("Not included", bullets("[ ] ", plan.not_included.clone()));
-    section("The way back", plan.steps.iter().rev().flat_map(undo).collect::<Vec<_>>().join("\n\n"));
+    section(
+        "The undo, step by step",
+        plan.steps.iter().rev().flat_map(undo).collect::<Vec<_>>().join("\n\n"),
+    );
     blocks.join("\n\n") + "\n"
 }
 
+fn risks(plan: &PlanV1) -> Vec<String> {
+    let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
+    let older = plan.older_errors.iter().map(|one| format!("Older error {}", one.line()));
+    let warnings = plan.warnings.iter().map(WarningV1::line).chain(older).map(|line| line.replace('`', "\""));
+    let between = plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
+    let mut seen = BTreeSet::new();
+    let between = between.filter(|(_, check)| seen.insert(*check));
+    let between = between.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
+    let mut lines: Vec<String> = accepted.chain(warnings).chain(between).collect();
+    if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
+        lines.push("The rehearsal has no warning.".to_owned());
+    }
+    lines.extend(plan.not_simulated_line());
+    lines.push("Each step below says what follows if its command or its node fails.".to_owned());
+    lines
+}
+
+fn way_back(plan: &PlanV1) -> Vec<String> {
+    let mut by_cause: BTreeMap<&String, Vec<String>> = BTreeMap::new();
+    for step in &plan.steps {
+        if let Some(why) = &step.no_way_back {
+            by_cause.entry(why).or_default().push(step.id.to_string());
+        }
+    }
+    let mut lines: Vec<String> = by_cause
+        .iter()
+        .map(|(why, ids)| {
+            format!(
+                "There is no way back from {} {}: {why}.",
+                agree(ids.len(), "step", "steps"),
+                ids.join(", ")
+            )
+        })
+        .collect();
+    let which = if lines.is_empty() { "Every step" } else { "Every other step" };
+    lines.push(format!(
+        r"{which} can be undone: .\apply.ps1 -Undo. The commands are at the end of this list."
+    ));
+    lines
+}
+
+fn facts(label: &str, facts: &[FactV1]) -> Vec<String> {
+    facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
+}
+
 fn step(step: &StepV1) -> Vec<String> {
+    let changes = step.changes.iter().filter(|change| change.to.is_some()).map(ChangeV1::line).collect();
     let mut blocks = vec![
         format!("### {}. {}", step.id, plain(&step.title)),
         bullets(
             "[ ] ",
-            step.changes.iter().filter(|change| change.to.is_some()).map(ChangeV1::line).collect(),
+            [facts("Check first. ", &step.requires), changes, facts("Check afterwards. ", &step.results)]
+                .concat(),
         ),
     ];
     let on_the_page = DOCUMENTED.iter().filter(|(number, _)| step.documented.contains(number));
@@ -125,6 +166,9 @@ fn step(step: &StepV1) -> Vec<String> {
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
     blocks.extend(by_hand(&step.changes.iter().flat_map(|change| &change.by_hand).collect::<Vec<_>>()));
+    let links: Vec<String> =
+        step.sources.iter().map(|page| format!("[{}]({})", page.title, page.url)).collect();
+    blocks.extend((!links.is_empty()).then(|| format!("Microsoft's procedure: {}.", links.join(", "))));
     let notes = [format!("Afterwards: {}", step.now), format!("Usual cause of a failure: {}", step.risk)];
     blocks.push(bullets(
         "",
@@ -141,6 +185,10 @@ fn undo(step: &StepV1) -> Vec<String> {
     let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
     [
         vec![format!("### Undo step {}: {}", step.id, plain(&step.undo))],
+        Vec::from_iter(
+            (!step.undo_requires.is_empty())
+                .then(|| bullets("[ ] ", facts("Check first. ", &step.undo_requires))),
+        ),
         by_hand(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
     ]
     .concat()

@@ -30,10 +30,11 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
             .collect(),
         "gate" => plan
             .gate
-            .reasons()
+            .texts()
             .cloned()
             .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.line())))
             .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.line())))
+            .chain(plan.preparations.iter().cloned())
             .chain(plan.not_included.iter().map(|one| format!("Not included: {one}")))
             .collect(),
         _ => answer
@@ -55,7 +56,12 @@ fn changes(step: &StepV1) -> Vec<String> {
         .iter()
         .map(ChangeV1::line)
         .chain(tasks)
-        .chain([format!("Interrupts {}. Undo: {}.", step.interruption, step.undo)])
+        .chain([format!(
+            "Interrupts{} {}. Undo: {}.",
+            if step.simulated { "" } else { ":" },
+            step.interruption,
+            step.undo
+        )])
         .collect()
 }
 

@@ -1,11 +1,12 @@
 //! What clients can use, by name, so that it is followed from one estate to the next.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::impact::services;
 use crate::model::estate::Estate;
 use crate::model::ids::{ResourceId, ServiceId};
+use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
 use crate::world::World;
 
@@ -16,6 +17,8 @@ pub enum Workload {
     Resource(String),
     /// A Windows service, in small letters: on any node, inside or outside the cluster.
     Service(String),
+    /// A network name or a SQL Server Agent, beside what its role is there for. The name of the cluster is one too.
+    Auxiliary(String),
 }
 
 #[derive(Debug)]
@@ -74,10 +77,20 @@ impl Availability {
         for (id, service) in estate.services.pairs() {
             installed.entry(service.name.to_lowercase()).or_default().push(id);
         }
-        let used = estate.groups.ids().flat_map(|role| services(estate, role));
+        let used: BTreeSet<ResourceId> =
+            estate.groups.ids().flat_map(|role| services(estate, role)).collect();
         let mut watched: Vec<_> = used
+            .iter()
+            .copied()
             .map(|id| (Workload::Resource(estate.resources[id].name.clone()), Provider::Resource(id)))
             .collect();
+        let auxiliary = estate.resources.pairs().filter(|(id, one)| {
+            matches!(one.kind, ResourceKind::NetworkName { .. } | ResourceKind::SqlServerAgent)
+                && !used.contains(id)
+        });
+        watched.extend(
+            auxiliary.map(|(id, one)| (Workload::Auxiliary(one.name.clone()), Provider::Resource(id))),
+        );
         watched
             .extend(installed.into_iter().map(|(name, all)| (Workload::Service(name), Provider::AnyOf(all))));
         self.works = watched.iter().map(|(_, provider)| provider.works(estate, world)).collect();

@@ -404,7 +404,7 @@ impl<'a> Comparison<'a> {
         let mut harm_is_uncertain =
             !is_certain && (lacks_nodes || !self.avoided_by_facts.is_subset(&self.avoided_by_chance));
         let votes: Vec<UnknownFact> =
-            scenario.estate.unknown.iter().copied().filter(unread::is_about_votes).collect();
+            scenario.estate.unknown.iter().copied().filter(UnknownFact::is_about_votes).collect();
         // The toss may not exist on the real cluster, which can have a witness or other weights.
         if !votes.is_empty() && self.chance.take_if(|chance| chance.site == Site::TieBreakerVote).is_some() {
             harm_is_uncertain = !is_certain && !shown.ends_well();

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::unread::{Influence, Unread, is_about_votes};
+use super::unread::{Influence, Unread};
 use super::variants::{Variant, is_unread, is_varied, variants};
 use crate::impact::is_used;
 use crate::judge::promise::rests_on_unknown;
@@ -105,7 +105,7 @@ impl SweepEvidence {
 pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
     let influence = |fact: &UnknownFact| {
         let is_list = fact.of == Object::Cluster && ["group", "resource"].contains(&fact.key);
-        if is_list || is_about_votes(fact) || is_varied(estate, fact) {
+        if is_list || fact.is_about_votes() || is_varied(estate, fact) {
             Influence::Verdict
         } else {
             Influence::Detail
@@ -148,7 +148,7 @@ fn changed_roles(
 ) -> BTreeSet<GroupId> {
     let differs = |role: &GroupId| match varied.get(role).cmp(&stated.get(role)) {
         std::cmp::Ordering::Greater => true,
-        std::cmp::Ordering::Less => variant.facts.iter().any(is_about_votes),
+        std::cmp::Ordering::Less => variant.facts.iter().any(|fact| fact.is_about_votes()),
         std::cmp::Ordering::Equal => false,
     };
     stated.keys().chain(varied.keys()).copied().filter(differs).collect()

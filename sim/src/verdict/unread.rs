@@ -39,14 +39,14 @@ impl UnknownFact {
     pub fn concerns_clustering(&self) -> bool {
         !OF_SSIS.contains(&self.key)
     }
-}
 
-/// Whether it decides which votes the cluster has.
-pub(super) fn is_about_votes(fact: &UnknownFact) -> bool {
-    matches!(
-        fact.key,
-        "quorum" | "quorum-type" | "quorum-resource" | "dynamic-quorum" | "node-weight" | "node"
-    )
+    /// Whether it decides which votes the cluster has.
+    pub fn is_about_votes(&self) -> bool {
+        matches!(
+            self.key,
+            "quorum" | "quorum-type" | "quorum-resource" | "dynamic-quorum" | "node-weight" | "node"
+        )
+    }
 }
 
 /// The roles whose resources were not read. They have no outage in a simulation, and one on the real cluster.

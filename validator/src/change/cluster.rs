@@ -15,6 +15,7 @@ use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
 use super::description::{Description, Kind, items, items_mut, text};
+use super::manual::ManualWork;
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
 use crate::check;
@@ -55,6 +56,7 @@ pub struct LiveCluster {
     pub(super) spare: Arc<Description>,
     /// Checkpoints whose key was deleted, with the moment at which their resource had come online.
     pub(super) unwatched: Vec<(String, SimTime)>,
+    pub(super) manual: ManualWork,
     index: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
@@ -95,6 +97,7 @@ impl LiveCluster {
         let estate = lower(&description)?;
         let mut cluster = LiveCluster {
             index: index_of(&estate),
+            manual: ManualWork::new(&estate),
             simulation: Simulation::new(estate),
             description: Arc::new(description),
             spare: Arc::new(spare),

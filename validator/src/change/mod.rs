@@ -7,6 +7,7 @@ mod cluster;
 mod description;
 mod estate_files;
 mod machines;
+mod manual;
 mod properties;
 mod read;
 mod registry;

@@ -150,6 +150,12 @@ impl LiveCluster {
                 self.mounted_on(volume).ok()?;
                 described.content(setting)?
             }
+            Setting::Name { kind, old, new } => {
+                Value::Text([old, new].into_iter().find(|name| described.has(*kind, name))?.clone())
+            }
+            Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+                self.manual.read(setting)
+            }
             Setting::Update(node) => {
                 (described.get(Kind::Node, node)["Updated"] == true).then_some(Value::DONE)?
             }
@@ -285,7 +291,10 @@ impl LiveCluster {
                         && has(volume.kind(), volume.name(), "volumes")
             }
             Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),
-            Setting::Update(_) => true,
+            Setting::Update(_) | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+                true
+            }
+            Setting::Name { kind, old, new } => lists(*kind, old) || lists(*kind, new),
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
             Setting::Other { kind, name, key } => has(*kind, name, key),
         }

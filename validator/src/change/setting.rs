@@ -62,6 +62,14 @@ pub enum Setting {
     Update(String),
     /// A key of the estate that no command of ours changes. An empty key stands for the whole thing.
     Other { kind: Kind, name: String, key: &'static str },
+    /// Which of two names a role, resource or network has.
+    Name { kind: Kind, old: String, new: String },
+    /// Whether SQL Server Setup has added a node to a failover cluster instance.
+    Instance { node: String, resource: String },
+    /// Whether a person has moved the files of a disk to other disks.
+    Files { from: String, to: Vec<String> },
+    /// Whether a person has given an instance of SQL Server the new paths of its files.
+    FilePaths(String),
 }
 
 impl Setting {
@@ -130,6 +138,10 @@ impl fmt::Display for Setting {
             Setting::Rights { volume, path, account } => {
                 write!(f, "Rights of {account} in {path} on {}", volume.name())
             }
+            Setting::Name { kind, old, .. } => write!(f, "Name of the {} {old}", kind.word()),
+            Setting::Instance { node, resource } => write!(f, "Installation of {resource} on {node}"),
+            Setting::Files { from, .. } => write!(f, "Move of the files of {from}"),
+            Setting::FilePaths(resource) => write!(f, "New file paths in {resource}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.word()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),
@@ -228,6 +240,7 @@ impl Value {
     pub const DOWN: Value = Value::Word("Down");
     pub const RUNNING: Value = Value::Word("running");
     pub const STOPPED: Value = Value::Word("stopped");
+    pub const DISABLED: Value = Value::Word("Disabled");
     pub const DONE: Value = Value::Word("done");
 
     /// Whether Windows takes both for the same.

@@ -31,6 +31,14 @@ impl LiveCluster {
             Setting::Node(node) => self.set_node(node, to),
             Setting::Role(role) => self.set_role(role, *to != Value::None),
             Setting::Resource(resource) => self.set_resource(resource, to),
+            Setting::Name { kind, .. } => {
+                self.rename(*kind, &self.read(setting).to_string(), &to.to_string())
+            }
+            Setting::Instance { node, .. } => self.reach(node).map(|_| self.manual.write(setting, to)),
+            Setting::Files { .. } | Setting::FilePaths(_) => {
+                self.manual.write(setting, to);
+                Ok(())
+            }
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => {
                 self.order(&Action::Move { group: self.role(role)?, to: Some(self.node(&to.to_string())?) })

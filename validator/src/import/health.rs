@@ -29,6 +29,7 @@ pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
     }
     for node in inventory.all(Kind::Node) {
         if node.list("RestartPending").is_some_and(|reasons| !reasons.is_empty()) {
+            notes.pending_restarts.push(node.name().to_owned());
             notes.find(
                 &node.facts["RestartPending"].at,
                 format!("node `{}` waits for a restart", node.name()),

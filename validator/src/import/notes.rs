@@ -20,6 +20,8 @@ pub struct Notes {
     pub remarks: Vec<String>,
     /// What is in a file and not in the estate.
     pub not_understood: Vec<Note>,
+    /// The nodes that wait for a restart.
+    pub pending_restarts: Vec<String>,
 }
 
 impl Notes {

@@ -46,12 +46,15 @@ pub(crate) struct Args {
     /// A change that two estates cannot describe
     #[arg(long, value_enum)]
     change: Option<NamedChange>,
-    /// With patch: the update that each node gets, such as KB5031989
+    /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL Server, which Get-HotFix does not list
     #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = update)]
     update: Option<String>,
     /// With patch and no --update: a node is done if it was restarted after this time, such as 2026-03-14T20:00Z [default: the present]
     #[arg(long, value_name = "TIME", value_parser = time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,
+    /// A resource, role or network that only gets another name. Needed for a disk; most others are recognized
+    #[arg(long = "rename", value_name = "OLD=NEW", value_parser = rename, requires = "desired")]
+    renames: Vec<[String; 2]>,
     /// Open the gate although the rehearsal objects. The reason appears in every output
     #[arg(long = "override", value_name = "REASON", value_parser = reason)]
     overridden: Option<String>,
@@ -92,6 +95,11 @@ fn time(written: &str) -> Result<Timestamp, &'static str> {
     written
         .parse()
         .map_err(|_| "write it with its time zone, as in 2026-03-14T20:00Z or 2026-03-14T21:00+01:00")
+}
+
+fn rename(written: &str) -> Result<[String; 2], &'static str> {
+    let (old, new) = written.split_once('=').ok_or("write it as OLD=NEW")?;
+    Ok([old, new].map(|name| name.trim().to_owned()))
 }
 
 fn reason(written: &str) -> Result<String, &'static str> {
@@ -179,6 +187,7 @@ fn origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
         since: (desired.is_none() && args.update.is_none())
             .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
         desired: desired.map(|desired| EstateV1::of(&desired.reduced_for(&current))),
+        renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
     }))

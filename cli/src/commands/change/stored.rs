@@ -74,11 +74,17 @@ impl Stored {
             return Ok(Err(self.closed()));
         }
         let Some(export) = export else { return Ok(Ok(0)) };
+        let mut pending_restarts = Vec::new();
         for path in inputs::expanded(&[export.to_owned()]) {
-            if let Some(doubt) = exports::doubts(&path, io)?.first() {
+            let notes = exports::notes(&path, io)?;
+            pending_restarts.extend(notes.pending_restarts);
+            if let Some(doubt) = notes.doubts.first() {
                 let first =
                     "The exports leave open how the cluster stands. Export again, into an empty folder.";
-                return Ok(Err(self.refusal(Exit::Stale, &[first.to_owned(), format!("  {doubt}")])));
+                return Ok(Err(self.refusal(
+                    Exit::Stale,
+                    &[first.to_owned(), format!("  {}: {}", doubt.place, doubt.text)],
+                )));
             }
         }
         let (export, start) = (described(export, io)?, self.plan.start.description());
@@ -88,7 +94,17 @@ impl Stored {
         }
         let export = export.with_keys_of(&[start, self.plan.end.description()]);
         let export = LiveCluster::new(export, Description::default())?;
-        Ok(position::of(&self.plan, &export).map_err(|differences| self.stale(&differences)))
+        Ok(position::of(&self.plan, &export).map_err(|differences| self.stale(&differences)).and_then(
+            |done| {
+                let Some(node) = position::blocking_restart(&self.plan, done, &pending_restarts) else {
+                    return Ok(done);
+                };
+                let line = format!(
+                    "{node} waits for a restart, and the plan relies on it. Restart it, and export again."
+                );
+                Err(self.refusal(Exit::Stale, &[line]))
+            },
+        ))
     }
 
     pub(super) fn progress(&self, done: usize) -> String {
@@ -135,7 +151,7 @@ impl Stored {
 
     fn closed(&self) -> ApplyV1 {
         let mut lines = vec!["The gate of this plan is closed.".to_owned()];
-        lines.extend(self.made.gate.reasons().cloned());
+        lines.extend(self.made.gate.texts().cloned());
         lines.extend(self.made.gate.open.then(|| self.how_to_plan_again()));
         self.refusal(Exit::Failed, &lines)
     }
@@ -151,7 +167,7 @@ impl Stored {
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
-        lines.extend(self.made.gate.reasons().cloned());
+        lines.extend(self.made.gate.texts().cloned());
         lines.push(self.how_to_plan_again());
         let mut result = self.refusal(Exit::Stale, &lines);
         result.differences = vec![DifferenceV1 { setting: "Commands".to_owned(), expected, found }];

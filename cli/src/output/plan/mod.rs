@@ -9,7 +9,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{Argument, Call};
-pub(crate) use self::step::{ByHandV1, ChangeV1, SideEffectV1, StepV1};
+pub(crate) use self::step::{ByHandV1, ChangeV1, SideEffectV1, SourceV1, StepV1};
 
 /// A rehearsed change.
 #[derive(Serialize, JsonSchema)]
@@ -35,6 +35,9 @@ pub(crate) struct PlanV1 {
     pub(crate) older_errors: Vec<WarningV1>,
     /// Other orders that were simulated, and what came of them.
     pub(crate) other_orders: Vec<String>,
+    /// Work for a person before the first step.
+    #[schemars(default)]
+    pub(crate) preparations: Vec<String>,
     /// Work that no step does.
     pub(crate) not_included: Vec<String>,
     /// The four tasks of Microsoft's procedure, if the plan makes SSIS a cluster resource.
@@ -74,9 +77,26 @@ pub(crate) struct GateV1 {
     pub(crate) obstacles: Vec<String>,
     /// Harm that closes the gate, unless there is an override.
     pub(crate) objections: Vec<String>,
+    /// All of these, as data.
+    #[schemars(default)]
+    pub(crate) reasons: Vec<GateReasonV1>,
     /// Why somebody accepts the objections.
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
+}
+
+/// A reason for which the gate closes or warns.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct GateReasonV1 {
+    /// Such as `unread`, `step-refused`, `finding`, `wrong-configuration`, `quorum-lost` or `overload`.
+    #[schemars(default)]
+    pub(crate) kind: &'static str,
+    /// The step that it is about.
+    pub(crate) step: Option<usize>,
+    /// The roles, nodes, resources or settings that it is about.
+    #[schemars(default)]
+    pub(crate) objects: Vec<String>,
+    pub(crate) text: String,
 }
 
 /// Something that clients can't use for a while.
@@ -91,13 +111,24 @@ pub(crate) struct InterruptionV1 {
     pub(crate) for_good: bool,
     /// The time that a person needs comes on top.
     pub(crate) waits_for_person: bool,
+    /// Each unbroken outage. It is online between them.
+    #[schemars(default)]
+    pub(crate) outages: Vec<OutageV1>,
+}
+
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct OutageV1 {
+    pub(crate) from_step: usize,
+    pub(crate) to_step: usize,
+    pub(crate) seconds: u64,
 }
 
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct WarningV1 {
     /// The code of the rule, if one found it.
     pub(crate) rule: Option<&'static str>,
-    pub(crate) text: String,
+    #[serde(flatten)]
+    pub(crate) reason: GateReasonV1,
 }
 
 /// Something that the script reads and does not change.
@@ -124,6 +155,9 @@ pub(crate) struct OriginV1 {
     pub(crate) current: EstateV1,
     /// Without one, the nodes are updated.
     pub(crate) desired: Option<EstateV1>,
+    /// Pairs of old and new name that `--rename` gave.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) renames: Vec<[String; 2]>,
     /// The update that each node gets.
     pub(crate) update: Option<String>,
     /// Without an update: a node is done when it has been restarted after this moment.

@@ -16,6 +16,12 @@ pub(crate) struct StepV1 {
     pub(crate) documented: Vec<&'static str>,
     /// `script` or `person`.
     pub(crate) who: &'static str,
+    /// Whether its effect is known. If not, a person does it, and it may interrupt more than `interrupts` lists.
+    #[schemars(default)]
+    pub(crate) simulated: bool,
+    /// Microsoft's pages for its procedure.
+    #[schemars(default)]
+    pub(crate) sources: Vec<SourceV1>,
     /// Where it takes effect: `any-node`, `node:NAME` or `owner-of:ROLE`. The script gets there by PowerShell remoting.
     pub(crate) run_on: String,
     pub(crate) seconds: u64,
@@ -75,6 +81,12 @@ pub(crate) struct SideEffectV1 {
     pub(crate) what: String,
     pub(crate) from: String,
     pub(crate) to: String,
+}
+
+#[derive(PartialEq, Serialize, JsonSchema)]
+pub(crate) struct SourceV1 {
+    pub(crate) title: &'static str,
+    pub(crate) url: String,
 }
 
 /// A change without the script.

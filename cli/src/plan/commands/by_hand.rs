@@ -1,10 +1,13 @@
 //! The same changes without the script: where to click, what to paste into a console, and what tends to go wrong.
 
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Kind, Property, RegistryData, Setting, Value, Volume, Witness, parent_of,
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Property, RegistryData, Setting, Value, Volume, Witness,
+    parent_of,
 };
+use callboard_validator::words::accounts::built_in_sid;
 
 use super::Transition;
+use crate::plan::planner::addresses;
 use crate::plan::planner::step::holder_of;
 use crate::text::powershell::pasted_literal as literal;
 
@@ -40,6 +43,18 @@ fn there(setting: &Setting, command: &str) -> String {
     format!("Invoke-Command -ComputerName {node} {{ {command} }}")
 }
 
+/// Each language of Windows has its own names for the core role and Available Storage.
+fn real_name(cluster: &LiveCluster, role: &str) -> String {
+    let stated =
+        cluster.read(&Setting::Other { kind: Kind::Role, name: role.to_owned(), key: Key::RealName.name() });
+    addresses::text(stated).unwrap_or_else(|| role.to_owned())
+}
+
+/// An account as `icacls` takes it in every language.
+fn trustee(account: &str) -> String {
+    built_in_sid(account).map_or_else(|| account.to_owned(), |sid| format!("*{sid}"))
+}
+
 fn registry_path(key: &str) -> String {
     literal(&format!("HKLM:\\{key}"))
 }
@@ -69,10 +84,13 @@ pub(in crate::plan) fn reading(setting: &Setting) -> String {
         Setting::File(_, path) => there(setting, &format!("Get-Content -LiteralPath {}", literal(path))),
         Setting::Rights { path, .. } => there(setting, &format!("icacls.exe {}", literal(path))),
         Setting::Update(_) => there(setting, "Get-HotFix"),
-        Setting::Other { .. } => "the script of `callboard import --collector`".to_owned(),
+        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+            "the script of `callboard import --collector`".to_owned()
+        }
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)
+        | Setting::Name { .. }
         | Setting::Owner(_)
         | Setting::State(_)
         | Setting::Property(..) => format!("{} | Format-List *", get(kind, name)),
@@ -80,9 +98,12 @@ pub(in crate::plan) fn reading(setting: &Setting) -> String {
 }
 
 /// The commands for what the script does by itself.
-pub(in crate::plan) fn writing(&Transition { setting, from, to, .. }: &Transition<'_>) -> String {
+pub(in crate::plan) fn writing(
+    &Transition { setting, from, to, before, then, .. }: &Transition<'_>,
+) -> String {
     let ((kind, name), text) = (holder_of(setting), literal(&to.to_string()));
-    let piped = |command: &str| format!("{} | {command}", get(kind, name));
+    let object = if kind == Kind::Role { get(kind, &real_name(then, name)) } else { get(kind, name) };
+    let piped = |command: &str| format!("{object} | {command}");
     match (setting, to) {
         (Setting::Node(_), _) if *from == Value::None => {
             format!("Add-ClusterNode -Name {} -NoStorage", literal(name))
@@ -97,18 +118,34 @@ pub(in crate::plan) fn writing(&Transition { setting, from, to, .. }: &Transitio
         (Setting::Resource(_), Value::Resource { kind, role }) if *from == Value::None => format!(
             "Add-ClusterResource -Name {} -Group {} -ResourceType {}",
             literal(name),
-            literal(role),
+            literal(&real_name(then, role)),
             literal(kind)
         ),
         (Setting::Resource(_), Value::Resource { role, .. }) => {
-            piped(&format!("Move-ClusterResource -Group {}", literal(role)))
+            piped(&format!("Move-ClusterResource -Group {}", literal(&real_name(then, role))))
         }
         (Setting::Resource(_), _) => piped("Remove-ClusterResource -Force"),
         (Setting::Owner(_), _) => piped(&format!("Move-ClusterGroup -Node {text}")),
         (Setting::State(_), _) => {
             piped(if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" })
         }
-        (Setting::Property(_, of), _) => property(&get(kind, name), of, to),
+        (Setting::Name { .. }, _) => format!("({}).Name = {text}", get(kind, &from.to_string())),
+        (Setting::Property(_, of), _)
+            if of.id() == Key::Address && !addresses::companions(before, then, name).is_empty() =>
+        {
+            let companions = addresses::companions(before, then, name).into_iter().map(|(key, value)| {
+                format!(
+                    "; {} = {}",
+                    if key == Key::Network { "Network" } else { "SubnetMask" },
+                    literal(&value)
+                )
+            });
+            piped(&format!(
+                "Set-ClusterParameter -Multiple @{{ Address = {text}{}; EnableDhcp = 0 }}",
+                String::from_iter(companions)
+            ))
+        }
+        (Setting::Property(_, of), _) => property(&object, of, to),
         (Setting::PreferredOwners(_) | Setting::PossibleOwners(_), _) => {
             piped(&format!("Set-ClusterOwnerNode -Owners {}", list(&to.names(), ", ")))
         }
@@ -167,17 +204,25 @@ pub(in crate::plan) fn writing(&Transition { setting, from, to, .. }: &Transitio
             there(setting, &format!("New-Item -ItemType Directory -Path {}", literal(path)))
         }
         (Setting::Rights { path, account, .. }, Value::None) => {
-            there(setting, &format!("icacls.exe {} /remove:g {}", literal(path), literal(account)))
+            there(setting, &format!("icacls.exe {} /remove:g {}", literal(path), literal(&trustee(account))))
         }
         (Setting::Rights { path, account, .. }, _) => there(
             setting,
             &format!(
                 "icacls.exe {} /grant:r {}",
                 literal(path),
-                literal(&format!("{account}:(OI)(CI)({to})"))
+                literal(&format!("{}:(OI)(CI)({to})", trustee(account)))
             ),
         ),
-        (Setting::ServiceAccount { .. } | Setting::Update(_) | Setting::Other { .. }, _) => String::new(),
+        (
+            Setting::ServiceAccount { .. }
+            | Setting::Update(_)
+            | Setting::Other { .. }
+            | Setting::Instance { .. }
+            | Setting::Files { .. }
+            | Setting::FilePaths(_),
+            _,
+        ) => String::new(),
     }
 }
 
@@ -296,9 +341,10 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
                 "Take Offline"
             }
         }
-        (Setting::Property(_, of), _) if of.name == "Address" => {
-            "Properties, General. A new address also needs its Network and SubnetMask"
+        (Setting::Name { .. }, _) => {
+            return Some(format!("Failover Cluster Manager: {place}{from}, Properties, General, Name."));
         }
+        (Setting::Property(_, of), _) if of.name == "Address" => "Properties, General",
         (Setting::Property(_, of), _) if of.name.starts_with("Restart") || of.name == "PendingTimeout" => {
             "Properties, Policies"
         }
@@ -333,6 +379,9 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
             | Setting::File(..)
             | Setting::Folder(..)
             | Setting::Update(_)
+            | Setting::Instance { .. }
+            | Setting::Files { .. }
+            | Setting::FilePaths(_)
             | Setting::Other { .. },
             _,
         ) => return None,
@@ -368,8 +417,17 @@ pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transi
             "the account does not exist in this domain."
         }
         Setting::Update(_) => "the restart takes longer than expected.",
+        Setting::Instance { .. } => {
+            "the node waits for a restart, or the cluster has no current validation report."
+        }
+        Setting::Files { .. } => "a file is still open, or the new disk is too small.",
+        Setting::FilePaths(_) => "the new folder does not exist, or the service account may not write to it.",
+        Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
+            "the password is wrong, or a node is down."
+        }
         Setting::Other { .. } => "nobody checks this change but you.",
         Setting::Role(_)
+        | Setting::Name { .. }
         | Setting::Resource(_)
         | Setting::Property(..)
         | Setting::PreferredOwners(_)

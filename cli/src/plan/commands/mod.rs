@@ -2,17 +2,18 @@
 
 pub(super) mod by_hand;
 mod call;
+mod manual;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
-    ESTATE_FILE, Kind, LiveCluster, Property, Setting, Value, Volume, Witness,
+    ESTATE_FILE, Key, Kind, LiveCluster, Property, Setting, Value, Volume, Witness,
 };
 use callboard_validator::files::Files;
 use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 
 use crate::output::plan::{Argument, Call, OriginV1};
-use crate::plan::planner::Plan;
+use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
 
 /// The types whose resources are complete with the properties that an estate has. Others need a disk, a setup or a wizard.
@@ -50,7 +51,7 @@ fn of_path(command: &'static str, volume: &Volume, path: &str) -> Call {
         .text("Path", path)
 }
 
-fn by_person(task: &str) -> Call {
+pub(super) fn by_person(task: &str) -> Call {
     Call::of("Request-Person").text("Task", task)
 }
 
@@ -101,8 +102,28 @@ pub(super) fn reading(setting: &Setting, plan: &Plan, origin: &OriginV1) -> Call
                 .text("Node", node)
                 .text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::Other { .. } => of_confirmation("Read-Confirmation", setting),
+        Setting::Name { kind, old, new } => {
+            let kind = match kind {
+                Kind::Role => "Role",
+                Kind::Network => "Network",
+                _ => "Resource",
+            };
+            Call::of("Read-Name")
+                .text("Kind", kind)
+                .with("Names", Argument::list(vec![old.clone(), new.clone()]))
+        }
+        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+            manual::reading(setting, plan).unwrap_or_else(|| of_confirmation("Read-Confirmation", setting))
+        }
     }
+}
+
+/// Whether the script has to take a person's word for a setting.
+pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
+    matches!(
+        setting,
+        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_)
+    ) && manual::reading(setting, plan).is_none()
 }
 
 /// A change or its undo.
@@ -110,13 +131,14 @@ pub(super) struct Transition<'a> {
     pub(super) setting: &'a Setting,
     pub(super) from: &'a Value,
     pub(super) to: &'a Value,
+    pub(super) before: &'a LiveCluster,
     /// The cluster when it is done.
     pub(super) then: &'a LiveCluster,
     pub(super) is_undo: bool,
 }
 
-pub(super) fn writing(transition: &Transition<'_>, origin: &OriginV1) -> Call {
-    let Transition { setting, from, to, then, is_undo } = *transition;
+pub(super) fn writing(transition: &Transition<'_>, plan: &Plan, origin: &OriginV1) -> Call {
+    let Transition { setting, from, to, before, then, is_undo } = *transition;
     let (text, goes) = (to.to_string(), *to == Value::None);
     let resource = |name: &str, command| find(Kind::Resource, name).pipe(command);
     match setting {
@@ -142,6 +164,14 @@ pub(super) fn writing(transition: &Transition<'_>, origin: &OriginV1) -> Call {
             "Fail the availability group of the role {role} over to {to}: ALTER AVAILABILITY GROUP ... FAILOVER, on that node."
         )),
         Setting::Owner(role) => find(Kind::Role, role).pipe("Move-ClusterGroup").text("Node", &text),
+        Setting::Name { kind, .. } => {
+            find(*kind, &from.to_string()).pipe("Set-Property").text("Name", "Name").text("Value", &text)
+        }
+        Setting::Property(name, of) if of.id() == Key::Address => addresses::companions(before, then, name)
+            .iter()
+            .fold(property(name, of, to), |call, (key, value)| {
+                call.text(if *key == Key::Network { "Network" } else { "Mask" }, value)
+            }),
         Setting::Property(name, of) => property(name, of, to),
         Setting::PreferredOwners(role) => find(Kind::Role, role).pipe("Set-ClusterOwnerNode").with(
             "Owners",
@@ -203,13 +233,17 @@ pub(super) fn writing(transition: &Transition<'_>, origin: &OriginV1) -> Call {
             if goes { "Remove" } else { "Install" },
             origin.update.as_deref().unwrap_or("the updates")
         )),
-        Setting::Other { .. } => of_confirmation("Request-Confirmation", setting).text(
-            "Task",
-            &format!(
-                "{setting}: change {}.",
-                what_differs(setting, origin, is_undo).unwrap_or_else(|| format!("{from} to {to}"))
-            ),
-        ),
+        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
+            let task = manual::task(transition).unwrap_or_else(|| {
+                let what =
+                    what_differs(setting, origin, is_undo).unwrap_or_else(|| format!("{from} to {to}"));
+                format!("{setting}: change {what}.")
+            });
+            match needs_confirmation(setting, plan) {
+                true => of_confirmation("Request-Confirmation", setting).text("Task", &task),
+                false => by_person(&task),
+            }
+        }
     }
 }
 

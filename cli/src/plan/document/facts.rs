@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, Setting, Value};
 
-use super::{changes, procedure};
+use super::{all_of, changes, procedure};
 use crate::output::plan::{Argument, Call, FactV1, OriginV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
@@ -20,10 +20,15 @@ pub(super) fn of(condition: &Condition, plan: &Plan, origin: &OriginV1) -> FactV
             if roles.is_empty() {
                 (format!("Roles on {node}"), Value::None.to_string(), read)
             } else {
-                let what = format!("Roles on {node} that were not rehearsed there");
+                let what = format!("Roles on {node} other than {}", all_of(&roles));
                 (what, Value::None.to_string(), read.with("Except", Argument::list(roles)))
             }
         }
+        Condition::DriveLetters { disk, letters } => (
+            format!("Drive letter of {disk}"),
+            letters.to_string(),
+            Call::of("Read-DriveLetter").text("Name", disk),
+        ),
         Condition::NoPendingRestart(node) => (
             format!("Pending restart of {node}"),
             Value::None.to_string(),

@@ -3,17 +3,25 @@
 mod facts;
 mod origin;
 mod procedure;
+mod reasons;
+mod sources;
 mod steps;
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::is_used;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
-use callboard_validator::finding::Finding;
 
-use super::commands::{self, by_hand};
-use crate::output::plan::{EngineV1, GateV1, InterruptionV1, LineageV1, OriginV1, PlanV1, StepV1, WarningV1};
+use super::commands;
+use crate::output::plan::{
+    EngineV1, GateV1, InterruptionV1, LineageV1, OriginV1, OutageV1, PlanV1, StepV1, WarningV1,
+};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{Change, Tie, holder_of};
-use crate::text::phrases::list;
+use crate::plan::planner::workloads::Outage;
+use crate::text::phrases::{duration, sentence};
 use crate::text::plural;
 
 fn seconds(time: Millis) -> u64 {
@@ -30,10 +38,6 @@ impl PlanV1 {
         let cluster = |key| {
             plan.start.description().get(Kind::Cluster, "")[key].as_str().unwrap_or_default().to_owned()
         };
-        let warning = |finding: &Finding| WarningV1 {
-            rule: Some(finding.code),
-            text: crate::text::phrases::sentence(&finding.message),
-        };
         let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
         PlanV1 {
             schema: "plan/1",
@@ -43,32 +47,11 @@ impl PlanV1 {
             title: title(plan, &origin),
             lineage: LineageV1 { cluster: cluster("name"), id: cluster("id") },
             engine: EngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: GateV1 {
-                open: gate.unread.is_empty()
-                    && gate.obstacles.is_empty()
-                    && (gate.objections.is_empty() || origin.overridden.is_some()),
-                unread: gate
-                    .unread
-                    .iter()
-                    .map(|setting| {
-                        format!(
-                            "{setting}: not read. Put the value into the current estate; this reads it: {}",
-                            by_hand::reading(setting)
-                        )
-                    })
-                    .collect(),
-                obstacles: gate.obstacles.clone(),
-                objections: gate.objections.clone(),
-                overridden: origin.overridden.clone(),
-            },
+            gate: reasons::gate(gate, origin.overridden.clone()),
             interruptions: interruptions(plan, &steps),
-            warnings: gate
-                .cautions
-                .iter()
-                .map(|text| WarningV1 { rule: None, text: text.clone() })
-                .chain(gate.warnings.iter().map(warning))
-                .collect(),
-            older_errors: gate.older_errors.iter().map(warning).collect(),
+            warnings: reasons::warnings(gate),
+            older_errors: gate.older_errors.iter().map(reasons::warning).collect(),
+            preparations: plan.preparations.clone(),
             other_orders: plan
                 .lost_edits
                 .iter()
@@ -97,44 +80,79 @@ impl PlanV1 {
         self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
     }
 
-    /// A sentence for each interruption, or one that there is none.
+    /// A sentence for each interruption and for the steps that are not simulated, or one that there is neither.
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        if self.interruptions.is_empty() {
-            return vec!["Nothing is interrupted.".to_owned()];
-        }
-        self.interruptions
-            .iter()
-            .map(|one| match (one.from_step, one.to_step) {
-                (first, last) if first == last => format!("Step {first}: {} is {}.", one.of, one.length()),
-                (first, last) => format!("Steps {first} to {last}: {} is {}.", one.of, one.length()),
-            })
-            .collect()
+        let of_one = |one: &InterruptionV1| match &one.outages[..] {
+            [only] => {
+                format!("{}: {} is {}.", sentence(&only.steps()).trim_end_matches('.'), one.of, one.length())
+            }
+            several => {
+                let each = several
+                    .iter()
+                    .map(|one| format!("{} ({})", one.steps(), duration(Millis::seconds(one.seconds))));
+                format!("{} is {}: in {}.", one.of, one.length(), all_of(each))
+            }
+        };
+        let lines: Vec<String> =
+            self.interruptions.iter().map(of_one).chain(self.not_simulated_line()).collect();
+        if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
+    }
+
+    pub(crate) fn not_simulated_line(&self) -> Option<String> {
+        let ids: Vec<usize> = self.steps.iter().filter(|step| !step.simulated).map(|step| step.id).collect();
+        (!ids.is_empty()).then(|| {
+            let [noun, verb, effect] = if ids.len() == 1 {
+                ["Step", "is", "it interrupts"]
+            } else {
+                ["Steps", "are", "they interrupt"]
+            };
+            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", all_of(ids))
+        })
     }
 }
 
 impl GateV1 {
-    pub(crate) fn reasons(&self) -> impl Iterator<Item = &String> {
-        self.unread.iter().chain(&self.obstacles).chain(&self.objections)
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &String> {
+        self.reasons.iter().map(|reason| &reason.text)
     }
 }
 
 impl InterruptionV1 {
     /// As it follows "is".
     pub(crate) fn length(&self) -> String {
-        if self.for_good {
-            return format!("offline from step {} on", self.from_step);
+        if let Some(last) = self.outages.last().filter(|_| self.for_good) {
+            return format!("offline from step {} on", last.from_step);
         }
-        format!(
-            "offline for {}{}",
-            crate::text::phrases::duration(Millis::seconds(self.seconds)),
-            if self.waits_for_person { " plus the time of a person" } else { "" }
-        )
+        let time = duration(Millis::seconds(self.seconds));
+        let person = if self.waits_for_person { " plus the time of a person" } else { "" };
+        match self.outages.len() {
+            1 => format!("offline for {time}{person}"),
+            count => format!("offline {count} times, for {time} in all{person}"),
+        }
+    }
+}
+
+impl OutageV1 {
+    fn steps(&self) -> String {
+        match (self.from_step, self.to_step) {
+            (first, last) if first == last => format!("step {first}"),
+            (first, last) => format!("steps {first} to {last}"),
+        }
     }
 }
 
 impl WarningV1 {
     pub(crate) fn line(&self) -> String {
-        self.rule.map_or_else(|| self.text.clone(), |rule| format!("{rule}: {}", self.text))
+        self.rule.map_or_else(|| self.reason.text.clone(), |rule| format!("{rule}: {}", self.reason.text))
+    }
+}
+
+/// `a, b and c`. A plan is reviewed, so it leaves out no item, however many there are.
+fn all_of(items: impl IntoIterator<Item = impl ToString>) -> String {
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    match items.split_last() {
+        Some((last, first @ [_, ..])) => format!("{} and {last}", first.join(", ")),
+        _ => items.concat(),
     }
 }
 
@@ -148,8 +166,14 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
             plan.end.description().role_of(ssis)
         );
     }
-    let mut roles: std::collections::BTreeSet<String> = changes(plan)
-        .filter_map(Change::role)
+    let is_old_name = |role: &str| {
+        changes(plan).any(
+            |change| matches!(&change.setting, Setting::Name { kind: Kind::Role, old, .. } if old == role),
+        )
+    };
+    let mut roles: BTreeSet<String> = BTreeSet::from_iter(changes(plan).filter_map(Change::role))
+        .into_iter()
+        .filter(|role| !is_old_name(role))
         .map(|role| {
             if role == AVAILABLE_STORAGE {
                 "the available storage".to_owned()
@@ -169,29 +193,41 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
         _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")),
-        _ => format!("Change {}", list(roles, "and")),
+        _ => format!("Change {}", all_of(roles)),
     }
 }
 
 fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
-    let for_good = plan.workloads.offline(&plan.end);
-    let mut all: Vec<InterruptionV1> = plan
-        .workloads
-        .interruptions(&plan.start, &plan.end)
+    let mut by_name: BTreeMap<&String, Vec<&Outage>> = BTreeMap::new();
+    for outage in &plan.outages {
+        by_name.entry(&outage.name).or_default().push(outage);
+    }
+    // An outage that begins and ends within a person's step does not wait for that person.
+    let waits = |outage: &&Outage| {
+        outage.steps.len() > 1 && outage.steps.keys().any(|id| steps[id - 1].needs_person())
+    };
+    let mut all: Vec<InterruptionV1> = by_name
         .into_iter()
-        .filter_map(|(name, time)| {
-            let during: Vec<&StepV1> = steps.iter().filter(|step| step.interrupts.contains(&name)).collect();
-            Some(InterruptionV1 {
-                seconds: seconds(time),
-                from_step: during.first()?.id,
-                to_step: during.last()?.id,
-                for_good: for_good.contains(&name),
-                waits_for_person: during.iter().any(|step| step.needs_person()),
-                of: name,
-            })
+        .map(|(name, outages)| InterruptionV1 {
+            of: name.clone(),
+            seconds: seconds(Millis(outages.iter().map(|one| one.time().0).sum())),
+            from_step: outages[0].first_step(),
+            to_step: outages[outages.len() - 1].last_step(),
+            for_good: outages.iter().any(|one| one.for_good),
+            waits_for_person: outages.iter().any(waits),
+            outages: outages
+                .iter()
+                .map(|one| OutageV1 {
+                    from_step: one.first_step(),
+                    to_step: one.last_step(),
+                    seconds: seconds(one.time()),
+                })
+                .collect(),
         })
         .collect();
-    all.sort_by_key(|one| std::cmp::Reverse((one.for_good, one.seconds)));
+    // The cluster's own name matters least to clients.
+    let is_core = |name: &str| plan.end.resource(name).is_ok_and(|id| !is_used(plan.end.estate(), id));
+    all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.seconds)));
     all
 }
 

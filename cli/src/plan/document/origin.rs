@@ -51,7 +51,7 @@ impl EstateV1 {
 impl OriginV1 {
     pub(crate) fn plan(&self) -> Result<Plan, Refusal> {
         let goal = match &self.desired {
-            Some(desired) => Goal::Estate(desired.description()?),
+            Some(desired) => Goal::Estate { desired: desired.description()?, renames: self.renames.clone() },
             None => Goal::Patch { can_be_removed: self.update.is_some() },
         };
         planner::plan(self.current.description()?, &goal)

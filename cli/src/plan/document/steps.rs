@@ -6,14 +6,14 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
 
-use super::{facts, seconds};
+use super::{all_of, facts, reasons, seconds, sources};
 use crate::output::plan::{ByHandV1, Call, ChangeV1, OriginV1, SideEffectV1, StepV1};
 use crate::plan::commands::{self, Transition, by_hand};
 use crate::plan::planner::conditions::Condition;
 use crate::plan::planner::failures::{Failure, Way};
 use crate::plan::planner::step::{Change, Tie, holder_of, time_between};
 use crate::plan::planner::{Plan, RehearsedStep};
-use crate::text::phrases::{agree, cut, duration, list};
+use crate::text::phrases::{agree, duration};
 
 impl ChangeV1 {
     pub(crate) fn line(&self) -> String {
@@ -35,6 +35,7 @@ fn forward(change: &Change) -> Transition<'_> {
         setting: &change.setting,
         from: &change.from,
         to: &change.to,
+        before: &change.before,
         then: &change.after,
         is_undo: false,
     }
@@ -46,13 +47,23 @@ fn step(
     plan: &Plan,
     origin: &OriginV1,
 ) -> StepV1 {
-    let changes: Vec<ChangeV1> = step.changes.iter().map(|one| change(one, plan, origin)).collect();
+    let changes: Vec<ChangeV1> =
+        step.changes.iter().map(|one| change(one, step.is_simulated, plan, origin)).collect();
     let by_person = |call: fn(&ChangeV1) -> &Option<Call>| {
         changes.iter().flat_map(call).any(|call| call.task().is_some())
     };
     let main = step.changes.iter().rfind(|change| change.tie == Tie::None).unwrap_or(step.last());
-    let (interrupted, offline) =
-        (plan.workloads.interruptions(step.before(), step.after()), plan.workloads.offline(step.after()));
+    let during = || plan.outages.iter().filter_map(|outage| Some((outage, *outage.steps.get(&id)?)));
+    let interrupted: BTreeMap<String, Millis> =
+        during().map(|(outage, time)| (outage.name.clone(), time)).collect();
+    let mut offline = plan.workloads.offline(step.after());
+    if offline.is_empty() {
+        offline = plan.workloads.all_offline(step.after());
+    }
+    let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
+    let mut sources: Vec<_> =
+        step.changes.iter().filter(|one| one.tie == Tie::None).flat_map(sources::of).collect();
+    sources.dedup();
     let no_way_back = match step.changes.iter().any(|change| is_unread(change, plan)) {
         true => Some("the old value was not read".to_owned()),
         false => failures.undo.as_ref().err().map(ToString::to_string),
@@ -71,16 +82,26 @@ fn step(
         phase: None,
         documented: Vec::new(),
         who: if by_person(|change| &change.make) { "person" } else { "script" },
+        simulated: step.is_simulated,
+        sources,
         run_on: match (&main.setting, holder_of(&main.setting), main.role()) {
-            (Setting::Node(_) | Setting::Property(..), ..) => "any-node".to_owned(),
+            (Setting::Node(_) | Setting::Property(..) | Setting::Name { .. }, ..) => "any-node".to_owned(),
             (_, (Kind::Node, node), _) => format!("node:{node}"),
-            (Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. }, _, Some(role)) => {
+            (
+                Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } | Setting::Files { .. },
+                _,
+                Some(role),
+            ) => {
                 format!("owner-of:{role}")
             }
             _ => "any-node".to_owned(),
         },
         seconds: seconds(time_between(step.before(), step.after())),
-        interruption: with_times(&interrupted),
+        interruption: match (step.is_simulated, interrupted.is_empty()) {
+            (true, _) => with_times(&interrupted),
+            (false, true) => "not simulated".to_owned(),
+            (false, false) => format!("{}; the rest is not simulated", with_times(&interrupted)),
+        },
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {
             "no way back".to_owned()
@@ -93,14 +114,12 @@ fn step(
         },
         now: format!(
             "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
-            if offline.is_empty() {
+            if offline.is_empty() && !is_all_simulated {
+                "What is interrupted was not simulated.".to_owned()
+            } else if offline.is_empty() {
                 "Nothing is interrupted.".to_owned()
             } else {
-                format!(
-                    "{} {} offline.",
-                    list(offline.iter().cloned(), "and"),
-                    agree(offline.len(), "is", "are")
-                )
+                format!("{} {} offline.", all_of(offline.iter().cloned()), agree(offline.len(), "is", "are"))
             },
             step.after()
                 .description()
@@ -121,7 +140,10 @@ fn step(
             .chain(checks.broken_promises.iter().map(|promise| format!("A promise is not kept: {promise}.")))
             .chain(checks.refusals.iter().map(|refusal| format!("{refusal}.")))
             .collect(),
-        failures: failures.each.iter().map(failure).chain(undone).collect(),
+        failures: match step.is_simulated {
+            true => failures.each.iter().map(failure).chain(undone).collect(),
+            false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
+        },
         no_way_back,
         requires: facts(&conditions.before),
         undo_requires: facts(&conditions.before_undo),
@@ -138,7 +160,7 @@ fn with_times(interrupted: &BTreeMap<String, Millis>) -> String {
     if interrupted.is_empty() {
         return "nothing".to_owned();
     }
-    list(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))), "and")
+    all_of(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))))
 }
 
 fn failure(failure: &Failure) -> String {
@@ -149,13 +171,13 @@ fn failure(failure: &Failure) -> String {
     if !failure.offline_anyway.is_empty() {
         results.push(format!(
             "it leaves {} offline, as it would today",
-            list(failure.offline_anyway.iter().cloned(), "and")
+            all_of(failure.offline_anyway.iter().cloned())
         ));
     }
     if !failure.offline.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            list(failure.offline.iter().cloned(), "and"),
+            all_of(failure.offline.iter().cloned()),
             match failure.way {
                 Some(Way::Start) => " until you bring it online, if need be on another node",
                 Some(Way::On) => " until you do the remaining steps that can be done",
@@ -166,7 +188,7 @@ fn failure(failure: &Failure) -> String {
     }
     format!(
         "If {}, {}.",
-        failure.mishap.text(),
+        reasons::mishap(&failure.mishap),
         if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
     )
 }
@@ -176,6 +198,9 @@ fn undo_in_short(change: &Change, count: usize) -> String {
         (Setting::Property(..), ..) if count > 1 => "the old values",
         (Setting::Property(_, property), ..) if property.may_hold_password() => "the old value",
         (Setting::Node(_), Value::None, _) => "evict it",
+        (Setting::Instance { .. }, ..) => "Setup again",
+        (Setting::Files { .. }, ..) => "move them back",
+        (Setting::FilePaths(_), ..) => "the old paths",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
         (_, Value::None, _) => "remove it",
         (.., Value::None) => "add it again",
@@ -185,33 +210,39 @@ fn undo_in_short(change: &Change, count: usize) -> String {
         (Setting::Resource(_), ..) => "move it back",
         (Setting::File(..), ..) => "the old content",
         (Setting::RegistryValue { .. } | Setting::Other { .. }, ..) => "the old value",
-        (_, from, _) => return format!("back to {}", cut(&from.to_string(), 30)),
+        (_, from, _) => return format!("back to {from}"),
     }
     .to_owned()
 }
 
-fn change(change: &Change, plan: &Plan, origin: &OriginV1) -> ChangeV1 {
+fn change(change: &Change, is_simulated: bool, plan: &Plan, origin: &OriginV1) -> ChangeV1 {
     let setting = &change.setting;
-    let is_read = |setting: &Setting| !matches!(setting, Setting::Other { .. });
+    let is_read = |setting: &Setting| !commands::needs_confirmation(setting, plan);
     let (from, to) = match is_read(setting) {
         true if is_unread(change, plan) => (&Value::Unknown, &change.to),
         true => (&change.from, &change.to),
         false => (&Value::None, &Value::DONE),
     };
     let commands = |transition: Transition<'_>| {
-        let call = commands::writing(&transition, origin);
+        let mut call = commands::writing(&transition, plan, origin);
+        let command = call.task().is_none().then(|| by_hand::writing(&transition));
+        if !is_simulated && command.is_some() {
+            let Transition { from, to, .. } = transition;
+            call = commands::by_person(&format!(
+                "Find out what this interrupts, then do it: {setting}, from {from} to {to}."
+            ));
+        }
         let task = call.task().map(str::to_owned);
-        (
-            call,
-            ByHandV1 {
-                menu: by_hand::menu(&transition),
-                command: task.is_none().then(|| by_hand::writing(&transition)),
-                task,
-            },
-        )
+        (call, ByHandV1 { menu: by_hand::menu(&transition), command, task })
     };
-    let back =
-        Transition { setting, from: &change.to, to: &change.from, then: &change.before, is_undo: true };
+    let back = Transition {
+        setting,
+        from: &change.to,
+        to: &change.from,
+        before: &change.after,
+        then: &change.before,
+        is_undo: true,
+    };
     let (make, by_hand) = (change.tie != Tie::Removal).then(|| commands(forward(change))).unzip();
     let (undo, undo_by_hand) =
         (change.tie != Tie::Creation && *from != Value::Unknown).then(|| commands(back)).unzip();

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
+use super::addresses;
 use super::step::{Change, Step, Tie};
 use super::workloads::Workloads;
 
@@ -17,6 +18,10 @@ pub(crate) enum Condition {
         roles: BTreeSet<String>,
     },
     NoPendingRestart(String),
+    DriveLetters {
+        disk: String,
+        letters: Value,
+    },
 }
 
 #[derive(Default)]
@@ -104,6 +109,35 @@ impl History {
             }
             Setting::Property(_, property) if property.of == Kind::Node => {
                 all.before.extend(voters(before, None));
+            }
+            Setting::Property(name, _) if setting.key() == Some(Key::Address) => {
+                let companions = addresses::companions(before, after, name).into_iter();
+                all.after.extend(
+                    companions
+                        .map(|(key, to)| Condition::Is(addresses::property(name, key), Value::Text(to))),
+                );
+            }
+            // Setup refuses to run while a restart is pending.
+            Setting::Instance { node, .. } => {
+                all.before.extend(nodes_up(before, None));
+                all.before.push(Condition::NoPendingRestart(node.clone()));
+                let (removal, cluster) = if *to == Value::None {
+                    (&mut all.before, before)
+                } else {
+                    (&mut all.before_undo, after)
+                };
+                removal.push(self.only_roles(cluster, node));
+            }
+            // A node that is down would keep the old account.
+            Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
+                all.before.extend(nodes_up(before, None))
+            }
+            Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
+                let letters = after.description().mount_points(name);
+                if !letters.is_empty() && letters.iter().all(|root| root.len() == "L:".len()) {
+                    let letters = Value::Set(letters.iter().map(|letter| letter.to_uppercase()).collect());
+                    all.after.push(Condition::DriveLetters { disk: name.clone(), letters });
+                }
             }
             _ => {}
         }

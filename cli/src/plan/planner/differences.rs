@@ -1,13 +1,15 @@
 //! The settings that are to change. What the desired estate does not tell stays as it is.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Description, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
+    AVAILABLE_STORAGE, Description, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
 };
 use callboard_validator::words::names::same_name;
 
+use super::addresses::{mask_of, network_of, nodes_of_network};
+use super::services::{ServiceClass, is_instance};
 use super::step::holder_of;
 
 pub(super) struct Differences<'a> {
@@ -15,6 +17,8 @@ pub(super) struct Differences<'a> {
     pub(super) desired: LiveCluster,
     /// With the desired value. The settings of what is removed go with it.
     pub(super) wanted: Vec<(Setting, Value)>,
+    /// Work for a person before the first step.
+    pub(super) preparations: Vec<String>,
     pub(super) not_included: Vec<String>,
 }
 
@@ -55,6 +59,18 @@ pub(super) fn tells(cluster: &LiveCluster, setting: &Setting) -> bool {
         }
 }
 
+/// The values that an estate states for each resource type, by its name in small letters.
+pub(super) fn resource_types(cluster: &LiveCluster) -> BTreeMap<String, String> {
+    let setting = Setting::Other { kind: Kind::Estate, name: String::new(), key: Key::ResourceTypes.name() };
+    let Value::Other(serde_json::Value::Array(types)) = cluster.read(&setting) else {
+        return BTreeMap::new();
+    };
+    let named = |one: serde_json::Value| {
+        Some((one["name"].as_str()?.to_lowercase(), Value::Other(one).to_string().to_lowercase()))
+    };
+    types.into_iter().filter_map(named).collect()
+}
+
 impl<'a> Differences<'a> {
     pub(super) fn between(current: &'a LiveCluster, mut desired: LiveCluster) -> Result<Self, Refusal> {
         let mut not_included = Vec::new();
@@ -65,7 +81,8 @@ impl<'a> Differences<'a> {
             desired.rename(Kind::Resource, new, old)?;
             not_included.push(format!("Rename the witness {old} to {new}, if you want that name."));
         }
-        let mut all = Differences { current, desired, wanted: Vec::new(), not_included };
+        let mut all =
+            Differences { current, desired, wanted: Vec::new(), preparations: Vec::new(), not_included };
         for setting in settings_of_both(&all.desired, current) {
             if all.is_wanted(&setting) {
                 let to = stated(&all.desired, &setting);
@@ -165,7 +182,33 @@ impl<'a> Differences<'a> {
                 // Which address of a name is online follows from where its role is.
                 Setting::State(_) if is_alternative(desired, name) && is_alternative(current, name) => false,
                 Setting::Property(_, property) if property.key == "network" => {
-                    network_of(current, name) != network_of(desired, name)
+                    let [old, new] =
+                        [current, desired].map(|one| network_of(one, name).map(|name| name.to_lowercase()));
+                    old != new
+                }
+                Setting::Property(..) if setting.key() == Some(Key::SubnetMask) => {
+                    mask_of(current, name) != mask_of(desired, name)
+                }
+                // An import derives the release from the services that it finds.
+                Setting::Other { .. } if setting.key() == Some(Key::SqlServerRelease) => {
+                    differs && tells(current, setting)
+                }
+                Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
+                    let old = resource_types(current);
+                    resource_types(desired).iter().any(|(name, new)| old.get(name) != Some(new))
+                }
+                // The cluster starts and stops these, and they come and go with a node or an instance.
+                Setting::StartType { service, .. } | Setting::Service { service, .. }
+                    if matches!(self.class_of(service), ServiceClass::Cluster | ServiceClass::Instance) =>
+                {
+                    differs
+                        && matches!(setting, Setting::StartType { .. })
+                        && ![&from, &to].contains(&&Value::None)
+                }
+                Setting::ServiceAccount { service, .. }
+                    if self.class_of(service) == ServiceClass::Cluster =>
+                {
+                    false
                 }
                 Setting::PossibleOwners(_) => self.owners_differ(name, differs) || !current.knows(setting),
                 Setting::Other { key: "nodes", .. } => {
@@ -211,16 +254,8 @@ impl<'a> Differences<'a> {
 
     /// The nodes of a network that are in both estates.
     fn members(&self, of: &LiveCluster, network: &str) -> BTreeSet<String> {
-        let cluster = &of.estate().cluster;
-        let nodes = cluster
-            .networks
-            .iter()
-            .filter(|one| same_name(&one.name, network))
-            .flat_map(|one| one.nodes.iter());
-        nodes
-            .map(|node| cluster.nodes[node].name.to_lowercase())
-            .filter(|node| self.stays(Kind::Node, node))
-            .collect()
+        let nodes = nodes_of_network(of, network).into_iter().filter(|node| self.stays(Kind::Node, node));
+        nodes.map(|node| node.to_lowercase()).collect()
     }
 
     fn note_what_is_left(&mut self, setting: &Setting) {
@@ -230,31 +265,96 @@ impl<'a> Differences<'a> {
                 && new.content(setting).is_none()
                 && self.target(setting).is_none()
         };
-        let note = match setting {
-            Setting::Folder(volume, path) | Setting::File(volume, path) if is_left(volume) => {
-                format!("Delete {path} on {} when nobody needs it.", volume.name())
-            }
-            Setting::Folder(volume, path)
-                if new.packages(volume, path).iter().any(|one| !old.packages(volume, path).contains(one)) =>
-            {
-                format!("Copy the packages that you need to {path}.")
-            }
-            Setting::Node(node) if !old.has(Kind::Node, node) => format!(
-                "Before you start, set up {node} as the desired estate has it, and run Test-Cluster with it."
-            ),
-            Setting::ServiceAccount { node, service }
-                if old.has(Kind::Node, node)
-                    && self.current.service(node, service).is_err()
-                    && stated(&self.desired, setting) != Value::None =>
-            {
-                format!(
-                    "When you install {service} on {node}, let it log on as {}.",
-                    self.desired.read(setting)
-                )
-            }
-            _ => return,
-        };
+        let note =
+            match setting {
+                Setting::Folder(volume, path) | Setting::File(volume, path) if is_left(volume) => {
+                    format!("Delete {path} on {} when nobody needs it.", volume.name())
+                }
+                Setting::Folder(volume, path)
+                    if new
+                        .packages(volume, path)
+                        .iter()
+                        .any(|one| !old.packages(volume, path).contains(one)) =>
+                {
+                    format!("Copy the packages that you need to {path}.")
+                }
+                Setting::Node(node) if !old.has(Kind::Node, node) => {
+                    return self.preparations.push(format!(
+                    "Before you start, give {node} Windows, its networks and its storage as the desired estate has them, and run Test-Cluster with it."
+                ));
+                }
+                Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_leaving(node),
+                Setting::Witness
+                    if matches!(self.target(setting), Some(Value::Witness(Witness::Share(Some(_)), _))) =>
+                {
+                    return self.preparations.push(format!(
+                        "Before you start, give the computer account of the cluster Change and Read on {}.",
+                        self.desired.read(setting)
+                    ));
+                }
+                Setting::PossibleOwners(name) if self.target(setting).is_some() => {
+                    return self.note_new_owners(name);
+                }
+                Setting::Other { .. }
+                    if self.target(setting).is_none()
+                        && !self.current.read(setting).means(&self.desired.read(setting)) =>
+                {
+                    match setting.key() {
+                    Some(Key::SqlServerRelease) if tells(&self.desired, setting) => {
+                        format!("Check that SQL Server has the release {}: the current estate does not say.", self.desired.read(setting))
+                    }
+                    Some(Key::ResourceTypes) if tells(&self.desired, setting) => {
+                        "No step resets a resource type that the desired estate leaves out. State its values to change them.".to_owned()
+                    }
+                    _ => return,
+                }
+                }
+                Setting::ServiceAccount { node, service }
+                    if old.has(Kind::Node, node)
+                        && self.current.service(node, service).is_err()
+                        && stated(&self.desired, setting) != Value::None =>
+                {
+                    format!(
+                        "When you install {service} on {node}, let it log on as {}.",
+                        self.desired.read(setting)
+                    )
+                }
+                _ => return,
+            };
         self.not_included.push(note);
+    }
+
+    fn note_leaving(&mut self, node: &str) {
+        let (estate, is_down) =
+            (self.current.estate(), self.current.read(&Setting::Node(node.to_owned())) == Value::DOWN);
+        let may_own = estate
+            .resources
+            .iter()
+            .filter(|one| self.current.node(node).is_ok_and(|id| one.possible_owners.contains(id)));
+        for resource in may_own {
+            if resource.is_availability_group() {
+                self.preparations.push(format!(
+                    "Before you start, remove the replica of {} on {node}, if it has one: ALTER AVAILABILITY GROUP ... REMOVE REPLICA.",
+                    resource.name
+                ));
+            } else if is_instance(resource) && is_down {
+                self.not_included.push(format!(
+                    "SQL Server Setup cannot remove {} from {node}, which is down. If it comes back, run Clear-ClusterNode and uninstall SQL Server there.",
+                    resource.name
+                ));
+            }
+        }
+    }
+
+    fn note_new_owners(&mut self, resource: &str) {
+        if self.current.resource(resource).is_ok_and(|id| is_instance(&self.current.estate().resources[id])) {
+            let [old, mut new] = [self.current, &self.desired]
+                .map(|one| one.read(&Setting::PossibleOwners(resource.to_owned())).names());
+            new.retain(|node| self.stays(Kind::Node, node) && !old.iter().any(|one| same_name(one, node)));
+            self.preparations.extend(new.iter().map(|node| {
+                format!("Before you start, check that SQL Server Setup has added {node} to {resource}.")
+            }));
+        }
     }
 }
 
@@ -263,13 +363,4 @@ fn is_alternative(cluster: &LiveCluster, resource: &str) -> bool {
     cluster.resource(resource).is_ok_and(|id| {
         estate.is_alternative(id) && matches!(estate.resources[id].kind, ResourceKind::IpAddress { .. })
     })
-}
-
-fn network_of(cluster: &LiveCluster, address: &str) -> Option<String> {
-    let ResourceKind::IpAddress { network } =
-        cluster.estate().resources[cluster.resource(address).ok()?].kind
-    else {
-        return None;
-    };
-    Some(cluster.estate().cluster.networks[network?].name.to_lowercase())
 }

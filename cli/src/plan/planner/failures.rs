@@ -13,6 +13,7 @@ use super::workloads::Workloads;
 /// More restarts than policies allow in practice.
 const MOST_FAILED_STARTS: u32 = 20;
 
+#[derive(Clone)]
 pub(crate) enum Mishap {
     /// The last command of the step is refused.
     CommandFails,

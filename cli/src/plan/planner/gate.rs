@@ -2,31 +2,39 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact::{services, wrong_configurations};
+use callboard_sim::impact::{overloads, services, wrong_configurations};
 use callboard_sim::model::scenario::Action;
+use callboard_sim::model::version::WindowsVersion;
+use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rules::{blocks_plan, describes_state};
 use callboard_validator::words::names::same_name;
 
-use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value, Witness};
-use callboard_validator::finding::{Finding, Severity};
-
+use super::addresses::{mask_of, mask_of_network};
 use super::checks::{Checks, Depth};
 use super::differences::{Differences, stated};
-use super::failures::{Failures, Mishap, without};
+use super::failures::{Failures, without};
+use super::moves::Move;
 use super::order::Order;
+use super::reasons::{Caution, Doubt, Flaw, Objection, Obstacle};
+use super::services::ServiceClass;
 use super::step::{Step, Tie, holder_of, settle};
+use super::tasks::disks::takes_over;
 use super::workloads::Workloads;
-use crate::text::phrases::list;
+
+/// The rules about two resources with one address, drive letter or DNS name.
+const COLLISIONS: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
+/// The mask of a load balancer's address, in any network.
+const HOST_MASK: &str = "255.255.255.255";
 
 #[derive(Default)]
 pub(crate) struct Gate {
-    /// Old values that were not read. No reason overrides them.
+    /// Old values that were not read. No override opens the gate.
     pub(crate) unread: Vec<Setting>,
-    /// Why the script would not lead to the desired estate. No reason overrides that either.
-    pub(crate) obstacles: Vec<String>,
-    /// Harm that somebody may decide to accept.
-    pub(crate) objections: Vec<String>,
-    /// What is worse afterwards, and does not close the gate.
-    pub(crate) cautions: Vec<String>,
+    pub(crate) obstacles: Vec<Obstacle>,
+    pub(crate) objections: Vec<Objection>,
+    pub(crate) cautions: Vec<Caution>,
+    pub(crate) doubts: Vec<Doubt>,
     /// Findings that the plan brings, and that do not close the gate.
     pub(crate) warnings: Vec<Finding>,
     /// Errors of the current estate that stay.
@@ -39,21 +47,11 @@ fn is_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error && finding.acknowledged.is_none()
 }
 
-impl Mishap {
-    pub(crate) fn text(&self) -> String {
-        match self {
-            Mishap::CommandFails => "the command fails".to_owned(),
-            Mishap::KeepsFailing(resource) => format!("{resource} keeps failing"),
-            Mishap::NodeLost(node) => format!("{node} is lost"),
-        }
-    }
-}
-
 impl Gate {
     pub(super) fn of(
         all: &Differences<'_>,
         order: &Order,
-        failures: &[Failures],
+        (checks, failures): (&[Checks], &[Failures]),
         end: &LiveCluster,
         workloads: &Workloads,
         ends: [Checks; 2],
@@ -61,20 +59,178 @@ impl Gate {
         let mut gate = Gate::default();
         gate.check_values(all, &order.steps);
         gate.check_desired(all);
-        if let Some((title, why)) = &order.stuck {
-            gate.obstacles.push(format!("The step \"{title}\" cannot be done: {why}."));
+        if let Some((title, why)) = order.stuck.clone() {
+            gate.obstacles.push(Obstacle::StepRefused { title, why });
             return Ok(gate);
         }
         if gate.unread.is_empty() {
             gate.check_arrival(all, end, workloads);
             gate.check_points(&order.steps);
         }
-        gate.check_hazards(all.current, &order.steps, end);
+        gate.check_changes(all, &order.steps, end);
+        gate.check_collisions(&order.steps, checks, &ends[1]);
         gate.check_findings_and_promises(all, ends)?;
         gate.check_owners(all.current, &order.steps, end);
+        gate.check_configurations(all.current, &order.steps);
+        gate.check_loads(all.current, &order.steps, end);
         gate.check_failures(&order.steps, failures);
         gate.check_losses(all.current, end, workloads);
         Ok(gate)
+    }
+
+    pub(super) fn add_moves(&mut self, moves: &[Move]) {
+        for caution in moves.iter().flat_map(Move::cautions) {
+            let is_known = |known: &Caution| match (known, &caution) {
+                (
+                    Caution::Overload { node, .. } | Caution::PossibleOverload { node, .. },
+                    Caution::PossibleOverload { node: other, .. },
+                ) => node == other,
+                _ => *known == caution,
+            };
+            if !self.cautions.iter().any(is_known) {
+                self.cautions.push(caution);
+            }
+        }
+        for doubt in moves.iter().flat_map(Move::doubts) {
+            if !self.doubts.contains(&doubt) {
+                self.doubts.push(doubt);
+            }
+        }
+    }
+
+    pub(crate) fn is_open(&self, is_overridden: bool) -> bool {
+        self.unread.is_empty() && self.obstacles.is_empty() && (self.objections.is_empty() || is_overridden)
+    }
+
+    /// Values and commands that the simulation accepts, and a real cluster does not.
+    fn check_changes(&mut self, all: &Differences<'_>, steps: &[Step], end: &LiveCluster) {
+        let changes = || steps.iter().flat_map(|step| &step.changes);
+        let windows = all.current.estate().cluster.windows;
+        if windows < WindowsVersion::Ws2008R2 && !steps.is_empty() {
+            self.obstacles.push(Obstacle::NoCmdlets(windows));
+        } else if windows < WindowsVersion::Ws2012
+            && changes().any(|one| matches!(one.setting, Setting::Checkpoint { .. }))
+        {
+            self.cautions.push(Caution::CheckpointCmdlets(windows));
+        }
+        let mut addresses = BTreeSet::new();
+        for change in changes().filter(|change| change.tie != Tie::Removal) {
+            match (&change.setting, &change.to) {
+                (_, Value::Witness(Witness::Share(Some(path)), _)) if !path.starts_with(r"\\") => {
+                    self.obstacles.push(Obstacle::WitnessPathNotUnc(path.clone()));
+                }
+                (Setting::StartType { node, service }, to) => {
+                    let is_disabled = match all.class_of(service) {
+                        ServiceClass::Cluster => *to != Value::Word("Automatic"),
+                        ServiceClass::Instance => *to == Value::DISABLED,
+                        ServiceClass::Simulated | ServiceClass::Foreign => false,
+                    };
+                    let (node, service, start_type) = (node.clone(), service.clone(), to.clone());
+                    self.objections.extend(is_disabled.then_some(Objection::ServiceDisabled {
+                        node,
+                        service,
+                        start_type,
+                    }));
+                }
+                (Setting::Property(name, property), _)
+                    if matches!(property.id(), Key::Address | Key::Network | Key::SubnetMask) =>
+                {
+                    addresses.insert(name);
+                }
+                (Setting::Resource(new), _) if change.from == Value::None => {
+                    let gone = changes().filter_map(|one| match &one.setting {
+                        Setting::Resource(old) if one.to == Value::None && takes_over(all, new, old) => {
+                            Some(old.clone())
+                        }
+                        _ => None,
+                    });
+                    self.cautions.extend(gone.map(|old| Caution::DiskTakenAsNew { old, new: new.clone() }));
+                }
+                _ => {}
+            }
+        }
+        for resource in addresses {
+            if let Some((mask, of_network)) = mask_of(end, resource).zip(mask_of_network(end, resource))
+                && mask != of_network
+                && mask != HOST_MASK
+            {
+                self.objections.push(Objection::MaskDiffers { resource: resource.clone(), mask, of_network });
+            }
+        }
+    }
+
+    /// Other errors between two steps do no harm, but two resources must never be online under one identity.
+    fn check_collisions(&mut self, steps: &[Step], checks: &[Checks], end: &Checks) {
+        let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
+        for ((step, one), checks) in (1..).zip(steps).zip(checks) {
+            if one.changes.iter().any(|change| change.to == Value::ONLINE) {
+                let collisions = checks
+                    .findings
+                    .iter()
+                    .filter(|finding| COLLISIONS.contains(&finding.code) && is_error(finding));
+                let new = collisions.filter(|finding| known.insert(&finding.message));
+                self.objections
+                    .extend(new.map(|finding| Objection::Collision { step, finding: finding.clone() }));
+            }
+        }
+    }
+
+    /// An older error does new harm when a step moves SSIS to a node on which it reads the wrong file.
+    fn check_configurations(&mut self, start: &LiveCluster, steps: &[Step]) {
+        let wrong = |cluster: &LiveCluster| -> Vec<(String, String)> {
+            let (estate, world) = (cluster.estate(), cluster.simulation().world());
+            let place = |id| estate.cluster.nodes[world.owner_of(estate, id)].name.clone();
+            wrong_configurations(estate, world)
+                .into_iter()
+                .map(|(id, _)| (estate.resources[id].name.clone(), place(id)))
+                .collect()
+        };
+        let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
+        known.extend(self.objections.iter().filter_map(|objection| match objection {
+            Objection::FlawOnNode { resource, flaw: Flaw::WrongConfiguration, .. } => Some(resource.clone()),
+            _ => None,
+        }));
+        for (step, one) in
+            (1..).zip(steps).filter(|(_, one)| !matches!(one.last().setting, Setting::Name { .. }))
+        {
+            let new = wrong(one.after()).into_iter().filter(|(resource, _)| known.insert(resource.clone()));
+            self.objections.extend(new.map(|(resource, node)| Objection::WrongConfiguration {
+                step,
+                resource,
+                node,
+            }));
+        }
+    }
+
+    fn check_loads(&mut self, start: &LiveCluster, steps: &[Step], end: &LiveCluster) {
+        let loads = |cluster: &LiveCluster| -> BTreeMap<(String, &'static str), (u64, u64)> {
+            let all = overloads(cluster.estate(), cluster.simulation().world()).into_iter();
+            all.map(|one| {
+                ((cluster.estate().cluster.nodes[one.node].name.clone(), one.unit), (one.load, one.capacity))
+            })
+            .collect()
+        };
+        let (before, after, mut reported) = (loads(start), loads(end), BTreeSet::new());
+        let is_worse =
+            |key: &(String, &'static str), load: u64| before.get(key).is_none_or(|(old, _)| load > *old);
+        // Only the end has the loads of the desired estate.
+        for (step, cluster) in
+            (1..).zip(steps.iter().map(Step::after)).chain(steps.last().map(|_| (steps.len(), end)))
+        {
+            for (key, (load, capacity)) in loads(cluster) {
+                if is_worse(&key, load) && reported.insert(key.clone()) {
+                    let lasts = after.get(&key).is_some_and(|(load, _)| is_worse(&key, *load));
+                    self.cautions.push(Caution::Overload {
+                        step,
+                        node: key.0,
+                        unit: key.1,
+                        load,
+                        capacity,
+                        lasts,
+                    });
+                }
+            }
+        }
     }
 
     /// The script needs each old value for the undo, and each new one for the command.
@@ -90,9 +246,7 @@ impl Gate {
                 unread.push(change.setting.clone());
             }
             if lacks_path(&change.to) {
-                self.obstacles.push(
-                    "The desired estate does not say where the witness is: add `share-path`.".to_owned(),
-                );
+                self.obstacles.push(Obstacle::WitnessPathMissing);
             }
             let untold = |cluster: &LiveCluster| -> Vec<Setting> {
                 cluster
@@ -130,18 +284,24 @@ impl Gate {
                         if let Setting::Property(_, property) = setting
                             && property.is_needed()
                         {
-                            self.obstacles.push(format!("The new resource {name} does not start without its {}: add `{}` to the desired estate.", property.name, property.key));
+                            self.obstacles
+                                .push(Obstacle::PropertyMissing { resource: name.to_owned(), property });
                         }
                     }
                 }
                 _ => {}
             }
         }
+        // The undo of an address takes the mask and the network from the old address.
+        let implied = steps.iter().flat_map(|step| &step.changes).flat_map(|change| &change.implied);
+        let derived: BTreeSet<String> = implied
+            .filter(|(setting, ..)| matches!(setting, Setting::Property(..)))
+            .map(|(setting, ..)| setting.identity())
+            .collect();
+        let wanted = all.wanted.iter().map(|(setting, _)| setting);
         unread.extend(
-            all.wanted
-                .iter()
-                .map(|(setting, _)| setting)
-                .filter(|setting| !all.current.knows(setting))
+            wanted
+                .filter(|setting| !all.current.knows(setting) && !derived.contains(&setting.identity()))
                 .cloned(),
         );
         let mut seen = BTreeSet::new();
@@ -167,13 +327,21 @@ impl Gate {
         };
         for name in stalled(&all.desired).difference(&stalled(all.current)) {
             let role = all.desired.description().role_of(name);
-            self.objections.push(format!("The desired estate has the role {role} on {}, where {name} cannot be online. Look at `owner-node`, possible owners, networks and services.", all.desired.owner(role).unwrap_or_default()));
+            self.objections.push(Objection::CannotBeOnline {
+                role: role.to_owned(),
+                node: all.desired.owner(role).unwrap_or_default().to_owned(),
+                resource: name.clone(),
+            });
         }
     }
 
     fn check_arrival(&mut self, all: &Differences<'_>, end: &LiveCluster, workloads: &Workloads) {
         for (setting, to) in all.wanted.iter().filter(|(setting, to)| !stated(end, setting).means(to)) {
-            self.obstacles.push(format!("{setting} ends as {}, not as {to}.", stated(end, setting)));
+            self.obstacles.push(Obstacle::NotReached {
+                setting: setting.clone(),
+                found: stated(end, setting),
+                wanted: to.clone(),
+            });
         }
         let left = &workloads.offline(end) - &workloads.offline(&all.desired);
         let unasked = |name: &String| {
@@ -182,10 +350,7 @@ impl Gate {
         let left: BTreeSet<String> =
             left.into_iter().chain(workloads.offline(end).into_iter().filter(unasked)).collect();
         if !left.is_empty() {
-            self.objections.push(format!(
-                "The plan leaves {} offline, which the desired estate does not ask for.",
-                list(left, "and")
-            ));
+            self.objections.push(Objection::LeftOffline(left));
         }
     }
 
@@ -207,7 +372,7 @@ impl Gate {
                     }
                 }
                 if !seen.insert(changed.clone()) {
-                    return self.obstacles.push(format!("After step {number} the cluster looks as it did earlier, so the script could not find its place. Make two plans."));
+                    return self.obstacles.push(Obstacle::AmbiguousPoint { step: number });
                 }
             }
         }
@@ -228,8 +393,8 @@ impl Gate {
         }
         for promise in &after.broken_promises {
             match before.kept_promises.contains(promise) {
-                true => self.objections.push(format!("A promise that holds today is broken: {promise}.")),
-                false => self.cautions.push(format!("A promise is not kept, before or after: {promise}.")),
+                true => self.objections.push(Objection::PromiseBroken(promise.clone())),
+                false => self.cautions.push(Caution::PromiseNotKept(promise.clone())),
             }
         }
         self.older_errors = after.findings.iter().filter(|finding| is_error(finding)).cloned().collect();
@@ -237,11 +402,11 @@ impl Gate {
         self.older_errors.retain(|finding| !new.findings.contains(finding));
         self.kept_promises = new.kept_promises.difference(&new.open_promises).count();
         self.open_promises = new.open_promises;
-        self.cautions.extend(new.refusals.iter().map(|refusal| format!("Afterwards {refusal}.")));
-        for finding in new.findings {
-            if is_error(&finding) {
-                self.objections
-                    .push(format!("The plan brings the error {}: {}.", finding.code, finding.message));
+        self.cautions.extend(new.refusals.into_iter().map(Caution::ClientRefused));
+        // A node that is paused or a resource that is offline at the end was asked for.
+        for finding in new.findings.into_iter().filter(|finding| !describes_state(finding.code)) {
+            if blocks_plan(&finding) && finding.acknowledged.is_none() {
+                self.objections.push(Objection::Finding(finding));
             } else {
                 self.warnings.push(finding);
             }
@@ -264,10 +429,15 @@ impl Gate {
             .collect();
         for role in roles {
             for node in estate.cluster.nodes.iter().map(|node| &node.name) {
-                if let Some(flaw) =
+                if let Some((resource, flaw)) =
                     flaw_on(end, role, node).filter(|flaw| flaw_on(start, role, node).as_ref() != Some(flaw))
                 {
-                    self.objections.push(format!("When the role {role} is on {node}, {flaw}."));
+                    self.objections.push(Objection::FlawOnNode {
+                        role: role.to_owned(),
+                        node: node.clone(),
+                        resource,
+                        flaw,
+                    });
                 }
             }
         }
@@ -276,16 +446,16 @@ impl Gate {
     fn check_failures(&mut self, steps: &[Step], failures: &[Failures]) {
         for ((number, step), failures) in (1..).zip(steps).zip(failures) {
             if step.after().simulation().quorum_losses() > step.before().simulation().quorum_losses() {
-                self.objections.push(format!("In step {number} the cluster loses quorum."));
+                self.objections.push(Objection::QuorumLost { step: number });
             }
             if let Some(failure) =
                 failures.each.iter().find(|failure| !failure.offline.is_empty() && failure.way.is_none())
             {
-                self.objections.push(format!(
-                    "If {} in step {number}, no way on or back brings {} online.",
-                    failure.mishap.text(),
-                    list(failure.offline.iter().cloned(), "and")
-                ));
+                self.objections.push(Objection::NoRecovery {
+                    step: number,
+                    mishap: failure.mishap.clone(),
+                    offline: failure.offline.clone(),
+                });
             }
         }
     }
@@ -302,15 +472,14 @@ impl Gate {
             };
             let lost: Vec<String> = lost.into_iter().filter(survived).collect();
             if !lost.is_empty() {
-                self.cautions
-                    .push(format!("Afterwards the loss of {node} leaves {} offline.", list(lost, "and")));
+                self.cautions.push(Caution::Fragile { node, offline: lost });
             }
         }
     }
 }
 
 /// What is wrong after a role has moved to a node. A move that the cluster refuses does no harm.
-fn flaw_on(cluster: &LiveCluster, role: &str, node: &str) -> Option<String> {
+fn flaw_on(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, Flaw)> {
     let (group, mut moved) = (cluster.role(role).ok()?, cluster.clone());
     moved.order(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
     settle(&mut moved);
@@ -320,10 +489,10 @@ fn flaw_on(cluster: &LiveCluster, role: &str, node: &str) -> Option<String> {
         .into_iter()
         .find(|one| before.serving(estate, *one) && !after.serving(estate, *one))
     {
-        return Some(format!("{} does not come online", estate.resources[lost].name));
+        return Some((estate.resources[lost].name.clone(), Flaw::Offline));
     }
     let (wrong, _) = wrong_configurations(estate, after)
         .into_iter()
         .find(|(one, _)| estate.resources[*one].group == group)?;
-    Some(format!("{} is Online with a wrong configuration", estate.resources[wrong].name))
+    Some((estate.resources[wrong].name.clone(), Flaw::WrongConfiguration))
 }

@@ -1,19 +1,25 @@
 //! From two estates to a rehearsed change.
 //!
-//! `differences` finds what differs, `tasks` makes work of it with what must come first, `order` finds the order by simulating,
-//! `failures` simulates what can go wrong in each step, `checks` looks at the cluster after it, and `gate` decides. `position`
+//! `renames` pairs old names with new ones, `differences` finds what else differs, `tasks` makes work of it with what must come first, `order` finds the order by simulating,
+//! `failures` simulates what can go wrong in each step, `checks` looks at the cluster after it, `moves` asks what `what-if` would, and `gate` decides. `position`
 //! tells how far a real cluster has come.
 
+pub(crate) mod addresses;
 pub(crate) mod checks;
 pub(crate) mod conditions;
 mod differences;
+mod effect;
 pub(crate) mod failures;
 pub(crate) mod gate;
-mod hazards;
+mod moves;
 pub(crate) mod order;
 pub(crate) mod position;
+pub(crate) mod reasons;
+mod renames;
+pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;
+mod verdict;
 pub(crate) mod workloads;
 
 use std::thread;
@@ -26,17 +32,18 @@ use self::conditions::Conditions;
 use self::differences::Differences;
 use self::failures::Failures;
 use self::gate::Gate;
+use self::moves::Move;
 use self::order::LostEdit;
 use self::step::Step;
-use self::workloads::Workloads;
+use self::workloads::{Outage, Workloads};
 
 /// No board reviews more at once, and each change is rehearsed against all others.
 const MOST_CHANGES: usize = 1_000;
 
 /// What is to change.
 pub(crate) enum Goal {
-    /// The cluster becomes like this.
-    Estate(Description),
+    /// The cluster becomes like this. `renames` has pairs of old and new name that the estates do not show.
+    Estate { desired: Description, renames: Vec<[String; 2]> },
     /// Each node is updated and restarted. Only an update with a name can be removed again.
     Patch { can_be_removed: bool },
 }
@@ -56,7 +63,11 @@ pub(crate) struct Plan {
     /// Each setting that a step changes, once.
     pub(crate) settings: Vec<Setting>,
     pub(crate) workloads: Workloads,
+    pub(crate) moves: Vec<Move>,
+    pub(crate) outages: Vec<Outage>,
     pub(crate) lost_edits: Vec<LostEdit>,
+    /// Work for a person before the first step.
+    pub(crate) preparations: Vec<String>,
     /// Differences that no step removes, for people.
     pub(crate) not_included: Vec<String>,
     pub(crate) gate: Gate,
@@ -64,14 +75,17 @@ pub(crate) struct Plan {
 
 pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     let desired = match goal {
-        Goal::Estate(desired) => desired.clone(),
+        Goal::Estate { desired, .. } => desired.clone(),
         Goal::Patch { .. } => current.clone(),
     };
     let start = LiveCluster::new(current, desired.clone())?;
-    let differences = Differences::between(
-        &start,
-        LiveCluster::new(desired, Description::default())?.placed_like(&start)?,
-    )?;
+    let desired = LiveCluster::new(desired, Description::default())?;
+    let renames = match goal {
+        Goal::Estate { renames, .. } => renames::steps(&start, &desired, renames)?,
+        Goal::Patch { .. } => Vec::new(),
+    };
+    let (renamed, first) = (renames.last().map_or(&start, Step::after).clone(), renames.len());
+    let differences = Differences::between(&renamed, desired.placed_like(&renamed)?)?;
     if differences.wanted.len() > MOST_CHANGES {
         return Err(Refusal(format!(
             "the estates differ in {} settings, and the limit is {MOST_CHANGES}; make several plans",
@@ -79,28 +93,43 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
         )));
     }
     let tasks = match goal {
-        Goal::Estate(_) => tasks::of(&differences),
+        Goal::Estate { .. } => tasks::of(&differences),
         Goal::Patch { .. } => tasks::of_patching(&start),
     };
-    let workloads = Workloads::of(&differences, &tasks);
-    let mut order = order::find(&start, tasks, &workloads);
-    order.steps.iter_mut().for_each(Step::name_companions);
+    let workloads = Workloads::of(&differences, &tasks, &renames);
+    let mut order = order::find(&renamed, tasks, &workloads);
+    for step in &mut order.steps {
+        step.name_companions();
+        step.is_simulated = step.changes.iter().all(|change| effect::is_simulated(change, &differences));
+    }
+    order.steps.splice(..0, renames);
     let settings = step::note_side_effects(&mut order.steps);
     let mut end = order.steps.last().map_or(&start, Step::after).clone();
     end.annotate_like(differences.desired.description())?;
 
-    let (checks, failures, ends) = thread::scope(|scope| {
+    let (checks, failures, ends, moves) = thread::scope(|scope| {
         let ends =
-            [&start, &end].map(|cluster| in_background(scope, move || Checks::of(cluster, Depth::Full)));
-        let checks = in_background(scope, || Checks::of_each(&order.steps));
+            [&renamed, &end].map(|cluster| in_background(scope, move || Checks::of(cluster, Depth::Full)));
+        let checks = in_background(scope, || {
+            // Under a new name every old finding would look new.
+            let (renames, others) = order.steps.split_at(first);
+            let unchanged = |step: &Step| Checks {
+                votes: Checks::of(step.after(), Depth::Single(Some(""))).votes,
+                ..Checks::default()
+            };
+            renames.iter().map(unchanged).chain(Checks::of_each(others)).collect::<Vec<_>>()
+        });
+        let moves = in_background(scope, || moves::of(&order.steps));
         let mut failures = failures::of_each(&order.steps, &settings, &workloads);
         if matches!(goal, Goal::Patch { can_be_removed: false }) {
             failures::mark_restarts(&order.steps, &mut failures);
         }
-        (checks(), failures, ends.map(|checks| checks()))
+        (checks(), failures, ends.map(|checks| checks()), moves())
     });
-    let gate = Gate::of(&differences, &order, &failures, &end, &workloads, ends)?;
+    let mut gate = Gate::of(&differences, &order, (&checks, &failures), &end, &workloads, ends)?;
 
+    gate.add_moves(&moves);
+    let outages = workloads.outages(&order.steps);
     let conditions = conditions::of_each(&order.steps, &workloads);
     let steps = order
         .steps
@@ -110,8 +139,20 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
         .zip(conditions)
         .map(|(((step, checks), failures), conditions)| RehearsedStep { step, checks, failures, conditions })
         .collect();
-    let not_included = differences.not_included;
-    Ok(Plan { start, end, steps, settings, workloads, lost_edits: order.lost_edits, not_included, gate })
+    let Differences { preparations, not_included, .. } = differences;
+    Ok(Plan {
+        start,
+        end,
+        steps,
+        settings,
+        workloads,
+        moves,
+        outages,
+        lost_edits: order.lost_edits,
+        preparations,
+        not_included,
+        gate,
+    })
 }
 
 /// Starts work, and gives what waits for its result. Where no thread can be started, that does the work itself.

@@ -11,7 +11,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::folded;
 
-use super::step::{Change, Step, Tie, make, settle};
+use super::step::{Change, Step, Tie, settle};
 use super::tasks::{Milestone, Task};
 use super::workloads::Workloads;
 
@@ -96,7 +96,7 @@ fn play_all(
         match next(start, steps.last().map_or(start, Step::after), &mut pending, workloads) {
             Ok((at, changes)) => {
                 let title = pending.remove(at).task.title.clone();
-                steps.extend((!changes.is_empty()).then_some(Step { title, changes }));
+                steps.extend((!changes.is_empty()).then_some(Step { title, changes, is_simulated: false }));
             }
             Err(stuck) => return (steps, Some(stuck)),
         }
@@ -115,7 +115,7 @@ fn next(
         .filter(|at| !pending[*at].task.awaits.iter().any(|milestone| to_come.contains(milestone)))
         .collect();
     ready.sort_by_key(|at| pending[*at].was_postponed);
-    let offline = workloads.interruptions(cluster, cluster);
+    let offline = workloads.main_interruptions(cluster, cluster);
     let (mut costly, mut refused) = (Vec::new(), None);
     for at in ready {
         let changes = match play(start, cluster, pending[at].task) {
@@ -126,7 +126,7 @@ fn next(
             }
         };
         let interrupted =
-            workloads.interruptions(cluster, changes.last().map_or(cluster, |last| &last.after));
+            workloads.main_interruptions(cluster, changes.last().map_or(cluster, |last| &last.after));
         if interrupted.keys().all(|name| offline.contains_key(name)) {
             return Ok((at, changes));
         }
@@ -160,24 +160,14 @@ fn play(start: &LiveCluster, cluster: &LiveCluster, task: &Task) -> Result<Vec<C
         if tie == Tie::None { start.knows(setting) } else { !matches!(setting, Setting::Owner(_)) }
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
-    for (setting, to, tie) in &task.writes {
-        let from = cluster.read(setting);
-        if from.means(to) && is_certain(setting, *tie) {
+    for (at, (setting, to, tie)) in task.writes.iter().enumerate() {
+        if cluster.read(setting).means(to) && is_certain(setting, *tie) {
             continue;
         }
-        let before = cluster.clone();
-        if *tie != Tie::Removal {
-            make(&mut cluster, setting, to)?;
-        }
-        changes.push(Change {
-            setting: setting.clone(),
-            from,
-            to: to.clone(),
-            tie: *tie,
-            side_effects: Vec::new(),
-            before,
-            after: cluster.clone(),
-        });
+        let change =
+            Change::make(&cluster, setting, to, *tie, task.implied.get(&at).map_or(&[], Vec::as_slice))?;
+        cluster = change.after.clone();
+        changes.push(change);
     }
     // The undo need not set what the object has by default when it is made again.
     if changes.iter().any(|change| change.tie == Tie::Removal)

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
+use super::addresses::nodes_of_network;
 use super::conditions::{Condition, roles_on};
-use super::differences::{settings_of_both, tells};
+use super::differences::{resource_types, settings_of_both, tells};
 use super::step::holder_of;
 
 pub(crate) struct Difference {
@@ -21,11 +22,20 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.before))
     });
-    // No export tells whether a service runs or a node was updated. The script reads that itself.
+    // No export tells whether a service runs, or what a person has done on a node. The script reads that itself.
     let planned: Vec<&Setting> = plan
         .settings
         .iter()
-        .filter(|setting| !matches!(setting, Setting::Service { .. } | Setting::Update(_)))
+        .filter(|setting| {
+            !matches!(
+                setting,
+                Setting::Service { .. }
+                    | Setting::Update(_)
+                    | Setting::Instance { .. }
+                    | Setting::Files { .. }
+                    | Setting::FilePaths(_)
+            )
+        })
         .collect();
     let found: Vec<Value> = planned
         .iter()
@@ -60,6 +70,25 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
     if differences.is_empty() { Ok(done) } else { Err(differences) }
 }
 
+/// A node that waits for a restart, although a remaining step relies on it and none restarts it before.
+pub(crate) fn blocking_restart<'a>(plan: &'a Plan, done: usize, pending: &[String]) -> Option<&'a String> {
+    let mut restarted = BTreeSet::new();
+    for one in &plan.steps[done..] {
+        for condition in &one.conditions.before {
+            if let Condition::NoPendingRestart(node) = condition
+                && !restarted.contains(node)
+                && pending.iter().any(|one| same_name(one, node))
+            {
+                return Some(node);
+            }
+        }
+        if let Setting::Update(node) = &one.step.last().setting {
+            restarted.insert(node);
+        }
+    }
+    None
+}
+
 /// Roles that have moved to a node which a remaining step takes away. The script would stop there.
 fn misplaced_roles(plan: &Plan, done: usize, point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
     let (mut seen, mut all) = (BTreeSet::new(), Vec::new());
@@ -80,13 +109,17 @@ fn is_exported(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => tells(export, setting),
+        // A listing has only some of the keys that a person changes.
+        Setting::Other { .. } => tells(export, setting) || !export.knows(setting),
         _ => true,
     }
 }
 
 fn difference(point: &LiveCluster, setting: &Setting, found: Value) -> Option<Difference> {
     let expected = point.read(setting);
-    (!expected.means(&found)).then(|| Difference { setting: setting.clone(), expected, found })
+    // A new disk has any free letter while its files are copied.
+    let is_open = setting.key() == Some(Key::Volumes) && expected.means(&Value::None);
+    (!is_open && !expected.means(&found)).then(|| Difference { setting: setting.clone(), expected, found })
 }
 
 /// What else has changed since the rehearsal, as far as both estates tell.
@@ -114,11 +147,30 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                     false
                 }
                 // "All nodes" says nothing where not all are listed.
-                Setting::Other { key: "nodes", .. } => [point, export].iter().all(|cluster| {
-                    ["node", "network"]
-                        .iter()
-                        .all(|all| !cluster.description().is_unknown(Kind::Estate, "", all))
-                }),
+                Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
+                    let is_listed = |cluster: &&LiveCluster| {
+                        ["node", "network"]
+                            .iter()
+                            .all(|all| !cluster.description().is_unknown(Kind::Estate, "", all))
+                    };
+                    let [planned, found] =
+                        [point, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
+                    [point, export].iter().all(is_listed) && !planned.means(&found)
+                }
+                // An import lists a type only while a resource has it.
+                Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
+                    let [planned, found] = [point, export].map(resource_types);
+                    let is_used = |name: &&String| {
+                        [&plan.start, export].iter().all(|one| {
+                            one.estate().resources.iter().any(|its| same_name(&its.type_name, name))
+                        })
+                    };
+                    planned
+                        .keys()
+                        .chain(found.keys())
+                        .filter(is_used)
+                        .any(|name| planned.get(name) != found.get(name))
+                }
                 // Few listings have it, and it has no effect on other roles.
                 Setting::Property(_, property) if property.key == "resiliency-period" => {
                     point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)

@@ -7,8 +7,6 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use crate::text::phrases::list;
-
 /// What a command takes, assumed.
 pub(crate) const COMMAND_TIME: Millis = Millis::seconds(1);
 /// What the start or stop of a service outside the cluster takes, assumed.
@@ -30,6 +28,8 @@ pub(crate) struct Change {
     pub(crate) from: Value,
     pub(crate) to: Value,
     pub(crate) tie: Tie,
+    /// Settings that the same command or task changes, from and to. They have no command of their own.
+    pub(crate) implied: Vec<(Setting, Value, Value)>,
     /// Other settings of the plan that change with it, from and to.
     pub(crate) side_effects: Vec<(Setting, Value, Value)>,
     pub(crate) before: LiveCluster,
@@ -40,6 +40,8 @@ pub(crate) struct Change {
 pub(crate) struct Step {
     pub(crate) title: String,
     pub(crate) changes: Vec<Change>,
+    /// Whether the effect of each change is known. Otherwise a person does the step.
+    pub(crate) is_simulated: bool,
 }
 
 /// The thing that has a setting.
@@ -47,6 +49,7 @@ pub(crate) fn holder_of(setting: &Setting) -> (Kind, &str) {
     match setting {
         Setting::Node(node)
         | Setting::Update(node)
+        | Setting::Instance { node, .. }
         | Setting::StartType { node, .. }
         | Setting::ServiceAccount { node, .. }
         | Setting::Service { node, .. }
@@ -56,13 +59,15 @@ pub(crate) fn holder_of(setting: &Setting) -> (Kind, &str) {
         | Setting::State(resource)
         | Setting::PossibleOwners(resource)
         | Setting::Dependencies(resource)
+        | Setting::Files { from: resource, .. }
+        | Setting::FilePaths(resource)
         | Setting::Checkpoint { resource, .. } => (Kind::Resource, resource),
         Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
             (volume.kind(), volume.name())
         }
         Setting::Property(name, property) => (property.of, name),
         Setting::Witness => (Kind::Quorum, ""),
-        Setting::Other { kind, name, .. } => (*kind, name),
+        Setting::Other { kind, name, .. } | Setting::Name { kind, new: name, .. } => (*kind, name),
     }
 }
 
@@ -71,14 +76,19 @@ pub(super) fn settle(cluster: &mut LiveCluster) {
 }
 
 /// What the script does: read, write, wait, and read again.
-pub(super) fn make(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+fn make(
+    cluster: &mut LiveCluster,
+    setting: &Setting,
+    to: &Value,
+    implied: &[(Setting, Value)],
+) -> Result<(), Refusal> {
     if cluster.read(setting).means(to) {
         return Ok(());
     }
     // A service is of no use while it starts or stops.
     let wait = |cluster: &mut LiveCluster, time| cluster.simulate(|simulation| simulation.wait(time));
     wait(cluster, if *to == Value::RUNNING { SERVICE_TIME } else { COMMAND_TIME });
-    cluster.write(setting, to)?;
+    write(cluster, setting, to, implied)?;
     if *to == Value::STOPPED {
         wait(cluster, SERVICE_TIME);
     }
@@ -87,13 +97,63 @@ pub(super) fn make(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> 
     if found.means(to) { Ok(()) } else { Err(Refusal(format!("{setting} should be {to}, but is {found}"))) }
 }
 
+/// Implied settings are written first where the cluster accepts that, but a network goes only after its last node.
+fn write(
+    cluster: &mut LiveCluster,
+    setting: &Setting,
+    to: &Value,
+    implied: &[(Setting, Value)],
+) -> Result<(), Refusal> {
+    let write_once =
+        |cluster: &mut LiveCluster, (setting, to): &(Setting, Value)| match cluster.read(setting).means(to) {
+            true => Ok(()),
+            false => cluster.write(setting, to),
+        };
+    for one in implied.iter().filter(|one| !matches!(one, (Setting::Other { key: "", .. }, Value::None))) {
+        let _ = write_once(cluster, one);
+    }
+    cluster.write(setting, to)?;
+    implied.iter().try_for_each(|one| write_once(cluster, one))
+}
+
 impl Change {
+    /// Simulates a change.
+    pub(super) fn make(
+        before: &LiveCluster,
+        setting: &Setting,
+        to: &Value,
+        tie: Tie,
+        implied: &[(Setting, Value)],
+    ) -> Result<Change, Refusal> {
+        let mut after = before.clone();
+        if tie != Tie::Removal {
+            make(&mut after, setting, to, implied)?;
+        }
+        Ok(Change {
+            setting: setting.clone(),
+            from: before.read(setting),
+            to: to.clone(),
+            tie,
+            implied: implied
+                .iter()
+                .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
+                .collect(),
+            side_effects: Vec::new(),
+            before: before.clone(),
+            after,
+        })
+    }
+
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
-        if self.tie == Tie::Removal { Ok(()) } else { make(cluster, &self.setting, &self.to) }
+        let implied: Vec<_> =
+            self.implied.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
+        if self.tie == Tie::Removal { Ok(()) } else { make(cluster, &self.setting, &self.to, &implied) }
     }
 
     pub(super) fn undo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
-        if self.tie == Tie::Creation { Ok(()) } else { make(cluster, &self.setting, &self.from) }
+        let implied: Vec<_> =
+            self.implied.iter().rev().map(|(setting, from, _)| (setting.clone(), from.clone())).collect();
+        if self.tie == Tie::Creation { Ok(()) } else { make(cluster, &self.setting, &self.from, &implied) }
     }
 
     /// The role that it concerns.
@@ -137,7 +197,7 @@ impl Step {
                 && before.role_of(name) != after.role_of(name)
         });
         if !others.is_empty() {
-            self.title += &format!(", and with it {}", list(others, "and"));
+            self.title += &format!(", and with it {}", others.join(", "));
         }
     }
 }

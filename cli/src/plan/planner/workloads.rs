@@ -1,29 +1,69 @@
-//! What people use when the change begins, by the name under which they know it.
+//! The things that people use when the change begins, by the name under which they know them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{AVAILABLE_STORAGE, LiveCluster, Setting};
+use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
 
 use super::differences::Differences;
-use super::tasks::{Task, resources_of_service};
+use super::services::resources_of_service;
+use super::step::Step;
+use super::tasks::Task;
 
 pub(crate) struct Workloads {
+    /// Several keys may have one name: a resource can be renamed, or become auxiliary when a service joins its role.
     names: BTreeMap<Workload, String>,
+    /// The role of each name; none for a service outside the cluster.
+    roles: BTreeMap<String, String>,
+    /// Agents and network names. They are reported only where no service of their role is interrupted.
+    auxiliary: BTreeSet<String>,
+}
+
+/// An unbroken time in which one workload is offline.
+pub(crate) struct Outage {
+    pub(crate) name: String,
+    /// The time in each step, by the number of the step.
+    pub(crate) steps: BTreeMap<usize, Millis>,
+    /// It is still offline at the end of the plan.
+    pub(crate) for_good: bool,
+}
+
+impl Outage {
+    pub(crate) fn time(&self) -> Millis {
+        Millis(self.steps.values().map(|time| time.0).sum())
+    }
+
+    pub(crate) fn first_step(&self) -> usize {
+        self.steps.keys().copied().next().unwrap_or_default()
+    }
+
+    pub(crate) fn last_step(&self) -> usize {
+        self.steps.keys().copied().next_back().unwrap_or_default()
+    }
 }
 
 impl Workloads {
     /// A service that a task starts or stops is one workload, inside the cluster and outside.
-    pub(super) fn of(differences: &Differences<'_>, tasks: &[Task]) -> Workloads {
+    pub(super) fn of(differences: &Differences<'_>, tasks: &[Task], renames: &[Step]) -> Workloads {
         let start = differences.current;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
-        let mut names = BTreeMap::new();
+        let mut all =
+            Workloads { names: BTreeMap::new(), roles: BTreeMap::new(), auxiliary: BTreeSet::new() };
         for workload in &online {
-            if let Workload::Resource(name) = workload
-                && start.description().role_of(name) != AVAILABLE_STORAGE
+            let (Workload::Resource(name) | Workload::Auxiliary(name)) = workload else { continue };
+            let role = start.description().role_of(name);
+            if role != AVAILABLE_STORAGE {
+                all.add_resource(name, name);
+                all.roles.insert(name.clone(), role.to_owned());
+                all.auxiliary.extend(matches!(workload, Workload::Auxiliary(_)).then(|| name.clone()));
+            }
+        }
+        for rename in renames {
+            if let Setting::Name { kind: Kind::Resource, old, new } = &rename.last().setting
+                && all.roles.contains_key(new)
             {
-                names.insert(Workload::clone(workload), name.clone());
+                all.add_resource(old, new);
             }
         }
         for (setting, ..) in tasks.iter().flat_map(|task| &task.writes) {
@@ -32,29 +72,35 @@ impl Workloads {
                 (resources_of_service(start, service), resources_of_service(&differences.desired, service));
             // Where the cluster runs it before and after, clients use that one.
             if before.is_empty() || after.is_empty() {
-                names.retain(|_, name| !before.contains(name));
-                names.insert(
-                    Workload::Service(service.to_lowercase()),
-                    before.first().or(after.first()).unwrap_or(service).clone(),
-                );
+                all.names.retain(|_, name| !before.contains(name));
+                let workload = Workload::Service(service.to_lowercase());
+                if online.contains(&workload) {
+                    all.names.insert(workload, before.first().or(after.first()).unwrap_or(service).clone());
+                }
             }
         }
-        names.retain(|workload, _| online.contains(workload));
-        Workloads { names }
+        all
     }
 
-    /// Those that are offline, or removed.
+    fn add_resource(&mut self, resource: &str, name: &str) {
+        for key in [Workload::Resource, Workload::Auxiliary] {
+            self.names.insert(key(resource.to_owned()), name.to_owned());
+        }
+    }
+
+    /// Those that are offline or removed, without auxiliary ones.
     pub(crate) fn offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        let online: BTreeSet<&Workload> = cluster.simulation().availability().online().collect();
-        // A disk or a name stops being a workload of its own when a service comes into its role.
+        &self.all_offline(cluster) - &self.auxiliary
+    }
+
+    pub(crate) fn all_offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+        let online = cluster.simulation().availability().online();
+        let online: BTreeSet<&String> = online.filter_map(|workload| self.names.get(workload)).collect();
+        // A disk stops being a workload of its own when a service comes into its role.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
-        self.names
-            .iter()
-            .filter(|(workload, name)| !online.contains(workload) && !serves(name))
-            .map(|(_, name)| name.clone())
-            .collect()
+        self.names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
     }
 
     /// For how long each is offline between two moments; no time for one that stops at the second.
@@ -63,20 +109,75 @@ impl Workloads {
         before: &LiveCluster,
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
+        let mut all = self.all_interruptions(before, after);
+        let main = all.keys().filter(|name| !self.auxiliary.contains(*name));
+        let roles: BTreeSet<&String> = main.filter_map(|name| self.roles.get(name)).collect();
+        all.retain(|name, _| !self.auxiliary.contains(name) || !roles.contains(&self.roles[name]));
+        all
+    }
+
+    /// The same without auxiliary ones, which do not decide the order of steps.
+    pub(super) fn main_interruptions(
+        &self,
+        before: &LiveCluster,
+        after: &LiveCluster,
+    ) -> BTreeMap<String, Millis> {
+        let mut all = self.all_interruptions(before, after);
+        all.retain(|name, _| !self.auxiliary.contains(name));
+        all
+    }
+
+    fn all_interruptions(&self, before: &LiveCluster, after: &LiveCluster) -> BTreeMap<String, Millis> {
         let (earlier, later) = (before.simulation(), after.simulation());
         let past: BTreeMap<_, _> = earlier.availability().downtimes(earlier.world().now).collect();
+        let offline: BTreeSet<&Workload> = later.availability().offline().collect();
         let mut all = BTreeMap::new();
         for (workload, total) in later.availability().downtimes(later.world().now) {
-            let more = Millis(total.0 - past.get(workload).map_or(0, |past| past.0));
-            if more > Millis::ZERO || later.availability().offline().any(|one| one == workload) {
-                all.extend(self.names.get(workload).map(|name| (name.clone(), more)));
+            let more = Millis(total.0.saturating_sub(past.get(workload).map_or(0, |past| past.0)));
+            if let Some(name) =
+                self.names.get(workload).filter(|_| more > Millis::ZERO || offline.contains(workload))
+            {
+                let sum = all.entry(name.clone()).or_insert(Millis::ZERO);
+                *sum = *sum + more;
             }
         }
         all
     }
 
-    /// The names of all.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &String> {
-        self.names.values()
+    /// The outages of a plan, in the order in which they begin.
+    pub(super) fn outages(&self, steps: &[Step]) -> Vec<Outage> {
+        let (mut all, mut open) = (Vec::<Outage>::new(), BTreeMap::<String, usize>::new());
+        for (number, step) in (1..).zip(steps) {
+            for (name, time) in self.all_interruptions(step.before(), step.after()) {
+                let at = *open.entry(name.clone()).or_insert(all.len());
+                if at == all.len() {
+                    all.push(Outage { name, steps: BTreeMap::new(), for_good: false });
+                }
+                all[at].steps.insert(number, time);
+            }
+            let offline = self.all_offline(step.after());
+            open.retain(|name, _| offline.contains(name));
+        }
+        open.values().for_each(|at| all[*at].for_good = true);
+
+        let main = all.iter().filter(|one| !self.auxiliary.contains(&one.name));
+        let covered: BTreeSet<(&String, usize, bool)> = main
+            .filter_map(|one| Some((self.roles.get(&one.name)?, one)))
+            .flat_map(|(role, one)| one.steps.keys().map(move |step| (role, *step, one.for_good)))
+            .collect();
+        all.retain(|one| {
+            let is_covered = |step: &usize| {
+                [true, one.for_good]
+                    .iter()
+                    .any(|for_good| covered.contains(&(&self.roles[&one.name], *step, *for_good)))
+            };
+            !self.auxiliary.contains(&one.name) || !one.steps.keys().any(is_covered)
+        });
+        all
+    }
+
+    /// The names of all but the auxiliary ones.
+    pub(crate) fn names(&self) -> BTreeSet<&String> {
+        self.names.values().filter(|name| !self.auxiliary.contains(*name)).collect()
     }
 }

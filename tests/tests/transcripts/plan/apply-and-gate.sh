@@ -144,7 +144,7 @@ sed s/192.0.2.7/192.0.2.777/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script
 #> The gate of this plan is closed.
-#> IP would not come online: 192.0.2.777 is no IP address.
+#> The plan brings the error CLU031: `IP` cannot come online, because `192.0.2.777` is not an IP address.
 #> [exit 1]
 hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Hash to approve: //p')
 callboard gate plan.json --approved "$hash" --current now.toml

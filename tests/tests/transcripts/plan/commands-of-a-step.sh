@@ -28,7 +28,10 @@ grep -e '^Failover' -e '^Get-' checklist.md
 ## A person drains the nodes of an availability group, and fails it over
 take scenarios/estates/ag3.toml
 callboard plan ag3.toml --change patch --update KB1 | sed '/^Hash/d; /^More/,$d'
-#> Ready: 9 steps. Update the nodes one after the other. "AG" is offline for 2 s plus the time of a person.
+#> Ready: 9 steps. Update the nodes one after the other. "AG" is offline for 2 s.
+#> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
+#> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
+#> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #>
@@ -116,7 +119,7 @@ grep -E '^ +Do += \{' apply.ps1 | tr -d '\r'
 #>                 Do   = { Set-TextFile -Node 'N1' -Path 'C:\Store\a.xml' -Encoding 'Unicode' -Lines @('<DtsServiceConfiguration/>') }
 #>                 Do   = { Set-Right -Node 'N1' -Path 'C:\Store' -Account 'CONTOSO\ops' -Letters '' }
 #>                 Do   = { Set-Registry -Node 'N1' -Key 'SOFTWARE\Microsoft\MSDTS' -Name 'Mode' -Type 'String' -To 'new' }
-sed '/^## The way back/q' checklist.md | grep -e Set-Content -e Set-ItemProperty
+sed '/^## The undo/q' checklist.md | grep -e Set-Content -e Set-ItemProperty
 #>     Set-Content -LiteralPath 'C:\Store\a.xml' -Encoding Unicode -Value '<DtsServiceConfiguration/>' }
 #> Invoke-Command -ComputerName 'N1' { Set-ItemProperty -LiteralPath 'HKLM:\SOFTWARE\Microsoft\MSDTS' -Name 'Mode' -Type String -Value 'new' }
 

@@ -53,17 +53,20 @@ sed "s/, share-path = '[^']*'//" new.toml > no-path.toml
 gate no-path.toml new.toml
 #> gate
 #>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 sed "/^resource/d; s/quorum-resource = 'FSW'/unknown = ['quorum-resource']/" new.toml > unread.toml
 gate unread.toml new.toml
 #> gate
 #>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 sed "/^resource/d; /^quorum/d" new.toml > none.toml
 { cat none.toml; echo "unknown = ['quorum']"; } > unread.toml
 gate unread.toml new.toml
 #> gate
 #>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 
 ## A new witness needs the path of a share
@@ -82,6 +85,7 @@ gate now.toml new.toml
 #> gate
 #>   The witness needs a path like \\SERVER\share, not D:\Witness.
 #>   Warning: CLU017: The witness `FSW` has the SharePath `D:\Witness`, which is not a network path.
+#>   Before you start, give the computer account of the cluster Change and Read on the share D:\Witness.
 #> [exit 1]
 
 ## Services, the registry and files that were not read are not changed
@@ -182,12 +186,12 @@ resource = [
 END
 sed "s/'Data', 'Logs', /'Data', /" now.toml > one.toml
 callboard plan now.toml one.toml | sed '/^Hash/,$d'
-#> Ready: 1 step. Set the dependencies of SQL to Data and Name. Nothing is interrupted.
-#> Warning: SQL stops depending on Logs, and no step moves the database files that are there.
+#> Ready: 5 steps. Change the role G. "SQL" is offline for 19 s plus the time of a person.
+#> Warning CLU036: `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it.
 sed "s/'Data', 'Logs', //" now.toml > none.toml
 callboard plan now.toml none.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   SQL stops depending on Data and Logs, and no step moves the database files that are there.
+#>   The plan brings the warning CLU035: `SQL` depends on no disk, so it can start before `Data` and `Logs` and lose its databases at a move.
 #> [exit 1]
 
 ## A step that loses quorum closes the gate
@@ -321,12 +325,15 @@ callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '/
 #> gate
 #>   Owner node of G ends as N1, not as N2.
 #>   Warning: Afterwards the loss of N1 leaves Disk offline.
+#>   Warning: While N2 is paused or down, N1 must not fail: G could stop working.
 #> [exit 1]
 
 ## No way out of a failure counts on the node that was lost
 callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^gate/,$p'
 #> gate
 #>   If N1 is lost in step 4, no way on or back brings App online.
+#>   Warning: While N2 is paused or down, N1 must not fail: the whole cluster could stop.
+#>   Warning: While N1 is paused or down, N2 must not fail: the whole cluster could stop.
 #> [exit 1]
 
 ## A new role is not blamed for the wrong configuration of SSIS in another

@@ -77,10 +77,10 @@ network = [{ name = 'LAN', nodes = ['N1', 'N2'] }, { name = 'Old' }]
 END
 sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 3 steps. Change the cluster and the node N3. Nothing is interrupted.
-#> 1 Connect the network New     person  -           remove it, by hand
-#> 2 Add the node N3             script  -           evict it
-#> 3 Disconnect the network Old  person  -           add it again, by hand
+#> Ready: 3 steps. Change the cluster and the node N3. Step 3 is not simulated: what it interrupts is unknown.
+#> 1 Connect the network New     person  -              remove it, by hand
+#> 2 Add the node N3             script  -              evict it
+#> 3 Disconnect the network Old  person  not simulated  add it again, by hand
 
 ## A role without a stated owner stays on a node that was paused, and leaves one that is to be
 cat > up.toml <<'END'
@@ -122,6 +122,9 @@ END
 callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d; /^More/,$d'
 #> Ready: 9 steps. Update the nodes one after the other. "Disk" is offline for 4 s.
 #> There is no way back from steps 2, 3, 5, 6, 8 and 9.
+#> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
+#> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
+#> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Update N4 yourself: it is down.
 #>
@@ -293,16 +296,18 @@ estate() {
 estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account = 'LocalSystem'" > now.toml
 estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 9 steps. Change the node N1, the node N2 and the node N3. Nothing is interrupted.
+#> Ready: 11 steps. Change the node N1, the node N2 and the node N3. Nothing is interrupted.
 #> 1 Stop MsDtsServer130 on N1                                 script  -           start it
 #> 2 Stop MsDtsServer130 on N2                                 script  -           start it
 #> 3 Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  person  -           back to LocalSystem, by hand
-#> 4 Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    person  -           back to LocalSystem, by hand
-#> 5 Point SSIS on N1 to C:\new.xml                            script  -           the old value
-#> 6 Start MsDtsServer130 on N1                                script  -           stop it
-#> 7 Point SSIS on N2 to C:\new.xml                            script  -           the old value
-#> 8 Start MsDtsServer130 on N2                                script  -           stop it
-#> 9 Set the registry value Note on N3                         script  -           remove it
+#> 4 Point SSIS on N1 to C:\new.xml                            script  -           the old value
+#> 5 Start MsDtsServer130 on N1                                script  -           stop it
+#> 6 Point SSIS on N2 to C:\new.xml                            script  -           the old value
+#> 7 Start MsDtsServer130 on N2                                script  -           stop it
+#> 8 Set the registry value Note on N3                         script  -           remove it
+#> 9 Stop MsDtsServer130 on N3                                 script  -           start it
+#> 10 Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE   person  -           back to LocalSystem, by hand
+#> 11 Start MsDtsServer130 on N3                               script  -           stop it
 
 ## A plan carries the registry keys of SSIS and of checkpoints, and no others
 cat > node.reg <<'END'

@@ -1,21 +1,27 @@
 //! Tasks for nodes, networks, roles and the witness.
 
-use callboard_validator::change::{Kind, Setting, Value, Witness};
+use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Witness};
+use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
+use super::disks::DiskWork;
 use super::regrouping::visits;
 use super::{Task, is_plain, setting_task};
+use crate::plan::planner::addresses::nodes_of_network;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::Tie;
 
-pub(super) fn additions(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn additions(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &all.wanted {
         let is_new = all.current.read(setting) == Value::None;
         tasks.push(match setting {
             Setting::Node(node) if is_new => Task::new(format!("Add the node {node}"))
                 .set(setting.clone(), Value::UP)
+                .implying(networks_with(all, node))
                 .set_all(all.wanted_of(Kind::Node, node, &is_plain), Tie::Creation)
+                .after(NetworksConnected, "")
+                .gives(NodeJoined, node)
                 .gives(NodesAdded, ""),
             Setting::Node(node) if *to == Value::UP => {
                 Task::new(format!("Bring {node} back")).set(setting.clone(), Value::UP).gives(NodesAdded, "")
@@ -33,19 +39,54 @@ pub(super) fn additions(all: &Differences<'_>) -> Vec<Task> {
                     .after(NodesAdded, "")
                     .gives(RoleCreated, role)
             }
-            Setting::Other { kind, name, key: "" } => Task::new(format!(
-                "{} the {} {name}",
-                if is_new { "Connect" } else { "Disconnect" },
-                kind.word()
-            ))
-            .set(setting.clone(), to.clone()),
-            Setting::Other { .. } => Task::new(setting.to_string().replacen("The", "Change the", 1))
-                .set(setting.clone(), to.clone()),
+            Setting::Other { name, key: "", .. } if carrier(all, name).is_some() => continue,
+            Setting::Other { name, key: "", .. } if is_new => {
+                Task::new(format!("Connect the network {name}"))
+                    .set(setting.clone(), to.clone())
+                    .gives(NetworksConnected, "")
+            }
+            Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
+                .set(setting.clone(), to.clone())
+                .after(NodesRemoved, ""),
+            Setting::Other { kind: Kind::Resource, .. } if setting.effect().needs_restart() => continue,
+            Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) && disks.reletters(name) => {
+                continue;
+            }
+            Setting::Other { name, .. } => {
+                let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
+                    .set(setting.clone(), to.clone());
+                let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
+                    && nodes_of_network(all.current, name).iter().any(|node| !all.stays(Kind::Node, node));
+                if cuts_a_node_off { task.after(NodesRemoved, "") } else { task }
+            }
             Setting::Witness => witness(all, to),
             _ => continue,
         });
     }
     tasks
+}
+
+/// The node with which a network comes or goes. The cluster finds a network by its adapters, and drops it with the last one.
+fn carrier(all: &Differences<'_>, network: &str) -> Option<String> {
+    let changing = |cluster: &LiveCluster| {
+        let nodes = nodes_of_network(cluster, network);
+        let mut in_order = cluster.description().names(Kind::Node);
+        in_order.retain(|node| nodes.contains(node) && !all.stays(Kind::Node, node));
+        (nodes.len(), in_order)
+    };
+    if all.desired.description().has(Kind::Network, network) {
+        let listed =
+            Setting::Other { kind: Kind::Network, name: network.to_owned(), key: Key::NetworkNodes.name() };
+        changing(&all.desired).1.pop().filter(|_| !all.desired.read(&listed).means(&Value::None))
+    } else {
+        let (count, mut leaving) = changing(all.current);
+        (leaving.len() == count).then(|| leaving.pop()).flatten()
+    }
+}
+
+fn networks_with(all: &Differences<'_>, node: &str) -> Vec<(Setting, Value)> {
+    let is_carried = |setting: &Setting| matches!(setting, Setting::Other { name, key: "", .. } if carrier(all, name).is_some_and(|one| same_name(&one, node)));
+    all.wanted.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
 }
 
 /// The resource of a share or a cloud witness comes and goes with the setting.
@@ -116,7 +157,9 @@ pub(super) fn removals(all: &Differences<'_>) -> Vec<Task> {
                 .gives(NodesFree, ""),
             (Setting::Node(node), _) if *to != Value::UP => match to {
                 Value::None => Task::new(format!("Evict the node {node}"))
-                    .set_all(all.lost_with(Kind::Node, node), Tie::Removal),
+                    .set_all(all.lost_with(Kind::Node, node), Tie::Removal)
+                    .after(InstancesRemoved, node)
+                    .gives(NodesRemoved, ""),
                 _ if *to == Value::PAUSED => Task::new(format!("Drain {node}")),
                 _ => Task::new(format!("Stop the Cluster service on {node}")),
             }
@@ -125,7 +168,8 @@ pub(super) fn removals(all: &Differences<'_>) -> Vec<Task> {
             .after(WitnessSet, ""),
             _ => continue,
         };
-        tasks.push(task.set(setting.clone(), to.clone()));
+        let networks = if let Setting::Node(node) = setting { networks_with(all, node) } else { Vec::new() };
+        tasks.push(task.set(setting.clone(), to.clone()).implying(networks));
     }
     tasks
 }

@@ -4,7 +4,6 @@
 //! it last.
 
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of};
 use callboard_validator::survey::paths::{canonical, file_name};
 use callboard_validator::words::names::same_name;
@@ -12,6 +11,7 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::Task;
 use crate::plan::planner::differences::{Differences, stated};
+use crate::plan::planner::services::{ServiceClass, resources_of_service};
 use crate::plan::planner::step::Tie;
 
 /// A service on a node.
@@ -29,11 +29,6 @@ impl Installed<'_> {
     fn state(self) -> Setting {
         Setting::Service { node: self.node.to_owned(), service: self.service.to_owned() }
     }
-}
-
-/// The resources that run a service.
-pub(in crate::plan::planner) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
-    cluster.estate().resources.iter().filter(|one| matches!(&one.kind, ResourceKind::GenericService { service_name, .. } if same_name(service_name, service))).map(|one| one.name.clone()).collect()
 }
 
 pub(super) fn owns(cluster: &LiveCluster, node: &str, resource: &str) -> bool {
@@ -71,15 +66,22 @@ fn readers<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<Installed<'a>
 }
 
 fn reconfigured<'a>(all: &'a Differences<'_>) -> impl Iterator<Item = Installed<'a>> {
-    all.wanted.iter().flat_map(|(setting, _)| readers(all.current, setting))
+    all.wanted.iter().flat_map(|(setting, _)| match setting {
+        Setting::ServiceAccount { node, service } if all.class_of(service) != ServiceClass::Foreign => {
+            vec![Installed { node, service }]
+        }
+        _ => readers(all.current, setting),
+    })
 }
 
 pub(super) fn resources_to_restart(all: &Differences<'_>) -> Vec<String> {
     reconfigured(all)
         .flat_map(|one| {
+            // The tools of SQL Server stop a clustered instance on whichever node they run.
+            let stops_anywhere = all.class_of(one.service) == ServiceClass::Instance;
             resources_of_service(all.current, one.service)
                 .into_iter()
-                .filter(move |resource| owns(all.current, one.node, resource))
+                .filter(move |resource| stops_anywhere || owns(all.current, one.node, resource))
         })
         .collect()
 }
@@ -130,7 +132,9 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
                 .gives_all(Configured, &resources_of_service(&all.desired, one.service))
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
-        let stops = all.current.read(&one.state()) == Value::RUNNING
+        let class = all.class_of(one.service);
+        let stops = class != ServiceClass::Instance
+            && all.current.read(&one.state()) == Value::RUNNING
             && (all.target(&one.state()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
         let mut stop = task(format!("Stop {name}"));
@@ -156,10 +160,15 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
         }
         tasks.extend(stops.then(|| stop.set(one.state(), Value::STOPPED).gives(ServiceStopped, &name)));
         let account = Setting::ServiceAccount { node, service };
-        tasks.extend(
-            all.target(&account)
-                .map(|to| task(format!("Run {name} as {to}")).set(account.clone(), to.clone())),
-        );
+        tasks.extend(all.target(&account).map(|to| {
+            let task = task(format!("Run {name} as {to}")).set(account.clone(), to.clone());
+            match class {
+                ServiceClass::Foreign => task,
+                _ => task
+                    .after(ServiceStopped, &name)
+                    .after_all(Stopped, &resources_of_service(all.current, one.service)),
+            }
+        }));
     }
     tasks
 }
@@ -170,6 +179,7 @@ pub(super) fn service_starts(all: &Differences<'_>) -> Vec<Task> {
     };
     concerned(all)
         .into_iter()
+        .filter(|one| matches!(all.class_of(one.service), ServiceClass::Simulated | ServiceClass::Foreign))
         .filter(runs)
         .map(|one| {
             Task::new(format!("Start {}", one.name()))
@@ -260,7 +270,11 @@ pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
                 .gives_all(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
-        tasks.push(between_stop_and_start(task.after(Started, volume.name()), all, setting));
+        tasks.push(between_stop_and_start(
+            task.after(Started, volume.name()).after(LetterSet, volume.name()),
+            all,
+            setting,
+        ));
     }
     tasks
 }

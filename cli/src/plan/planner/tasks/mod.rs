@@ -1,26 +1,34 @@
 //! Differences become tasks. A task waits only for what must come first by its nature; `order` finds the rest by simulating.
 
 mod cluster;
+pub(super) mod disks;
+mod instances;
 mod machines;
 mod regrouping;
 mod resources;
+
+use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
+use self::disks::DiskWork;
 use super::differences::Differences;
 use super::step::{Tie, holder_of};
-
-pub(super) use machines::resources_of_service;
 
 /// What tasks bring about for the thing of some name. It is reached when all of them are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Milestone {
-    /// The new nodes have joined.
+    NetworksConnected,
+    NodeJoined,
+    /// The new nodes have joined, and can run what they are to run.
     NodesAdded,
     /// Nothing needs the nodes that leave.
     NodesFree,
+    /// SQL Server Setup has removed the node.
+    InstancesRemoved,
+    NodesRemoved,
     WitnessSet,
     RoleCreated,
     /// No more resources come to the role or leave it.
@@ -29,11 +37,17 @@ pub(super) enum Milestone {
     RolePlaced,
     RoleEmptied,
     Created,
+    /// SQL Server depends on its new disks too.
+    DisksAdded,
+    /// All that has to precede the stop of the resource is done.
+    Prepared,
     Stopped,
+    FilesMoved,
+    LetterSet,
     /// The resource has lost the dependencies that would take others along.
     Detached,
     /// The resource no longer depends on what it is not to depend on.
-    LetGo,
+    DependenciesRemoved,
     /// The resource is in its last role.
     Regrouped,
     /// Each resource may run on every node that its role passes.
@@ -58,6 +72,8 @@ pub(super) enum Milestone {
 pub(super) struct Task {
     pub(super) title: String,
     pub(super) writes: Vec<(Setting, Value, Tie)>,
+    /// Settings that change with a write, by its position.
+    pub(super) implied: BTreeMap<usize, Vec<(Setting, Value)>>,
     pub(super) gives: Vec<(Milestone, String)>,
     pub(super) awaits: Vec<(Milestone, String)>,
     /// What makes it needless.
@@ -66,7 +82,25 @@ pub(super) struct Task {
 
 impl Task {
     fn new(title: String) -> Task {
-        Task { title, writes: Vec::new(), gives: Vec::new(), awaits: Vec::new(), unless: None }
+        Task {
+            title,
+            writes: Vec::new(),
+            implied: BTreeMap::new(),
+            gives: Vec::new(),
+            awaits: Vec::new(),
+            unless: None,
+        }
+    }
+
+    /// A task without work, through which one milestone waits for others.
+    fn barrier() -> Task {
+        Task::new(String::new())
+    }
+
+    /// Adds settings that change with the last write.
+    fn implying(mut self, settings: Vec<(Setting, Value)>) -> Task {
+        self.implied.insert(self.writes.len() - 1, settings);
+        self
     }
 
     fn set(self, setting: Setting, to: Value) -> Task {
@@ -100,29 +134,32 @@ impl Task {
 /// In the order in which they are tried. What ends an outage comes first; the rest is as in Microsoft's procedure for SSIS:
 /// the resource, its checkpoint, folders and files, the registry.
 pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
-    let stopped = resources::to_stop(differences);
+    let disks = DiskWork::of(differences);
+    let stopped = resources::to_stop(differences, &disks);
     let mut tasks = [
         resources::starts(differences, &stopped),
         machines::service_starts(differences),
-        cluster::additions(differences),
-        resources::creations(differences),
+        cluster::additions(differences, &disks),
+        instances::tasks(differences),
+        resources::creations(differences, &disks),
         cluster::settings(differences),
         resources::settings(differences),
         resources::checkpoints(differences, &stopped),
         machines::contents(differences),
         machines::services(differences),
         machines::registries(differences),
+        disks.tasks(differences),
         resources::stops(differences, &stopped),
-        regrouping::tasks(differences),
+        regrouping::tasks(differences, &disks),
         cluster::moves(differences),
         resources::removals(differences),
         cluster::removals(differences),
     ]
     .concat();
-    tasks.retain(|task| !task.writes.is_empty());
+    tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
 
     tasks.sort_by_key(|task| {
-        task.writes.last().is_some_and(|(setting, to, _)| differences.is_better_late(setting, to))
+        task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer(setting, to))
     });
     tasks
 }
@@ -183,7 +220,7 @@ impl Differences<'_> {
 
     /// What is given up stays for as long as it can, and prolongs no outage. A new alternative starts after its dependent names it,
     /// because the undo can take it out again only while it is offline.
-    fn is_better_late(&self, setting: &Setting, to: &Value) -> bool {
+    fn should_defer(&self, setting: &Setting, to: &Value) -> bool {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
                 self.target(setting).is_some()

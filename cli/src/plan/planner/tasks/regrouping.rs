@@ -4,6 +4,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
+use super::disks::DiskWork;
 use super::resources::witness_kind;
 use super::{Task, in_sequence};
 use crate::plan::planner::differences::Differences;
@@ -83,9 +84,12 @@ pub(super) fn nodes_on_the_way(all: &Differences<'_>, resource: &str) -> Vec<Str
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
-pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for Regrouping { resource, from, to, visit } in regroupings(all) {
+    let mut regroupings = regroupings(all);
+    // A disk leaves only after the one that gets its files has come.
+    regroupings.sort_by_key(|one| disks.moves_files_of(one.resource));
+    for Regrouping { resource, from, to, visit } in regroupings {
         let (setting, wanted) = (
             Setting::Resource(resource.to_owned()),
             all.desired.read(&Setting::Resource(resource.to_owned())),
@@ -95,6 +99,7 @@ pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
             Task { unless: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
                 .after(RoleCreated, to)
                 .after(Stopped, resource)
+                .after(FilesMoved, resource)
                 .after(Detached, from)
                 .after(WitnessSet, "")
                 .after(OwnersWidened, "")

@@ -1,14 +1,16 @@
 //! Tasks for resources.
 
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting, Value, Witness};
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
+use super::disks::{DiskWork, volumes};
 use super::regrouping::nodes_on_the_way;
 use super::{Task, is_plain, machines, setting_task};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::Tie;
+use crate::plan::planner::{addresses, services};
 
 fn has(names: &[String], name: &str) -> bool {
     names.iter().any(|one| same_name(one, name))
@@ -56,7 +58,7 @@ fn only_in(all: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
 }
 
 fn needs_restart(setting: &Setting) -> bool {
-    matches!(setting, Setting::Property(_, property) if property.needs_restart())
+    matches!(setting, Setting::Property(..) | Setting::Other { .. }) && setting.effect().needs_restart()
 }
 
 /// Whether a resource loses a dependency on an alternative that is online, which it can't while it runs (`wsfc:W-DEP-10`).
@@ -86,13 +88,16 @@ fn may_stop_first(all: &Differences<'_>, dependent: &str, provider: &str) -> boo
 }
 
 /// What is online and has to stop, for good or for a while, with all that can't run without it.
-pub(super) fn to_stop(all: &Differences<'_>) -> Vec<String> {
+pub(super) fn to_stop(all: &Differences<'_>, disks: &DiskWork) -> Vec<String> {
     let mut open = only_in(all, all.current);
     open.extend(machines::resources_to_restart(all));
+    open.extend(disks.users().cloned());
     for (setting, to) in &all.wanted {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => open.push(name.clone()),
-            Setting::Property(name, _) if needs_restart(setting) => open.push(name.clone()),
+            Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
+                open.push(name.clone())
+            }
             Setting::Dependencies(name) if loses_alternative(all, name, to) => open.push(name.clone()),
             _ => {}
         }
@@ -127,7 +132,9 @@ pub(super) fn stops(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
             let task = Task::new(format!("Take {name} offline"))
                 .set(Setting::State(name.clone()), Value::OFFLINE)
                 .after_all(Stopped, &stopping)
-                .after_all(LetGo, &letting_go)
+                .after(Prepared, name)
+                .after(FilesMoved, name)
+                .after_all(DependenciesRemoved, &letting_go)
                 .gives(Stopped, name);
             if witness_kind(all.current, name).is_some() { task.after(WitnessSet, "") } else { task }
         })
@@ -164,7 +171,7 @@ pub(super) fn starts(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
 }
 
 /// With its policies in the same step: by the defaults, a new resource that fails moves its whole role.
-pub(super) fn creations(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn creations(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
     only_in(all, &all.desired)
         .iter()
         .map(|name| {
@@ -184,6 +191,8 @@ pub(super) fn creations(all: &Differences<'_>) -> Vec<Task> {
             };
             Task::new(format!("Create the resource {name} in the role {role}, offline"))
                 .set(Setting::Resource(name.clone()), resource)
+                // The old disk still has its letter.
+                .implying(Vec::from_iter(disks.reletters(name).then(|| (volumes(name), Value::None))))
                 .set_all(all.wanted_of(Kind::Resource, name, &is_set_at_once), Tie::Creation)
                 .after(RoleCreated, role)
                 .after(Removed, name)
@@ -211,6 +220,7 @@ pub(super) fn removals(all: &Differences<'_>) -> Vec<Task> {
                 .after(Stopped, name)
                 .after(Released, name)
                 .after(CheckpointRemoved, name)
+                .after(FilesMoved, name)
                 .gives(Removed, name)
                 .gives_all(Released, &providers)
                 .gives(RoleEmptied, old.role_of(name))
@@ -229,11 +239,79 @@ pub(super) fn settings(all: &Differences<'_>) -> Vec<Task> {
         let task =
             |fits: &dyn Fn(&Setting) -> bool| setting_task(name, all.wanted_of(Kind::Resource, name, fits));
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
-        tasks.push(task(&needs_restart).after(Stopped, name).gives(Configured, name));
+        tasks.extend(
+            while_offline(all, name)
+                .into_iter()
+                .map(|task| task.after(Stopped, name).gives(Configured, name)),
+        );
         tasks.extend(possible_owners(all, name));
         tasks.extend(dependencies(all, name));
     }
     tasks
+}
+
+/// The settings that count only from the next start.
+fn while_offline(all: &Differences<'_>, name: &str) -> Vec<Task> {
+    let (mut properties, by_person): (Vec<_>, Vec<_>) = all
+        .wanted_of(Kind::Resource, name, &needs_restart)
+        .into_iter()
+        .partition(|(setting, _)| matches!(setting, Setting::Property(..)));
+    let mut tasks = Vec::from_iter(new_subnet(all, name, &mut properties));
+    tasks.push(setting_task(name, properties));
+    for (setting, to) in by_person {
+        tasks.push(match setting.key() {
+            Some(Key::SqlServiceAccount) => {
+                let on_nodes =
+                    service_accounts(all, name).into_iter().map(|account| (account, to.clone())).collect();
+                Task::new(format!("Let {name} log on as {to}")).set(setting, to).implying(on_nodes)
+            }
+            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).set(setting, to),
+        });
+    }
+    tasks
+}
+
+/// Takes address, network and mask out of the properties if the subnet changes. Windows accepts them only together.
+fn new_subnet(all: &Differences<'_>, name: &str, properties: &mut Vec<(Setting, Value)>) -> Option<Task> {
+    let address = addresses::property(name, Key::Address);
+    let to = all.target(&address)?.clone();
+    let companions = addresses::companions(all.current, &all.desired, name);
+    if companions.is_empty() {
+        return None;
+    }
+    properties
+        .retain(|(setting, _)| !matches!(setting.key(), Some(Key::Address | Key::Network | Key::SubnetMask)));
+    // An estate that leaves a key out goes on deriving its value.
+    let stated = [Key::Network, Key::SubnetMask].into_iter().filter_map(|key| {
+        let setting = addresses::property(name, key);
+        let value =
+            companions.iter().find(|(one, _)| *one == key).map(|(_, value)| Value::Text(value.clone()));
+        let is_stated =
+            [all.current, &all.desired].iter().any(|cluster| cluster.read(&setting) != Value::None);
+        is_stated.then(|| (setting, value.unwrap_or(Value::None)))
+    });
+    let network =
+        addresses::network_of(&all.desired, name).map(|network| format!(" in {network}")).unwrap_or_default();
+    Some(
+        Task::new(format!("Give {name} the address {to}{network}"))
+            .set(address, to)
+            .implying(stated.collect()),
+    )
+}
+
+/// The account of an instance on each node that lists its service. SQL Server Configuration Manager changes them all.
+fn service_accounts(all: &Differences<'_>, instance: &str) -> Vec<Setting> {
+    let Some(service) =
+        services::instance_of(all.current, instance).map(|one| services::engine_service(&one))
+    else {
+        return Vec::new();
+    };
+    let nodes =
+        all.current.description().names(Kind::Node).into_iter().filter(|node| all.stays(Kind::Node, node));
+    nodes
+        .map(|node| Setting::ServiceAccount { node, service: service.clone() })
+        .filter(|account| all.current.read(account) != Value::None)
+        .collect()
 }
 
 /// A resource has to be allowed on each node that its role passes, so its list may first grow and shrink at the end.
@@ -276,6 +354,7 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
     let task = |parts| {
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
             .after(Stopped, name)
+            .after(Prepared, name)
             .gives(Configured, name)
     };
     // One command from the old expression to the new is best. But a resource that changes its role would take old providers
@@ -291,7 +370,10 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
         kept.iter_mut().for_each(|any| any.retain(|provider| !has(&parting, provider)));
         kept.retain(|any| !any.is_empty());
         tasks.push(
-            task(kept).gives(LetGo, name).gives(Detached, old.role_of(name)).gives_all(Released, &parting),
+            task(kept)
+                .gives(DependenciesRemoved, name)
+                .gives(Detached, old.role_of(name))
+                .gives_all(Released, &parting),
         );
     }
     if !parting.is_empty() || all.target(&setting).is_some() {
@@ -300,7 +382,11 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
             .after(Regrouped, name)
             .after_all(Created, &wanted)
             .after_all(Regrouped, &wanted);
-        tasks.push(if is_rearranged { last } else { last.gives(LetGo, name).gives_all(Released, &staying) });
+        tasks.push(if is_rearranged {
+            last
+        } else {
+            last.gives(DependenciesRemoved, name).gives_all(Released, &staying)
+        });
     }
     tasks
 }

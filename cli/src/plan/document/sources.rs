@@ -1,0 +1,65 @@
+//! Microsoft's page for each everyday procedure.
+
+use callboard_validator::change::{Key, Kind, Setting, Value};
+
+use crate::output::plan::SourceV1;
+use crate::plan::planner::step::Change;
+
+const SETUP: (&str, &str) = (
+    "Add or remove nodes in a failover cluster instance (Setup)",
+    "sql/sql-server/failover-clusters/install/add-or-remove-nodes-in-a-sql-server-failover-cluster-setup",
+);
+const ADD_NODE: (&str, &str) = ("Add-ClusterNode", "powershell/module/failoverclusters/add-clusternode");
+const EVICT: (&str, &str) = ("Remove-ClusterNode", "powershell/module/failoverclusters/remove-clusternode");
+const DRAIN: (&str, &str) = ("Suspend-ClusterNode", "powershell/module/failoverclusters/suspend-clusternode");
+const PATCH: (&str, &str) =
+    ("Cluster-Aware Updating overview", "windows-server/failover-clustering/cluster-aware-updating");
+const DEPENDENCIES: (&str, &str) = (
+    "Add dependencies to a SQL Server resource",
+    "sql/sql-server/failover-clusters/windows/add-dependencies-to-a-sql-server-resource",
+);
+const USER_DATABASES: (&str, &str) =
+    ("Move user databases", "sql/relational-databases/databases/move-user-databases");
+const SYSTEM_DATABASES: (&str, &str) =
+    ("Move system databases", "sql/relational-databases/databases/move-system-databases");
+const ROBOCOPY: (&str, &str) = ("robocopy", "windows-server/administration/windows-commands/robocopy");
+const LETTER: (&str, &str) =
+    ("Change a drive letter", "windows-server/storage/disk-management/change-a-drive-letter");
+const ADDRESS: (&str, &str) =
+    ("Set-ClusterParameter", "powershell/module/failoverclusters/set-clusterparameter");
+const ACCOUNT: (&str, &str) = (
+    "Change the service startup account",
+    "sql/database-engine/configure-windows/scm-services-change-the-service-startup-account",
+);
+const WITNESS: (&str, &str) =
+    ("Deploy a quorum witness", "windows-server/failover-clustering/deploy-quorum-witness");
+const ROLE_NAME: (&str, &str) =
+    ("Name, a common property of groups", "previous-versions/windows/desktop/mscs/groups-name");
+const NETWORK_NAME: (&str, &str) =
+    ("Name, a common property of networks", "previous-versions/windows/desktop/mscs/networks-name");
+const RESOURCE_NAME: (&str, &str) =
+    ("Name, a common property of resources", "previous-versions/windows/desktop/mscs/resources-name");
+
+pub(super) fn of(change: &Change) -> Vec<SourceV1> {
+    let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
+        (Setting::Instance { .. }, _) => &[SETUP],
+        (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE],
+        (Setting::Node(_), _) if change.to == Value::None => &[EVICT],
+        (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN],
+        (Setting::Update(_), _) => &[PATCH],
+        (Setting::FilePaths(_), _) => &[DEPENDENCIES, USER_DATABASES, SYSTEM_DATABASES],
+        (Setting::Files { .. }, _) => &[ROBOCOPY],
+        (Setting::Name { kind: Kind::Role, .. }, _) => &[ROLE_NAME],
+        (Setting::Name { kind: Kind::Network, .. }, _) => &[NETWORK_NAME],
+        (Setting::Name { .. }, _) => &[RESOURCE_NAME],
+        (Setting::Witness, _) => &[WITNESS],
+        (_, Some(Key::Volumes)) => &[LETTER],
+        (_, Some(Key::Address)) => &[ADDRESS],
+        (_, Some(Key::SqlServiceAccount | Key::ServiceAccount)) => &[ACCOUNT],
+        _ => &[],
+    };
+    pages
+        .iter()
+        .map(|(title, path)| SourceV1 { title, url: format!("https://learn.microsoft.com/{path}") })
+        .collect()
+}

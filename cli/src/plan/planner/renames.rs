@@ -1,0 +1,155 @@
+//! Roles, resources and networks that only get another name. They are renamed first, and the rest is planned under the new names.
+//!
+//! A pair counts if each fits no other. A disk is never guessed: a replacement has the same letter as the disk it replaces.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::resource::ResourceKind;
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value};
+use callboard_validator::survey::ONLY_NETWORK;
+use callboard_validator::words::names::{folded, same_name};
+
+use super::addresses::{network_of, nodes_of_network, property, text};
+use super::step::{Change, Step, Tie};
+
+/// With more candidates than this on both sides, the estates have little in common, and nothing is guessed.
+const MAX_CANDIDATES: usize = 200;
+
+type Fits = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
+
+/// `stated` has the pairs of old and new name that the user gave.
+pub(super) fn steps(
+    start: &LiveCluster,
+    desired: &LiveCluster,
+    stated: &[[String; 2]],
+) -> Result<Vec<Step>, Refusal> {
+    let mut steps: Vec<Step> = Vec::new();
+    for [old, new] in stated {
+        let current = steps.last().map_or(start, Step::after);
+        let has = |names: Vec<String>, name| names.iter().any(|one| same_name(one, name));
+        let fits = |kind: &Kind| {
+            has(only_in(current, desired, *kind), old) && has(only_in(desired, current, *kind), new)
+        };
+        let kind = [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(fits).ok_or_else(|| {
+            Refusal(format!(
+                "{old} cannot be renamed to {new}: only the current estate must have the first name, and only the desired estate the second"
+            ))
+        })?;
+        steps.push(step(current, kind, old, new)?);
+    }
+    // Resources tell which role is which, and then the role tells which of the other resources is which.
+    let phases: [(Kind, Fits); 4] = [
+        (Kind::Resource, is_same_resource),
+        (Kind::Role, is_same_role),
+        (Kind::Resource, is_same_resource),
+        (Kind::Network, is_same_network),
+    ];
+    for (kind, fits) in phases {
+        for (old, new) in pairs(steps.last().map_or(start, Step::after), desired, kind, fits) {
+            steps.push(step(steps.last().map_or(start, Step::after), kind, &old, &new)?);
+        }
+    }
+    Ok(steps)
+}
+
+fn step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
+    let setting = Setting::Name { kind, old: old.to_owned(), new: new.to_owned() };
+    let change = Change::make(cluster, &setting, &Value::Text(new.to_owned()), Tie::None, &[])?;
+    let title = format!("Rename the {} {old} to {new}", kind.word());
+    Ok(Step { title, changes: vec![change], is_simulated: true })
+}
+
+fn only_in(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
+    let mut names = one.description().names(kind);
+    names.retain(|name| !other.description().has(kind, name));
+    names
+}
+
+fn pairs(current: &LiveCluster, desired: &LiveCluster, kind: Kind, fits: Fits) -> Vec<(String, String)> {
+    let (gone, new) = (only_in(current, desired, kind), only_in(desired, current, kind));
+    if gone.len().min(new.len()) > MAX_CANDIDATES {
+        return Vec::new();
+    }
+    let all = gone.iter().flat_map(|old| new.iter().map(move |new| (old, new)));
+    let fitting: Vec<_> = all.filter(|(old, new)| fits(current, old, desired, new)).collect();
+    let is_unique = |(old, new): &&(&String, &String)| {
+        fitting.iter().filter(|(one, other)| one == old || other == new).count() == 1
+    };
+    fitting.iter().filter(is_unique).map(|(old, new)| ((*old).clone(), (*new).clone())).collect()
+}
+
+/// The stated value by which Windows or its clients know a resource.
+fn identifier(cluster: &LiveCluster, name: &str) -> Option<String> {
+    let instance =
+        Setting::Other { kind: Kind::Resource, name: name.to_owned(), key: Key::InstanceName.name() };
+    let properties =
+        [Key::Address, Key::DnsName, Key::ServiceName, Key::CommandLine].map(|key| property(name, key));
+    properties
+        .iter()
+        .chain([&instance])
+        .find_map(|setting| text(cluster.read(setting)))
+        .map(|value| folded(&value))
+}
+
+fn is_same_resource(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
+    let (before, after) = (current.description(), desired.description());
+    let is_plain = |cluster: &LiveCluster, name: &str| {
+        let estate = cluster.estate();
+        let is_witness = |id| estate.cluster.witness.is_some_and(|witness| witness.resource == id);
+        cluster.resource(name).is_ok_and(|id| !estate.resources[id].is_disk() && !is_witness(id))
+    };
+    if !same_name(before.type_of(old), after.type_of(new))
+        || !is_plain(current, old)
+        || !is_plain(desired, new)
+    {
+        return false;
+    }
+    let (old_role, new_role) = (before.role_of(old), after.role_of(new));
+    let may_be_renamed = !after.has(Kind::Role, old_role) && !before.has(Kind::Role, new_role);
+    match (identifier(current, old), identifier(desired, new)) {
+        (one, other) if one != other => false,
+        (one, _) => same_name(old_role, new_role) || may_be_renamed && one.is_some(),
+    }
+}
+
+/// Whether the resources that both estates have are the same in both roles.
+fn is_same_role(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
+    let shared = |cluster: &LiveCluster, role: &str, other: &LiveCluster| {
+        let estate = cluster.estate();
+        let role = &estate.groups[cluster.role(role).ok()?];
+        let names = role.resources.iter().map(|id| &estate.resources[*id].name);
+        let mut names: Vec<String> =
+            names.filter(|name| other.resource(name).is_ok()).map(|name| folded(name)).collect();
+        names.sort();
+        (!role.core && !same_name(&role.name, AVAILABLE_STORAGE) && !names.is_empty()).then_some(names)
+    };
+    shared(current, old, desired).is_some_and(|names| Some(names) == shared(desired, new, current))
+}
+
+/// By its subnet. Without one, by its nodes and the addresses in it.
+fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
+    let subnet = |cluster: &LiveCluster, name: &str| {
+        text(cluster.read(&Setting::Other {
+            kind: Kind::Network,
+            name: name.to_owned(),
+            key: Key::NetworkAddress.name(),
+        }))
+    };
+    let members = |cluster: &LiveCluster, name: &str| {
+        let estate = cluster.estate();
+        let nodes = nodes_of_network(cluster, name).into_iter().map(|node| folded(&node));
+        let addresses = estate
+            .resources
+            .iter()
+            .filter(|one| matches!(one.kind, ResourceKind::IpAddress { .. }))
+            .filter(|one| network_of(cluster, &one.name).is_some_and(|network| same_name(&network, name)))
+            .filter_map(|one| identifier(cluster, &one.name));
+        nodes.chain(addresses).collect::<BTreeSet<String>>()
+    };
+    match (subnet(current, old), subnet(desired, new)) {
+        (Some(one), Some(other)) => same_name(&one, &other),
+        // An estate that lists no network has this one.
+        (_, None) if new == ONLY_NETWORK => false,
+        _ => members(current, old) == members(desired, new),
+    }
+}

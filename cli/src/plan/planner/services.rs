@@ -1,0 +1,88 @@
+//! Windows services, by what the rehearsal knows of them.
+
+use callboard_sim::model::resource::{Resource, ResourceKind};
+use callboard_sim::model::version::ssis_versions_of_service;
+use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
+use callboard_validator::words::names::same_name;
+
+use super::addresses::text;
+use super::differences::Differences;
+
+const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ServiceClass {
+    /// ClusSvc. Its state is that of the node.
+    Cluster,
+    /// The engine or the agent of a failover cluster instance. Its state is that of its resource.
+    Instance,
+    /// SSIS, or the service of a Generic Service resource.
+    Simulated,
+    /// The rehearsal does not know what depends on it.
+    Foreign,
+}
+
+impl Differences<'_> {
+    pub(super) fn class_of(&self, service: &str) -> ServiceClass {
+        let resources = [self.current, &self.desired].into_iter().flat_map(|one| running(one, service));
+        match resources.map(|one| matches!(one.kind, ResourceKind::GenericService { .. })).min() {
+            _ if same_name(service, "ClusSvc") => ServiceClass::Cluster,
+            Some(false) => ServiceClass::Instance,
+            Some(true) => ServiceClass::Simulated,
+            None if ssis_versions_of_service(service).next().is_some() => ServiceClass::Simulated,
+            None => ServiceClass::Foreign,
+        }
+    }
+}
+
+/// The names of the resources that run a service.
+pub(super) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
+    running(cluster, service).map(|one| one.name.clone()).collect()
+}
+
+fn running<'a>(cluster: &'a LiveCluster, service: &'a str) -> impl Iterator<Item = &'a Resource> {
+    let estate = cluster.estate();
+    let instance =
+        |one: &Resource| instance_of(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
+    estate.resources.iter().filter(move |one| match &one.kind {
+        ResourceKind::GenericService { service_name, .. } => same_name(service_name, service),
+        ResourceKind::SqlServer { .. } => same_name(&engine_service(&instance(one)), service),
+        ResourceKind::SqlServerAgent => {
+            let role = estate.groups[one.group].resources.iter().map(|id| &estate.resources[*id]);
+            role.filter(|other| is_instance(other))
+                .any(|sql| same_name(&agent_service(&instance(sql)), service))
+        }
+        _ => false,
+    })
+}
+
+/// Whether a resource is a failover cluster instance of SQL Server.
+pub(super) fn is_instance(resource: &Resource) -> bool {
+    matches!(resource.kind, ResourceKind::SqlServer { .. })
+}
+
+/// The name of an instance, if the estate states it or the resource has the name that Setup gives.
+pub(crate) fn instance_of(cluster: &LiveCluster, resource: &str) -> Option<String> {
+    let stated =
+        Setting::Other { kind: Kind::Resource, name: resource.to_owned(), key: Key::InstanceName.name() };
+    text(cluster.read(&stated)).or_else(|| match resource.strip_prefix("SQL Server")? {
+        "" => Some(DEFAULT_INSTANCE.to_owned()),
+        rest => Some(rest.strip_prefix(" (")?.strip_suffix(')')?.to_owned()),
+    })
+}
+
+pub(crate) fn engine_service(instance: &str) -> String {
+    if same_name(instance, DEFAULT_INSTANCE) {
+        DEFAULT_INSTANCE.to_owned()
+    } else {
+        format!("MSSQL${instance}")
+    }
+}
+
+fn agent_service(instance: &str) -> String {
+    if same_name(instance, DEFAULT_INSTANCE) {
+        "SQLSERVERAGENT".to_owned()
+    } else {
+        format!("SQLAgent${instance}")
+    }
+}

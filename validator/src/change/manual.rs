@@ -1,0 +1,38 @@
+//! Work that a person does outside the cluster's configuration, and that no key of an estate shows.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use callboard_sim::model::estate::Estate;
+
+use super::setting::{Setting, Value};
+use crate::words::names::same_name;
+
+/// The values of [`Setting::Instance`], [`Setting::Files`] and [`Setting::FilePaths`].
+#[derive(Debug, Clone)]
+pub(super) struct ManualWork {
+    /// SQL Server Setup has run on the nodes that the estate lists, and on no node that joins later.
+    first_nodes: Arc<[String]>,
+    /// By the identity of the setting.
+    values: BTreeMap<String, Value>,
+}
+
+impl ManualWork {
+    pub(super) fn new(estate: &Estate) -> ManualWork {
+        let first_nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
+        ManualWork { first_nodes, values: BTreeMap::new() }
+    }
+
+    pub(super) fn read(&self, setting: &Setting) -> Value {
+        self.values.get(&setting.identity()).cloned().unwrap_or_else(|| match setting {
+            Setting::Instance { node, .. } if self.first_nodes.iter().any(|one| same_name(one, node)) => {
+                Value::PRESENT
+            }
+            _ => Value::None,
+        })
+    }
+
+    pub(super) fn write(&mut self, setting: &Setting, to: &Value) {
+        self.values.insert(setting.identity(), to.clone());
+    }
+}
