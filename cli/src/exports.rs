@@ -51,7 +51,7 @@ pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
 }
 
 /// The name and the import of a path, if it stands for exports.
-fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
+pub(crate) fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
     let typed = name_of(path);
     // Answers print commands with the name that is given here.
     let name =
@@ -67,13 +67,13 @@ fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, 
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
         return Ok(None);
     }
-    let imported = import::import(
-        io.files.as_ref(),
-        &files,
-        &Options { windows: io.windows, ..Options::default() },
-        &|_| Ok(None),
-    )?;
-    Ok(Some((name, imported)))
+    Ok(Some((name, import_in_memory(&files, io)?)))
+}
+
+/// Imports files as into an empty folder.
+pub(crate) fn import_in_memory(files: &[(String, Origin)], io: &Io<'_>) -> Result<Imported, Error> {
+    let options = Options { windows: io.windows, ..Options::default() };
+    Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
 }
 
 /// The notes of an import of a path; none if it is no export.
@@ -93,7 +93,23 @@ pub(crate) fn is_recognized(bytes: &[u8]) -> bool {
 /// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.
 pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
     let Some((name, imported)) = imported(path, io)? else { return Ok(None) };
-    let lacks = |why: &str| Err(Error::Unreadable { name: name.clone(), why: why.to_owned() });
+    let (estate, notes) = mount(&name, imported, io)?;
+    for finding in notes.findings.iter().take(MOST_WARNINGS) {
+        writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
+    }
+    if let more @ 1.. = notes.findings.len().saturating_sub(MOST_WARNINGS) {
+        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&argument(&name)))?;
+    }
+    Ok(Some(estate))
+}
+
+/// Gives [`Io::files`] the estate of an import. Returns its name there, and the notes of the import.
+pub(crate) fn mount(
+    name: &str,
+    imported: Imported,
+    io: &mut Io<'_>,
+) -> Result<(String, import::Notes), Error> {
+    let lacks = |why: &str| Err(Error::Unreadable { name: name.to_owned(), why: why.to_owned() });
     if imported.counts[0] == 0 || imported.files.0.is_empty() {
         return lacks(
             "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder",
@@ -102,20 +118,16 @@ pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, 
     if imported.unknown.contains("windows-server") {
         return lacks("it does not name the release of Windows Server; add it, as in --windows-server 2019");
     }
-    let findings = &imported.notes.findings;
-    for finding in findings.iter().take(MOST_WARNINGS) {
-        writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
-    }
-    if let more @ 1.. = findings.len().saturating_sub(MOST_WARNINGS) {
-        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&argument(&name)))?;
+    for assumption in &imported.notes.assumptions {
+        writeln!(io.err, "callboard: assumed: {}", printable(assumption))?;
     }
     let name = format!("{}/{IMPORTED}", name.trim_end_matches('/'));
     let beside = |file: String| if file == ESTATE { name.clone() } else { resolve(&name, &file) };
-    let imported =
+    let files =
         MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (beside(file), bytes)).collect());
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
-    io.files = Box::new(WithImported { imported, others });
-    Ok(Some(name))
+    io.files = Box::new(WithImported { imported: files, others });
+    Ok((name, imported.notes))
 }
 
 struct WithImported<'a> {

@@ -17,7 +17,7 @@ use callboard_tests::pages::{Block, as_scenario, base_of, examples, parts};
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check;
 use callboard_validator::finding::Severity;
-use callboard_validator::rule::Rule;
+use callboard_validator::rule::{Check, Rule};
 use callboard_validator::rules::RULES;
 
 /// The codes an example adds to its base.
@@ -43,6 +43,10 @@ fn added(example: &[Block], code: &str) -> BTreeSet<&'static str> {
 }
 
 fn check_page(rule: &Rule) -> Result<(), String> {
+    // No estate has the findings of an import; `sick_clusters` tests them.
+    if matches!(rule.checks, [Check::Import]) {
+        return Ok(());
+    }
     let examples = examples(rule.page);
     let (bad, good): (Vec<_>, Vec<_>) = examples.iter().partition(|example| example[0].has("bad"));
     if bad.is_empty() || good.is_empty() {

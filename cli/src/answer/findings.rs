@@ -11,6 +11,9 @@ use crate::text::phrases::list;
 use crate::text::plural;
 
 const MOST_ROWS: usize = 12;
+/// More warnings or notes of one rule are grouped in the text.
+const MAX_LISTED: usize = 3;
+const MAX_LISTED_ERRORS: usize = 10;
 
 /// Every finding with its file and line: errors, then warnings, then notes; and first what keeps a file from being read.
 pub(crate) fn in_order(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
@@ -30,6 +33,47 @@ pub(crate) fn in_order(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
         .collect();
     all.sort_by_key(|(_, finding, _)| (Reverse(finding.severity), !finding.code.starts_with("SYN")));
     all
+}
+
+/// A finding that the text lists.
+pub(crate) struct Listed<'a> {
+    pub(crate) place: String,
+    pub(crate) finding: &'a Finding,
+    /// The summary of the findings of its rule that are not listed.
+    pub(crate) more: Option<String>,
+}
+
+/// The findings for people. Of a rule with many, the first one for each fix is listed, and the rest is counted.
+pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
+    let all = in_order(reports);
+    let mut by_rule: BTreeMap<(Severity, &str), Vec<usize>> = BTreeMap::new();
+    for (position, (_, finding, _)) in all.iter().enumerate() {
+        by_rule.entry((finding.severity, finding.code)).or_default().push(position);
+    }
+    let mut listed: BTreeMap<usize, Option<String>> = BTreeMap::new();
+    for ((severity, _), positions) in by_rule {
+        let most = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED };
+        let (count, mut fixes) = (positions.len(), BTreeSet::new());
+        let (shown, rest): (Vec<usize>, Vec<usize>) = positions
+            .into_iter()
+            .partition(|at| count <= most || fixes.len() < most && fixes.insert(&all[*at].1.help));
+        listed.extend(shown.iter().map(|at| (*at, None)));
+        if let (Some(last), false) = (shown.last(), rest.is_empty()) {
+            let examples =
+                rest.iter().take(MAX_LISTED).map(|at| format!("`{}` ({})", all[*at].1.object, all[*at].0));
+            let others = (rest.len() > MAX_LISTED).then(|| plural(rest.len() - MAX_LISTED, "other"));
+            let more = format!(
+                "{} more of this rule: {}; -v lists all",
+                rest.len(),
+                list(examples.chain(others), "and")
+            );
+            listed.insert(*last, Some(more));
+        }
+    }
+    listed
+        .into_iter()
+        .map(|(at, more)| Listed { place: all[at].0.clone(), finding: all[at].1, more })
+        .collect()
 }
 
 /// A severity, for people.

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::Origin;
-use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, import};
+use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, QUERY, import};
 
 use super::options::view::{AnswerFormat, View, sections};
 use crate::disk::write::{self, NewContent};
@@ -21,20 +21,24 @@ use crate::{answer, exports, inputs, render};
 /// Make an estate from the exports of a real cluster
 ///
 /// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML; cluster.exe listings;
-/// registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound; cluster.log. `-o FOLDER` says where the
+/// registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound; cluster.log; the result of --query. `-o FOLDER` says where the
 /// estate goes (default: imported). Importing into it again adds to it, and keeps your changes.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", sections(render::import::SECTIONS)))]
 #[command(after_help = "Examples:
   callboard import --collector -o collect.ps1
-  callboard import callboard-N1.json N1_cluster.log -o prod")]
+  callboard import callboard-N1.json N1_cluster.log -o prod
+  callboard import --query -o replicas.sql")]
 pub(crate) struct Args {
     /// Files, or folders of them
-    #[arg(required_unless_present = "collector", value_name = "FILE")]
+    #[arg(required_unless_present_any = ["collector", "query"], value_name = "FILE")]
     paths: Vec<PathBuf>,
     /// Print collect.ps1, a read-only script that exports a cluster into one file
     #[arg(long, conflicts_with = "paths")]
     collector: bool,
+    /// Print a read-only query that lists the replicas of availability groups
+    #[arg(long, conflicts_with_all = ["paths", "collector", "cluster", "node"])]
+    query: bool,
     /// The cluster to import, where the files hold several
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
@@ -53,7 +57,7 @@ pub(crate) struct Args {
 impl Args {
     /// Whether `--output` names the folder of the estate, and not a file for what is printed.
     pub(crate) fn writes_folder(&self) -> bool {
-        !self.collector
+        !self.collector && !self.query
     }
 }
 
@@ -62,6 +66,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.collector {
         // Notepad of Windows Server 2016 needs these line ends.
         COLLECTOR.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
+        return Ok(Exit::Ok);
+    }
+    if args.query {
+        write!(io.out, "{QUERY}")?;
         return Ok(Exit::Ok);
     }
     io.keep_input();

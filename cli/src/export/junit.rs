@@ -120,6 +120,7 @@ fn was_judged(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
                 | Check::Estate(_)
                 | Check::Steps(_)
                 | Check::Rehearsal(_)
+                | Check::State(_)
         )
     };
     report.estate.is_some()

@@ -9,7 +9,7 @@ use callboard_validator::source::{Place, Source};
 use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::Layout;
-use crate::answer::findings::{self as short, in_order, label};
+use crate::answer::findings::{self as short, Listed, in_order, label};
 use crate::io::Io;
 use crate::text::printable;
 use crate::text::{is_hidden, without_commands};
@@ -25,7 +25,7 @@ pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
     let (answer, layout) = (short::of(names, reports), &mut Layout::of(io));
     super::answer::sentences(&answer, layout)?;
-    for (number, (place, finding, _)) in in_order(reports).into_iter().enumerate() {
+    for (number, Listed { place, finding, more }) in short::grouped(reports).into_iter().enumerate() {
         let color = match finding.severity {
             Severity::Error => AnsiColor::Red,
             Severity::Warning => AnsiColor::Yellow,
@@ -39,7 +39,7 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
             color.on_default().bold(),
             &format!("{place}: {}", finding.message),
         )?;
-        for (label, text) in [("fix", &finding.help), ("accepted", &finding.acknowledged)] {
+        for (label, text) in [("fix", &finding.help), ("accepted", &finding.acknowledged), ("also", &more)] {
             text.iter()
                 .try_for_each(|text| layout.paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text))?;
         }

@@ -217,7 +217,9 @@ pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
             let source = Sources::default().add("", text.as_str());
             let (tree, complaints) = tree::parse(source, &text);
             let is_damaged = complaints.iter().any(|complaint| complaint.code == "SYN001");
-            let is_estate = || recognition::has_key_of_estate(&tree);
+            // An estate that was emptied or overwritten must not pass for a file of another program.
+            let is_estate =
+                || recognition::has_key_of_estate(&tree) || file.eq_ignore_ascii_case("estate.toml");
             is_damaged || is_scenario(&tree) || lesson::is_lesson(&tree) || is_estate()
         }
     }
@@ -248,6 +250,7 @@ fn estate_of(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
     acknowledge::check_codes(&survey, &mut reader);
     let script = Script::default();
     check_estate(&survey, &mut reader);
+    check_state(&survey, &mut reader);
     let lowered = lower::estate(&survey, &script, &mut reader);
     let scenario = lowered.map(|(estate, _)| Scenario::of_nothing(estate));
     rehearsal::check(&survey, &script, scenario.as_ref(), &mut reader);
@@ -381,6 +384,19 @@ fn check_estate(survey: &Survey, reader: &mut Reader<'_>) {
                     }
                 }
                 _ => {}
+            }
+        }
+    }
+}
+
+fn check_state(survey: &Survey, reader: &mut Reader<'_>) {
+    for rule in RULES {
+        for check in rule.checks {
+            if let Check::State(check) = check {
+                check(
+                    survey,
+                    &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                );
             }
         }
     }

@@ -1,8 +1,9 @@
 //! States that were not healthy when the files were made. Most have no key: the simulation starts from a better cluster.
 
-use super::inventory::Inventory;
+use super::inventory::{Inventory, Thing};
 use super::notes::Notes;
 use super::record::Kind;
+use crate::words::names::same_name;
 
 /// What it is called, its fact, and the values that are nothing to speak of.
 const HEALTHY: [(Kind, &str, &str, &[&str]); 6] = [
@@ -14,6 +15,20 @@ const HEALTHY: [(Kind, &str, &str, &[&str]); 6] = [
     (Kind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
 ];
 
+/// Whether the estate has this state, or that of a resource which explains it.
+fn is_stated(inventory: &Inventory, thing: &Thing, key: &str, state: &str) -> bool {
+    let explains = |resource: &&Thing| {
+        resource.text("State") == Some("Failed")
+            && resource.text("group").is_some_and(|role| same_name(role, thing.name()))
+    };
+    match (thing.kind, key, state) {
+        (Kind::Node, "State", "Down" | "Paused") => true,
+        (Kind::Resource, _, "Failed") => thing.has("group"),
+        (Kind::Group, _, "Failed") => inventory.all(Kind::Resource).iter().any(explains),
+        _ => false,
+    }
+}
+
 /// Puts them before all other findings.
 pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
     let others = std::mem::take(&mut notes.findings);
@@ -24,6 +39,9 @@ pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
                     &thing.facts[key].at,
                     format!("{word} `{}` is {state}", thing.names.join("` in `")),
                 );
+                if is_stated(inventory, thing, key, state) {
+                    notes.stated.extend(notes.findings.last().cloned());
+                }
             }
         }
     }

@@ -173,6 +173,11 @@ impl Inventory {
                 .filter(|file| file.has("Exists"))
                 .map(|file| folded(file.owner())))
             .collect(),
+            availability_groups: self
+                .all(Kind::Replica)
+                .iter()
+                .map(|replica| folded(replica.owner()))
+                .collect(),
             disks: self.all(Kind::Volume).iter().map(|volume| folded(volume.owner())).collect(),
         }
     }
@@ -202,6 +207,8 @@ pub(super) struct Coverage {
     files: BTreeSet<String>,
     /// Folded names of the disks whose volumes a node has seen.
     disks: BTreeSet<String>,
+    /// Folded names of the groups whose replicas a file lists.
+    availability_groups: BTreeSet<String>,
 }
 
 impl Coverage {
@@ -215,6 +222,7 @@ impl Coverage {
             }
             Kind::File => self.complete.contains(&kind) && (is_of(&self.registries) || is_of(&self.files)),
             Kind::Volume => self.complete.contains(&kind) && is_of(&self.disks),
+            Kind::Replica => is_of(&self.availability_groups),
             // Each node shows those that its services use.
             Kind::Account => false,
             _ => self.complete.contains(&kind),

@@ -67,7 +67,6 @@ const FACTS: &[(Kind, Form, &str)] = &[
     (Kind::FaultDomain, Word(&[("Site", 1000), ("Rack", 2000), ("Chassis", 3000), ("Node", 4000)]), "Type"),
     (Kind::FaultDomain, Name(Kind::FaultDomain), "ParentName"),
     (Kind::Volume, Set, "MountPoints"),
-    (Kind::Replica, Text, "availabilitymodedesc=Availability failovermodedesc=Failover"),
     (Kind::RegistryValue, TextOrNone, "Data"),
     (Kind::RegistryValue, Number, "Dword"),
     (Kind::File, Text, "Content Rights"),
@@ -225,7 +224,7 @@ fn items(
     Ok(Setting::List(items))
 }
 
-fn number(text: &str) -> Option<i64> {
+pub(super) fn number(text: &str) -> Option<i64> {
     match text.trim().to_lowercase().as_str() {
         "true" | "wahr" | "yes" => Some(1),
         "false" | "falsch" | "no" => Some(0),

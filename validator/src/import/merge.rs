@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::inventory::{ALL_ENTRIES, ALL_SERVICES, COLLECTED, Coverage, DEFAULTS, Fact, Inventory, Setting};
-use super::keys;
 use super::names::Names;
 use super::notes::Notes;
 use super::record::{Export, Kind, Property, Record, Value, column};
+use super::{keys, replicas};
 use crate::words::names::computer;
 
 /// Properties that say which thing a record is about, or how it was read.
-const IDENTITY: [&str; 16] = [
+const IDENTITY: [&str; 15] = [
     "name",
     "cluster",
     "object",
@@ -20,7 +20,6 @@ const IDENTITY: [&str; 16] = [
     "path",
     "key",
     "samaccountname",
-    "replicaservername",
     "contains",
     "time",
     "pscomputername",
@@ -73,6 +72,7 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
         let whole = &merging.listed - &merging.cut;
         inventory.listed.extend(whole);
     }
+    replicas::add(exports, &mut inventory, notes);
     inventory
 }
 
@@ -148,6 +148,10 @@ impl Merging<'_> {
                 .to_owned(),
             );
         };
+        // A replica has several rows, which are read together.
+        if written == Kind::Replica {
+            return;
+        }
         let Some((kind, names)) = self.subject(written, record) else { return self.explain(written, record) };
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         if self.is_gone(kind, &names) {
@@ -262,7 +266,6 @@ impl Merging<'_> {
             Kind::Checkpoint if record.text("key").is_some() => return None,
             Kind::Checkpoint => (kind, vec![named(Kind::Resource, "resource")?, text("name")?]),
             Kind::Volume => (kind, vec![text("resource")?, text("path")?]),
-            Kind::Replica => (kind, vec![text("name")?, text("replicaservername")?]),
             Kind::Service => (kind, vec![node()?, text("name")?]),
             Kind::RegistryValue => (kind, vec![node()?, text("key")?, text("name").unwrap_or_default()]),
             Kind::File => (

@@ -14,6 +14,8 @@ mod names;
 mod notes;
 mod read;
 mod record;
+mod replicas;
+mod report;
 mod update;
 
 use std::cmp::Reverse;
@@ -24,6 +26,7 @@ use callboard_sim::model::version::WindowsVersion;
 pub use estate::ESTATE;
 pub use folder::{LAST_IMPORT, Present};
 pub use notes::{Note, Notes};
+pub use report::as_report;
 
 use crate::source::files::{Files, MemoryFiles, Origin};
 use crate::words::names::same_name;
@@ -33,6 +36,9 @@ use record::Kind;
 
 /// The script that collects the settings of a cluster.
 pub const COLLECTOR: &str = include_str!("collect.ps1");
+
+/// The query that lists the replicas of availability groups.
+pub const QUERY: &str = include_str!("query.sql");
 
 /// Far above any cluster. Some work grows with nodes times the rest.
 const MOST: [(Kind, &str, usize); 3] = [
@@ -61,6 +67,8 @@ pub struct Imported {
     pub scenarios: BTreeSet<String>,
     /// The name of the cluster.
     pub cluster: Option<String>,
+    /// The names of its nodes.
+    pub nodes: Vec<String>,
     /// How many nodes, roles, resources and accounts the files have.
     pub counts: [usize; 4],
     /// The name and format of each file that was read.
@@ -104,7 +112,7 @@ pub fn import(
     }
     names::keep_one_cluster(&mut exports, options.cluster.as_deref()).map_err(|all| {
         ImportError::Refused(format!(
-            "the files describe {}; choose one cluster with --cluster NAME",
+            "the files describe {}; choose one cluster with `callboard import --cluster NAME`",
             all.join(" and ")
         ))
     })?;
@@ -151,5 +159,6 @@ pub fn import(
     }
     let is_recognized = exports.iter().any(|export| export.is_recognized);
     let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
-    Ok(Imported { files, scenarios, cluster, counts, formats, unknown, notes, is_recognized })
+    let nodes = inventory.all(Kind::Node).iter().map(|node| node.name().to_owned()).collect();
+    Ok(Imported { files, scenarios, cluster, nodes, counts, formats, unknown, notes, is_recognized })
 }

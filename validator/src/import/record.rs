@@ -30,6 +30,8 @@ pub(super) enum Kind {
     Parameter,
     Checkpoint,
     Volume,
+    /// The facts that SQL Server has about an availability group.
+    AvailabilityGroup,
     Replica,
     /// The node that a collected file is from.
     Computer,
@@ -207,7 +209,7 @@ impl Record {
             () if self.kind.is_some() => return self.kind,
             () if any(&["sharedvolumeinfo"]) => Kind::Other,
             () if any(&["samaccountname", "distinguishedname"]) => Kind::Account,
-            () if any(&["replicaservername"]) => Kind::Replica,
+            () if any(&["replicaservername"]) || all(&["availabilitymode", "failovermode"]) => Kind::Replica,
             () if all(&["object", "ownernodes"]) => {
                 hinted(&[Kind::PreferredOwners, Kind::PossibleOwners]).unwrap_or(Kind::Owners)
             }
@@ -279,7 +281,7 @@ pub(super) fn column(name: &str) -> String {
 
 /// Whether cells are the heading of a table that a cmdlet prints.
 pub(super) fn is_heading(cells: &[&str]) -> bool {
-    const COLUMNS: [&str; 27] = [
+    const COLUMNS: [&str; 29] = [
         "name",
         "id",
         "state",
@@ -305,6 +307,8 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
         "serviceprincipalname",
         "distinguishedname",
         "replicaservername",
+        "availabilitymodedesc",
+        "availabilitymode",
         "samesubnetdelay",
         "samesubnetthreshold",
     ];

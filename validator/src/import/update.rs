@@ -7,7 +7,8 @@ use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 use crate::words::names::folded;
 
 /// The keys by which the entries of a list are told apart.
-const IDENTITY: [&str; 5] = ["name", "path", "resource", "key", "to"];
+const IDENTITY: [&str; 7] =
+    ["name", "path", "resource", "key", "to", "availability-group", "replica-server-name"];
 
 /// Where the new files say something else than people wrote.
 pub(super) struct Disagreement {

@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for (group, document) in survey.groups.iter().zip(&survey.document.group) {
+    for (index, (group, document)) in survey.groups.iter().zip(&survey.document.group).enumerate() {
         let document = &document.value;
         let start = hour(document.failback_window_start.value());
         let end = hour(document.failback_window_end.value());
@@ -42,7 +42,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 let message = format!("has an empty failback window, from {start}:00 to {end}:00");
                 report(group, place, &message, WINDOW, findings);
             }
-            _ => check_policy(group, document, matches!(start, Hour::None), findings),
+            _ => check_policy(
+                group,
+                survey.has_availability_group(index),
+                document,
+                matches!(start, Hour::None),
+                findings,
+            ),
         }
     }
 }
@@ -66,7 +72,13 @@ fn hour(written: Option<&i64>) -> Hour {
 }
 
 /// Allowed failback needs a preferred owner, and should not come in the middle of the day.
-fn check_policy(group: &GroupFacts, document: &GroupDocument, no_window: bool, findings: &mut Findings<'_>) {
+fn check_policy(
+    group: &GroupFacts,
+    is_availability_group: bool,
+    document: &GroupDocument,
+    no_window: bool,
+    findings: &mut Findings<'_>,
+) {
     let place = document.auto_failback_type.place();
     let allowed = document.auto_failback_type.value().map(ToString::to_string);
     if !allowed.is_some_and(|text| text == "1" || text == "true" || text.eq_ignore_ascii_case("Allow")) {
@@ -74,7 +86,12 @@ fn check_policy(group: &GroupFacts, document: &GroupDocument, no_window: bool, f
     }
     if group.preferred.is_empty() {
         let message = "allows failback, which has no effect because it has no preferred owners";
-        let help = "add `preferred-owners`, or remove `auto-failback-type`";
+        let help = match is_availability_group {
+            true => {
+                "remove `auto-failback-type`: SQL Server sets the preferred owners of an availability group"
+            }
+            false => "add `preferred-owners`, or remove `auto-failback-type`",
+        };
         report(group, place, message, help, findings);
     } else if no_window {
         let message = "fails back as soon as a preferred owner is up, at any time of day";

@@ -2,7 +2,7 @@
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::{ResourceType, Survey};
+use crate::survey::Survey;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU003",
@@ -21,6 +21,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         return;
     }
     for (group, facts) in survey.groups.iter().enumerate() {
+        // With replicas this is CLU042's.
+        if survey.availability_group_in(group).is_some() {
+            continue;
+        }
         let [only] = *survey.hosts_of(group) else { continue };
         let node = &survey.nodes[only].name.value;
         let message = format!(
@@ -28,12 +32,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             facts.name.value
         );
         let finding = findings.report(&facts.name.value, facts.name.place, message);
-        // SQL Server overwrites the possible owners of an availability group.
-        let is_manual = survey
-            .resources_in(group)
-            .map(|one| &survey.resources[one])
-            .any(|one| one.kind == ResourceType::AvailabilityGroup && one.owners.len() == 1);
-        finding.help(if is_manual {
+        finding.help(if survey.has_availability_group(group) {
             "in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003"
         } else {
             "make a second node a possible owner of every resource in the role"

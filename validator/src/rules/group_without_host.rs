@@ -1,5 +1,6 @@
 //! CLU002: every role must have a node that is a possible owner of all its resources.
 
+use super::wording::OWNERS_FOLLOW_MODES;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::Survey;
@@ -24,7 +25,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 facts.name.value
             );
             let finding = findings.report(&facts.name.value, facts.name.place, message);
-            finding.help("give every resource in the role the same possible owners");
+            finding.help(match survey.has_availability_group(group) {
+                true => OWNERS_FOLLOW_MODES,
+                false => "give every resource in the role the same possible owners",
+            });
             for resource in survey.resources_in(group) {
                 if survey.resources[resource].owners.len() < survey.nodes.len() {
                     finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));

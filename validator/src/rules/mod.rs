@@ -36,23 +36,28 @@ mod lease_outlasts_heartbeats;
 mod local_account;
 mod missing_key;
 mod misspelt_checkpoint_key;
+mod modes_contradict_promise;
 mod mount_point_without_root_disk;
 mod never_brought_online;
+mod no_automatic_partner;
 mod no_name_of_its_own;
 mod no_network_name_for_clients;
 mod no_room_on_the_survivor;
 mod node_needs_a_licence;
+mod node_not_up;
 mod not_modelled;
 mod not_the_selected_group;
 mod one_node_cluster;
 mod oversized_file;
 mod own_resource_in_core_group;
 mod owner_cannot_run_ssis;
+mod owners_set_by_hand;
 mod package_disk_not_required;
 mod packages_folder_missing;
 mod pending_timeout_is_capped;
 mod placement_contradicts_layout;
 mod preferred_owner_cannot_own;
+pub(crate) mod problem_in_export;
 mod quorum_lost_by_planned_fault;
 mod refused_checkpoint;
 mod registry_copies_disagree;
@@ -60,7 +65,9 @@ mod registry_differs_between_nodes;
 mod registry_entry_misses_file;
 mod registry_export_syntax;
 mod remote_client_without_dcom;
+mod replica_accounts_differ;
 mod required_provider_missing;
+mod resource_not_online;
 mod retry_before_restart_period;
 mod role_without_usable_address;
 pub mod rule;
@@ -77,6 +84,7 @@ mod ssis_fails_sql_server_over;
 mod ssis_not_installed_on_node;
 mod start_order_across_groups;
 mod store_path_is_not_shared;
+mod system_lacks_permissions;
 mod toml_syntax;
 mod too_many_to_keep_apart;
 mod two_services_one_node;
@@ -175,6 +183,14 @@ pub static RULES: &[&Rule] = &[
     &disk_not_required::RULE,
     &mount_point_without_root_disk::RULE,
     &cluster_service_not_automatic::RULE,
+    &node_not_up::RULE,
+    &resource_not_online::RULE,
+    &problem_in_export::RULE,
+    &no_automatic_partner::RULE,
+    &system_lacks_permissions::RULE,
+    &owners_set_by_hand::RULE,
+    &replica_accounts_differ::RULE,
+    &modes_contradict_promise::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,
@@ -218,7 +234,8 @@ pub fn blocks_plan(finding: &Finding) -> bool {
 
 /// Whether a rule is about the state of a cluster at one moment, such as a node that is down, and not about its configuration.
 pub fn describes_state(code: &str) -> bool {
-    by_code(code).is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_))))
+    by_code(code)
+        .is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_) | Check::Import)))
 }
 
 /// The value of a property in the largest unit that keeps it exact.

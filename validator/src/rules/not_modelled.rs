@@ -20,7 +20,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, facts) in survey.resources.iter().enumerate() {
         let document = &survey.document.resource[resource].value;
         // A resource that is meant to run SSIS is SSIS004's.
-        let is_simulated = facts.kind.is_modelled() || survey.is_ssis(resource);
+        let is_simulated = facts.kind.is_modelled()
+            || survey.is_ssis(resource)
+            || survey.replicas_of(resource).next().is_some();
         let Some(kind) = document.kind.located().filter(|_| !is_simulated) else { continue };
         let timings = &survey.document.timings.online.0;
         let is_timed = document.online_time.0.is_some()

@@ -1,5 +1,6 @@
 //! CLU015: every preferred owner of a role should be a possible owner of all its resources.
 
+use super::wording::OWNERS_FOLLOW_MODES;
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -31,6 +32,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 facts.name.value
             );
             let finding = findings.report(&facts.name.value, place, message);
+            if survey.has_availability_group(group) {
+                finding.help(OWNERS_FOLLOW_MODES);
+                continue;
+            }
             finding.help(
                 "remove the node from the preferred owners, or make it a possible owner of every resource",
             );

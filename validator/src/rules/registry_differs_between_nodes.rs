@@ -52,7 +52,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for (resource, facts) in survey.resources.iter().enumerate() {
         let Some(role) = facts.group else { continue };
-        let hosts = survey.hosts_of(role);
+        let hosts = &survey.target_nodes(role);
         let is_replicated = |key: &str| {
             survey.checkpoints.iter().any(|checkpoint| {
                 checkpoint.resource.is_some_and(|of| survey.shares_group(of, resource))

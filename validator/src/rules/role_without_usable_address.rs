@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         return;
     }
     for (role, facts) in survey.groups.iter().enumerate() {
-        let hosts = survey.hosts_of(role);
+        let hosts = survey.target_nodes(role);
         let barred: Vec<(usize, usize)> =
             hosts.iter().filter_map(|node| Some((*node, lacking(survey, role, *node)?))).collect();
         let Some(&(first, address)) = barred.first() else { continue };
@@ -42,8 +42,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let place = survey.document.resource[address].value.network.place().unwrap_or(name.place);
         // Roles keep running without the cluster's own name.
         let severity = if is_nowhere && !facts.is_core() { Severity::Error } else { Severity::Warning };
-        findings.report(&facts.name.value, place, message).severity(severity)
-   .help("give the role an address in a client network of each owner, joined by `or`, or remove those possible owners");
+        let help = match survey.has_availability_group(role) {
+            true => "give the listener an address in a client network of each replica, joined by `or`",
+            false => {
+                "give the role an address in a client network of each owner, joined by `or`, or remove those possible owners"
+            }
+        };
+        findings.report(&facts.name.value, place, message).severity(severity).help(help);
     }
 }
 

@@ -133,7 +133,9 @@ pub enum Check {
     /// On an estate, about a registry export: without an estate it is listed as not checked.
     NeedsEstateForRegistry,
     /// On the state in which an estate begins. A scenario sets up its states on purpose, so it is not checked.
-    State(fn(&Rehearsed<'_>, &mut Findings<'_>)),
+    State(fn(&Survey, &mut Findings<'_>)),
+    /// By the import, where exports are checked in the place of an estate.
+    Import,
 }
 
 impl Finding {

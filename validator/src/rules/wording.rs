@@ -6,6 +6,9 @@ use crate::survey::Survey;
 use crate::survey::identifiers::{Clash, ReservedBy};
 use crate::syntax::nearest::listed;
 
+/// The advice for an availability group, where other roles are told to change their owners.
+pub(super) const OWNERS_FOLLOW_MODES: &str = "SQL Server sets the owners of an availability group at each failover: change the modes of its replicas instead, and state those in the estate (`callboard import --query`)";
+
 /// Names in backticks, separated by commas; of very many only the first.
 pub(super) fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
     let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();

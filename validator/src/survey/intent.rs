@@ -1,13 +1,23 @@
-//! Which resources are meant to be online, and which of them a role needs.
+//! The states in which an estate begins, which resources are meant to be online, and which of them a role needs.
 
 use super::unknown::Table;
 use super::{Survey, same_name};
 
 impl Survey {
+    /// Whether the estate states this state for a node.
+    pub(crate) fn is_node_in_state(&self, node: usize, state: &str) -> bool {
+        self.document.node[node].value.state.text().is_some_and(|stated| same_name(stated, state))
+    }
+
+    /// Whether the estate states this state for a resource.
+    pub(crate) fn is_resource_in_state(&self, resource: usize, state: &str) -> bool {
+        self.document.resource[resource].value.state.text().is_some_and(|stated| same_name(stated, state))
+    }
+
     /// Whether a resource is meant to be online; `None` if its state was not read.
     pub(crate) fn is_meant_online(&self, resource: usize) -> Option<bool> {
         let document = &self.document.resource[resource].value;
-        let is_offline = document.state.text().is_some_and(|state| same_name(state, "Offline"));
+        let is_offline = self.is_resource_in_state(resource, "Offline");
         let by_state = (!self.is_unknown(Table::Resource(resource), "state")).then_some(!is_offline);
         match document.persistent_state.value() {
             Some(persistent) if persistent.0 => Some(true),

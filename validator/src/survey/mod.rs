@@ -11,6 +11,7 @@ mod heartbeats;
 pub(crate) mod identifiers;
 mod intent;
 pub(crate) mod keys;
+mod partners;
 pub mod paths;
 pub mod placement;
 mod providers;

@@ -1,28 +1,30 @@
 //! `validate`.
 
+mod clusters;
 pub mod show_harm;
 pub mod suggest;
+mod targets;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use callboard_validator::check;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
+use callboard_validator::{check, import};
 use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
 use crate::commands::options::view::{View, sections};
-use crate::disk::{identity, name_of};
+use crate::disk::identity;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::export::{self, Checked, FindingsFormat};
-use crate::exports;
-use crate::inputs::{self, InFolder, Input};
+use crate::inputs::{self, InFolder};
 use crate::io::Io;
 use crate::progress::Progress;
 use crate::render;
+use targets::Targets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
@@ -96,56 +98,6 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(exit)
 }
 
-/// What is to be checked.
-struct Targets {
-    /// Those that a folder holds. One of them that can't be read does not stop the others.
-    in_folders: BTreeSet<String>,
-    /// Files that were asked for, and every estate and scenario of a folder.
-    asked: Vec<String>,
-    /// Configuration files and exports that lie in a folder: checked alone, unless an estate names them.
-    beside: Vec<String>,
-}
-
-impl Targets {
-    fn of(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Targets, Error> {
-        let mut targets = Targets { in_folders: BTreeSet::new(), asked: Vec::new(), beside: Vec::new() };
-        for path in paths {
-            if let Some(cluster) = exports::as_estate(path, io).transpose() {
-                let artefacts = exports::artefacts_beside(path, io);
-                match cluster {
-                    Ok(name) => targets.asked.push(name),
-                    Err(error) if artefacts.is_empty() => return Err(error),
-                    Err(Error::Unreadable { why, .. } | Error::NotImported { why }) => {
-                        let warning = format!("`{}` is not checked as a cluster: {why}", name_of(path));
-                        writeln!(io.err, "warning: {}", crate::text::printable(&warning))?;
-                    }
-                    Err(error) => return Err(error),
-                }
-                targets.in_folders.extend(artefacts.iter().cloned());
-                targets.beside.extend(artefacts);
-                continue;
-            }
-            let files = match Input::of(path, io)? {
-                Input::File(name) => {
-                    targets.asked.push(name);
-                    continue;
-                }
-                Input::Folder(files) => inputs::ours(files, io)?,
-            };
-            if files.is_empty() {
-                let what = "estate, scenario, configuration file or registry export";
-                return Err(Error::NothingFound { name: name_of(path), what });
-            }
-            targets.in_folders.extend(files.iter().cloned());
-            let (described, artefacts): (Vec<String>, Vec<String>) =
-                files.into_iter().partition(|name| inputs::ends_with(name, &["toml"]));
-            targets.asked.extend(described);
-            targets.beside.extend(artefacts);
-        }
-        Ok(targets)
-    }
-}
-
 /// Checks each file by itself, then the files that no estate names with each other. Tells too whether all could be read.
 fn check_all(
     targets: &Targets,
@@ -179,6 +131,16 @@ fn check_all(
     }
     if let (true, Some(last)) = (alone.len() > 1, reports.last_mut()) {
         last.take_in(check::check_together(files, &alone));
+    }
+    for (name, notes) in &targets.notes {
+        let found = import::as_report(notes);
+        match names.iter().position(|checked| checked == name) {
+            Some(estate) => reports[estate].take_in(found),
+            None => {
+                names.push(name.clone());
+                reports.push(found);
+            }
+        }
     }
     Ok((names, reports, all_read))
 }

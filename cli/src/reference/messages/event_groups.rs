@@ -197,7 +197,7 @@ pub(super) const ENTRIES: &[Entry] = &[
         codes: &[cluster(1137), cluster(1677)],
         cause: "The role is still on the node. No other node is a possible owner or has capacity, or a resource refused the move. Event 1137 names the role, and 1677 reports that the drain failed.",
         rules: &["CLU003", "CLU002"],
-        fix: "Do not restart the node yet. Give the role a second possible owner, or take it offline on purpose. Then drain the node again.",
+        fix: "Do not restart the node yet. Give the role a second possible owner, or take it offline on purpose. Fail an availability group over in SQL Server instead. Then drain the node again.",
         powershell: blocks! {
             "To list the possible owners of the resources on N1", on "any node": [
                 "Get-ClusterNode -Name 'N1' | Get-ClusterGroup | Get-ClusterResource | Get-ClusterOwnerNode",

@@ -53,10 +53,7 @@ impl Listing {
             Listing::ResourceTypes => "Get-ClusterResourceType | Format-List *",
             Listing::GroupSets => "Get-ClusterGroupSet | Format-List *",
             Listing::AffinityRules => "Get-ClusterAffinityRule | Format-List *",
-            Listing::Replicas => {
-                "SELECT g.name, replica_server_name, availability_mode_desc, failover_mode_desc \
-                 FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id"
-            }
+            Listing::Replicas => "the query for replicas, run on the primary (callboard import --query)",
             // A list of all parameters would include the key of a cloud witness.
             Listing::Parameters
             | Listing::Checkpoints

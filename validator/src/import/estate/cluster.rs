@@ -7,12 +7,13 @@ use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
 
 use super::Draft;
 use super::artefacts::{Contents, Holder};
-use super::roles::{is_placed, services_of_instance};
+use super::roles::{is_placed, services_of_instance, type_of};
 use super::section::Section;
 use crate::import::inventory::{ALL_SERVICES, DEFAULTS, Setting, Thing};
 use crate::import::record::Kind;
 use crate::words::names::{after, folded};
 use crate::words::releases;
+use crate::words::resource_types::ResourceType;
 
 const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
     (8, WindowsVersion::Ws2012R2),
@@ -22,6 +23,18 @@ const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
     (12, WindowsVersion::Ws2025),
 ];
 const CLUSTER_AND_CLIENT: i64 = 3;
+
+/// The only file share or cloud witness that is Online. These types have no other use (`wsfc:W-Q-02`).
+fn only_witness<'a>(resources: &[&'a Thing]) -> Option<&'a Thing> {
+    let is_witness = |one: &&Thing| {
+        is_placed(one)
+            && matches!(type_of(one), Some(ResourceType::FileShareWitness | ResourceType::CloudWitness))
+    };
+    let mut witnesses: Vec<&Thing> = resources.iter().copied().filter(is_witness).collect();
+    // One that is Offline or Failed may be left over from an earlier configuration.
+    witnesses.retain(|one| one.text("State").is_none_or(|state| state == "Online"));
+    witnesses.pop().filter(|_| witnesses.is_empty())
+}
 
 impl Draft<'_> {
     pub(super) fn add_cluster(&mut self) {
@@ -42,8 +55,9 @@ impl Draft<'_> {
             resources.iter().filter_map(|one| ssis_versions_of_service(one.text("service-name")?).next());
         top.put_text("sql-server", ssis.max().map(|release| release.literals().name));
         top.needs(&["windows-server"]);
-        let has_all_resources =
-            inventory.listed.contains(&Kind::Resource) && resources.iter().all(|one| is_placed(one));
+        let has_all_resources = inventory.listed.contains(&Kind::Resource)
+            && resources.iter().all(|one| is_placed(one))
+            && !self.lacks_resources_of_a_role(&resources);
         for (key, is_known) in [
             ("node", inventory.listed.contains(&Kind::Node)),
             (
@@ -66,6 +80,15 @@ impl Draft<'_> {
             ("arbitration-delay", witness, "ArbitrationDelay"),
         ] {
             quorum.keys.extend(of.and_then(|of| Some((key.to_owned(), of.facts.get(name)?.clone()))));
+        }
+        if !quorum.keys.contains_key("quorum-resource")
+            && let Some(witness) = only_witness(&resources)
+        {
+            self.notes.assume(format!(
+                "`{}` is the witness, because of its type; the output of Get-ClusterQuorum tells",
+                witness.name()
+            ));
+            quorum.put_text("quorum-resource", Some(witness.name()));
         }
         quorum.needs(&["quorum-resource"]);
         self.sections.extend([top, cluster, quorum]);

@@ -3,6 +3,7 @@
 mod accounts;
 mod artefacts;
 mod cluster;
+mod replicas;
 mod roles;
 mod section;
 
@@ -22,21 +23,28 @@ const HEADER: &str = "# Written by `callboard import`. Correct it and add to it:
 /// Taking out a value can make another one wrong, and findings of a rule are limited.
 const MOST_ROUNDS: usize = 12;
 
+/// The keys without which a table means nothing.
+const IDENTITY: [&str; 8] =
+    ["", "name", "group", "resource", "path", "unknown", "availability-group", "replica-server-name"];
+
 /// An estate while it is put together.
 struct Draft<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
+    replicas: Vec<replicas::Replicas<'a>>,
     sections: Vec<Section>,
     files: BTreeMap<String, Vec<u8>>,
 }
 
 /// The files by name, and the keys that are unknown anywhere.
 pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
-    let mut draft = Draft { inventory, notes, sections: Vec::new(), files: BTreeMap::new() };
+    let replicas = replicas::resolve(inventory, notes);
+    let mut draft = Draft { inventory, notes, replicas, sections: Vec::new(), files: BTreeMap::new() };
     let mut contents = draft.place_files();
     draft.add_cluster();
     draft.add_nodes(&mut contents);
     draft.add_roles(&mut contents);
+    draft.add_replicas();
     draft.add_shares(contents);
     draft.add_accounts();
     let Draft { mut sections, files, notes, .. } = draft;
@@ -83,8 +91,7 @@ fn refused(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, 
         .filter_map(|finding| {
             let place = finding.place.filter(|place| report.sources.get(place.source).name == ESTATE)?;
             let (section, key, _) = lines.get(report.sources.position(place).line.checked_sub(2)?)?;
-            (!["", "name", "group", "resource", "path", "unknown"].contains(key))
-                .then(|| (*section, (*key).to_owned(), finding.clone()))
+            (!IDENTITY.contains(key)).then(|| (*section, (*key).to_owned(), finding.clone()))
         })
         .collect()
 }

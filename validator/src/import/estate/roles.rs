@@ -1,16 +1,19 @@
 //! Roles and resources, with what refers to them.
 
 use std::collections::BTreeSet;
+use std::net::Ipv4Addr;
 
 use super::Draft;
 use super::artefacts::{Contents, Holder};
 use super::section::Section;
 use crate::import::inventory::{DEFAULTS, Setting, Thing};
-use crate::import::record::{Kind, plain};
+use crate::import::record::Kind;
 use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
+use crate::words::subnets::Subnet;
 
 const CORE_GROUP: &str = "Cluster Group";
+const BUILT_IN_GROUPS: [&str; 2] = [CORE_GROUP, "Available Storage"];
 const AVAILABLE_STORAGE: &str = "Available Storage";
 
 /// An estate has a resource only in a role.
@@ -18,8 +21,13 @@ pub(super) fn is_placed(resource: &Thing) -> bool {
     resource.text("group").is_some()
 }
 
-fn type_of(resource: &Thing) -> Option<ResourceType> {
+pub(super) fn type_of(resource: &Thing) -> Option<ResourceType> {
     resource.text("type").map(ResourceType::named)
+}
+
+/// The folded names of the roles that have some of these resources.
+fn roles_of(resources: &[&Thing]) -> BTreeSet<String> {
+    resources.iter().filter_map(|one| one.text("group").map(folded)).collect()
 }
 
 /// The engine and the agent of a failover cluster instance.
@@ -63,6 +71,7 @@ impl<'a> Draft<'a> {
             .filter(|one| type_of(one) == Some(ResourceType::AvailabilityGroup))
             .filter_map(|one| one.text("group").map(folded))
             .collect();
+        let with_resources = roles_of(&resources);
         for role in inventory.all(Kind::Group) {
             let mut section = Section::of("[[group]]", role);
             if let Some(name) = english(role.name()) {
@@ -72,9 +81,12 @@ impl<'a> Draft<'a> {
             if of_databases.contains(&folded(role.name())) {
                 section.put("preferred-owners", Setting::LeftOut);
             }
-            if role.text("State") == Some("Offline") && !role.has("persistent-state") {
+            let (is_empty, is_offline) =
+                (!with_resources.contains(&folded(role.name())), role.text("State") == Some("Offline"));
+            if is_offline && (is_empty || !role.has("persistent-state")) {
                 section.put("persistent-state", Setting::Number(0));
             }
+            self.add_primary_node(role, &mut section);
             section.needs(&["owner-node", "preferred-owners"]);
             if !role.has(DEFAULTS) {
                 section.needs(&["anti-affinity-class-names"]);
@@ -103,6 +115,21 @@ impl<'a> Draft<'a> {
         roles.find(|role| role.number("GroupType") == Some(group_type)).map(Thing::name)
     }
 
+    /// Whether the resources were listed for some roles only. A role that really has none is Offline.
+    pub(super) fn lacks_resources_of_a_role(&self, resources: &[&'a Thing]) -> bool {
+        let with_resources = roles_of(resources);
+        let is_built_in = |role: &Thing| {
+            matches!(role.number("GroupType"), Some(1 | 2))
+                || BUILT_IN_GROUPS.iter().any(|name| same_name(name, role.name()))
+        };
+        !self.inventory.complete.contains(&Kind::Resource)
+            && self.inventory.all(Kind::Group).into_iter().any(|role| {
+                !with_resources.contains(&folded(role.name()))
+                    && role.text("State") != Some("Offline")
+                    && !is_built_in(role)
+            })
+    }
+
     /// Its name is in the language of the server.
     fn core_group(&self, resources: &[&'a Thing]) -> Option<&'a str> {
         let inventory = self.inventory;
@@ -121,7 +148,7 @@ impl<'a> Draft<'a> {
         let (inventory, mut section) = (self.inventory, Section::of("[[resource]]", resource));
         match resource.text("State") {
             Some("Online") => section.put("state", Setting::LeftOut),
-            Some("Offline" | "Failed") => section.put_text("state", Some("Offline")),
+            state @ Some("Offline" | "Failed") => section.put_text("state", state),
             // Without a state, one that is meant to stay offline is taken to be so.
             None if resource.number("persistent-state") == Some(0) => {
                 section.put_text("state", Some("Offline"));
@@ -139,10 +166,14 @@ impl<'a> Draft<'a> {
         }
         match type_of(resource) {
             Some(ResourceType::PhysicalDisk) => self.add_volumes(resource, &mut section),
+            Some(ResourceType::IpAddress) if self.is_outside_network(resource) => {
+                section.needs(&["network", "subnet-mask"])
+            }
             Some(ResourceType::IpAddress) => section.needs(&["network"]),
             Some(ResourceType::NetworkName) => section.needs(&["dns-name"]),
             Some(ResourceType::GenericService) => section.needs(&["service-name"]),
             Some(ResourceType::SqlServer) => {
+                self.add_names_of_instance(resource, &mut section);
                 section.needs(&["instance-name"]);
                 let account = |[engine, _]: [String; 2]| {
                     nodes.iter().find_map(|node| {
@@ -151,7 +182,7 @@ impl<'a> Draft<'a> {
                 };
                 section.put_text("service-account", services_of_instance(resource).and_then(account));
             }
-            Some(ResourceType::AvailabilityGroup) => self.add_replicas(resource, &mut section),
+            Some(ResourceType::AvailabilityGroup) => self.add_availability_group(resource, &mut section),
             _ => {}
         }
         section.needs(&["type", "state", "depends-on", "possible-owners"]);
@@ -179,40 +210,20 @@ impl<'a> Draft<'a> {
         section.needs(&["volumes"]);
     }
 
-    /// SQL Server rewrites the owners at every failover, so they are taken from the modes of the replicas.
-    fn add_replicas(&mut self, group: &Thing, section: &mut Section) {
-        let inventory = self.inventory;
-        section.needs(&["lease-timeout"]);
-        if section.keys.remove("possible-owners").is_some() {
-            self.notes.remarks.push(format!("the owners of the availability group `{}` are left out: SQL Server sets them at each failover", group.name()));
-        }
-        let replicas = inventory.below(Kind::Replica, &[group.name()]);
-        let primary =
-            group.text("group").and_then(|role| inventory.get(Kind::Group, &[role])?.text("owner-node"));
-        let Some(primary) = primary.filter(|_| {
-            !replicas.is_empty() && replicas.iter().all(|one| one.has("Failover") && one.has("Availability"))
-        }) else {
-            return;
-        };
-        let is_automatic = |one: &&&Thing| {
-            [("Failover", "automatic"), ("Availability", "synchronouscommit")]
-                .iter()
-                .all(|(key, mode)| one.text(key).is_some_and(|text| plain(text) == *mode))
-        };
-        let partners: Vec<String> = replicas
-            .iter()
-            .filter(is_automatic)
-            .filter_map(|one| one.name().split('\\').next())
-            .map(str::to_owned)
+    /// Whether an address lies outside its network. Only its mask tells whether it is that of a load balancer.
+    fn is_outside_network(&self, resource: &Thing) -> bool {
+        let networks = self.inventory.all(Kind::Network);
+        let is_its =
+            |network: &&&Thing| resource.text("network").is_none_or(|name| same_name(name, network.name()));
+        let subnets: Vec<Subnet> = (networks.iter().filter(is_its))
+            .filter_map(|network| Subnet::parse(network.text("address")?, network.text("address-mask")))
             .collect();
-        section.put(
-            "possible-owners",
-            Setting::List(if partners.iter().any(|node| same_name(node, primary)) {
-                partners
-            } else {
-                vec![primary.to_owned()]
-            }),
-        );
+        let address = resource.text("address").and_then(|address| address.parse::<Ipv4Addr>().ok());
+        address.is_some_and(|address| {
+            !address.is_unspecified()
+                && !subnets.is_empty()
+                && !subnets.iter().any(|subnet| subnet.contains(address))
+        })
     }
 
     fn add_types(&mut self, resources: &[&Thing]) {

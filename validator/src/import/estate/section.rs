@@ -5,8 +5,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::import::inventory::{Fact, Setting, Thing};
 
 /// The keys that a reader looks for first.
-const FIRST: [&str; 9] =
-    ["name", "windows-server", "resource", "path", "to", "type", "group", "owner-node", "depends-on"];
+const FIRST: [&str; 13] = [
+    "name",
+    "windows-server",
+    "resource",
+    "path",
+    "to",
+    "type",
+    "group",
+    "owner-node",
+    "depends-on",
+    "availability-group",
+    "replica-server-name",
+    "availability-mode",
+    "failover-mode",
+];
 
 #[derive(Debug, Default)]
 pub(super) struct Section {

@@ -1,6 +1,6 @@
 //! Text as people copy it from a console: prompts, tables, lists and CSV, in any order.
 
-use super::{cluster_exe, delimited, directory, table};
+use super::{cluster_exe, delimited, directory, query, table};
 use crate::import::record::{Export, Kind, Record, Value, column, is_heading};
 use crate::words::names::after;
 
@@ -25,6 +25,7 @@ pub(super) fn read(text: &str, export: &mut Export) {
                 Some(1)
             } else {
                 directory::read_setspn(rest, export)
+                    .or_else(|| query::read(rest, export))
                     .or_else(|| cluster_exe::read(rest, &groups, export))
                     .or_else(|| table::read(rest, export))
                     .or_else(|| delimited::read(rest, export))

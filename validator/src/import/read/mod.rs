@@ -9,6 +9,7 @@ mod directory;
 mod json;
 pub(super) mod log;
 mod objects;
+mod query;
 mod registry;
 mod security;
 mod table;
@@ -53,9 +54,15 @@ pub(super) fn is_export(start: &str) -> bool {
         FileFormat::Json => {
             start.contains("\"collected/")
                 || !start.contains("\"schema\"")
-                    && ["\"OwnerNode\"", "\"OwnerGroup\"", "\"NodeWeight\"", "\"SameSubnetDelay\""]
-                        .iter()
-                        .any(|key| start.contains(key))
+                    && [
+                        "\"OwnerNode\"",
+                        "\"OwnerGroup\"",
+                        "\"NodeWeight\"",
+                        "\"SameSubnetDelay\"",
+                        "\"replica_server_name\"",
+                    ]
+                    .iter()
+                    .any(|key| start.contains(key))
         }
         FileFormat::Toml
             if start.lines().any(|line| line.starts_with("[[") || line.starts_with("windows-server")) =>

@@ -1,0 +1,140 @@
+//! The result of the query for replicas, as sqlcmd prints it and Management Studio saves it: with or without its heading.
+
+use super::console::Line;
+use super::table::is_rule;
+use crate::import::record::{Export, Kind, Record, Value, plain};
+
+/// The columns of `query.sql`. Later releases of SQL Server add those of `g.*` at the end.
+const COLUMNS: [&str; 25] = [
+    "replica_server_name",
+    "availability_mode_desc",
+    "failover_mode_desc",
+    "session_timeout",
+    "role_desc",
+    "database_name",
+    "is_failover_ready",
+    "synchronization_state_desc",
+    "last_commit",
+    "group_id",
+    "name",
+    "resource_id",
+    "resource_group_id",
+    "failure_condition_level",
+    "health_check_timeout",
+    "automated_backup_preference",
+    "automated_backup_preference_desc",
+    "version",
+    "basic_features",
+    "dtc_support",
+    "db_failover",
+    "is_distributed",
+    "cluster_type",
+    "cluster_type_desc",
+    "required_synchronized_secondaries_to_commit",
+];
+const DATABASE: usize = 5;
+const GROUP_ID: usize = 9;
+/// The columns of the query that release 0.1.0 printed.
+const SHORT_COLUMNS: [&str; 4] =
+    ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
+/// A blank stands for any number of them.
+const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
+const FORMAT: &str = "the query for replicas";
+
+/// The rows of one result. Gives the number of their lines; none if other readers know the layout better.
+pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
+    let first = lines.first()?.text;
+    let has_heading = SEPARATORS
+        .iter()
+        .any(|separator| first.contains(COLUMNS[0]) && is_heading(&cells(first, *separator)));
+    let is_dashes = |line: &Line<'_>| is_rule(&line.text.replace([',', ';', '|'], " "));
+    let skipped = if has_heading { 1 + usize::from(lines.get(1).is_some_and(is_dashes)) } else { 0 };
+    let rows: Vec<Record> = lines[skipped..].iter().map_while(row).collect();
+    // PowerShell leaves the cells of NULL blank, so its tables must be read by position.
+    let is_whole = lines.get(skipped + rows.len()).is_none_or(|next| !has_mode(next.text));
+    if rows.is_empty() || has_heading && !is_whole {
+        return None;
+    }
+    let length = skipped + rows.len();
+    export.records.extend(rows);
+    export.format = FORMAT;
+    let is_closing = |line: &&Line<'_>| {
+        let text = line.text.trim();
+        text.is_empty()
+            || text.starts_with('(') && text.ends_with(')')
+            || text.starts_with("Completion time:")
+    };
+    Some(length + lines[length..].iter().take_while(is_closing).count())
+}
+
+fn is_heading(cells: &[String]) -> bool {
+    let begins_with = |columns: &[&str]| {
+        cells.iter().zip(columns).all(|(cell, name)| cell.trim().eq_ignore_ascii_case(name))
+    };
+    cells.len() > GROUP_ID + 1 && begins_with(&COLUMNS)
+        || cells.len() == SHORT_COLUMNS.len() && begins_with(&SHORT_COLUMNS)
+}
+
+fn has_mode(text: &str) -> bool {
+    text.contains("SYNCHRONOUS_COMMIT") || text.contains("CONFIGURATION_ONLY")
+}
+
+fn is_mode(cell: &str) -> bool {
+    ["SYNCHRONOUS_COMMIT", "ASYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"].contains(&cell)
+}
+
+fn is_guid(cell: &str) -> bool {
+    cell.trim_matches(['{', '}']).split('-').map(str::len).eq([8, 4, 4, 4, 12])
+}
+
+fn cells(text: &str, separator: u8) -> Vec<String> {
+    if separator == b' ' {
+        return text.split_whitespace().map(str::to_owned).collect();
+    }
+    let mut reader =
+        csv::ReaderBuilder::new().delimiter(separator).has_headers(false).from_reader(text.trim().as_bytes());
+    let row = reader.records().next().and_then(Result::ok).unwrap_or_default();
+    // A name can end with a blank before its next part, so cells are trimmed only once they are joined.
+    row.iter().map(str::to_owned).collect()
+}
+
+fn row(line: &Line<'_>) -> Option<Record> {
+    if !has_mode(line.text) {
+        return None;
+    }
+    let (names, values) = SEPARATORS.into_iter().find_map(|separator| {
+        let (cells, joint) = (cells(line.text, separator), char::from(separator).to_string());
+        let long = long_row(&cells, &joint).map(|values| (&COLUMNS[..], values));
+        long.or_else(|| Some((&SHORT_COLUMNS[..], short_row(&cells, &joint)?)))
+    })?;
+    let mut record = Record::new(Kind::Replica, line.number);
+    for (name, value) in names.iter().zip(values) {
+        record.put(name, Value::Text(value.trim().to_owned()), line.number);
+    }
+    Some(record)
+}
+
+/// Names of databases and groups can contain the separator without quotes, so the cells around them decide where they end.
+fn long_row(cells: &[String], joint: &str) -> Option<Vec<String>> {
+    let id = GROUP_ID + cells.get(GROUP_ID..)?.iter().position(|cell| is_guid(cell.trim()))?;
+    let is_flag = |cell: &String| {
+        ["0", "1", "", "null", "true", "false", "wahr", "falsch"].contains(&plain(cell).as_str())
+    };
+    let state = id - 2 - usize::from(cells[id - 3] == "NOT");
+    let ready = state - 1;
+    if !is_mode(cells[1].trim()) || ready <= DATABASE || joint == " " && !is_flag(&cells[ready]) {
+        return None;
+    }
+    let ends_name = |cell: &String| is_guid(cell.trim()) || ["NULL", ""].contains(&cell.trim());
+    let rest = id + 2 + cells.get(id + 2..)?.iter().take_while(|cell| !ends_name(cell)).count();
+    let joined = [DATABASE..ready, ready..state, state..id - 1, id - 1..id, id..id + 1, id + 1..rest];
+    let middle = joined.into_iter().map(|span| cells[span].join(joint));
+    Some(cells[..DATABASE].iter().cloned().chain(middle).chain(cells[rest..].iter().cloned()).collect())
+}
+
+fn short_row(cells: &[String], joint: &str) -> Option<Vec<String>> {
+    let [name @ .., replica, availability, failover] = cells else { return None };
+    let is_failover_mode = ["AUTOMATIC", "MANUAL", "EXTERNAL"].contains(&failover.trim());
+    (!name.is_empty() && is_mode(availability.trim()) && is_failover_mode)
+        .then(|| vec![name.join(joint), replica.clone(), availability.clone(), failover.clone()])
+}

@@ -1,0 +1,38 @@
+//! The findings of an import as findings of `validate`.
+
+use std::collections::BTreeMap;
+
+use super::notes::Note;
+use crate::finding::{Finding, Report};
+use crate::rules::problem_in_export::RULE;
+use crate::source::Place;
+
+/// Makes a finding of each note. Its place has the name and the line of the export but not its text, which can hold secrets.
+pub fn as_report(notes: &[Note]) -> Report {
+    fn split(note: &Note) -> (&str, usize) {
+        let with_line =
+            note.place.rsplit_once(':').and_then(|(file, line)| Some((file, line.parse::<u32>().ok()?)));
+        with_line.map_or((&note.place, 0), |(file, line)| (file, line.saturating_sub(1) as usize))
+    }
+    let mut lengths: BTreeMap<&str, usize> = BTreeMap::new();
+    for (file, line) in notes.iter().map(split) {
+        lengths.entry(file).and_modify(|length| *length = line.max(*length)).or_insert(line);
+    }
+    let mut report = Report::default();
+    let sources: BTreeMap<&str, _> = lengths
+        .into_iter()
+        .map(|(file, lines)| (file, report.sources.add(file, "\n".repeat(lines))))
+        .collect();
+    for note in notes {
+        let (file, line) = split(note);
+        let mut finding = Finding::new(
+            &RULE,
+            file.to_owned(),
+            Some(Place::new(sources[file], line..line)),
+            note.text.clone(),
+        );
+        finding.help("repair the cluster or complete its exports, then export again");
+        report.findings.push(finding);
+    }
+    report
+}

@@ -1,0 +1,72 @@
+//! CLU046: the modes of the replicas should allow what the estate promises.
+
+use callboard_sim::model::promise::After;
+
+use crate::document::estate::PromiseDocument;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+use crate::survey::replicas::InstanceRef;
+use crate::words::names::after;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU046",
+    name: "modes-contradict-promise",
+    severity: Severity::Warning,
+    summary: "the modes of the replicas should allow what the estate promises",
+    grade: Grade::Derived,
+    sources: &["ag:AG-09", "ag:AG-10"],
+    page: include_str!("modes_contradict_promise.md"),
+    harm: Harm::None("`sweep` shows the faults that break the promise"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for promise in &survey.document.promise {
+        let Some(resource) = promised_group(survey, &promise.value) else { continue };
+        let Some(faults) = promise.value.after.text().and_then(After::named) else { continue };
+        let losses = faults.most.unwrap_or(1);
+        let Some((fact, help)) = contradiction(survey, resource, losses) else { continue };
+        let name = &survey.resources[resource].name.value;
+        let message =
+            format!("`{name}` is promised to be online after {}, but {fact}", faults.word.replace('-', " "));
+        findings.report(name, promise.value.after.place(), message).help(help);
+    }
+}
+
+/// The availability group with replicas that a promise expects to be online.
+fn promised_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
+    let state = promise.is.text()?.trim();
+    let of_resource = || survey.resources[survey.resource(promise.resource.text()?)?].group;
+    let role = promise.group.text().and_then(|name| survey.group(name)).or_else(of_resource)?;
+    survey
+        .availability_group_in(role)
+        .filter(|_| ["Online", "as-intended"].iter().any(|word| after(state, word).is_some()))
+}
+
+fn contradiction(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
+    let primary =
+        survey.primary_of(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
+    let partners = survey.automatic_partners(resource).len();
+    if partners < losses {
+        let fact = match partners {
+            0 => "the modes of its replicas allow no automatic failover",
+            _ => "only one secondary can take over automatically",
+        };
+        let help =
+            "in SQL Server, give enough replicas SYNCHRONOUS_COMMIT and AUTOMATIC, or change the promise";
+        return Some((fact.to_owned(), help));
+    }
+    let required =
+        *survey.document.resource[resource].value.required_synchronized_secondaries_to_commit.value()?;
+    let synchronous = survey
+        .replicas_of(resource)
+        .filter(|one| one.modes.is_synchronous() && one.position != primary.position);
+    let left = synchronous.count().saturating_sub(losses);
+    (left < required as usize).then(|| {
+        (
+            format!("nothing can be committed then: REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}, and the number of synchronous secondaries falls to {left}"),
+            "add a synchronous replica, lower that setting, or change the promise",
+        )
+    })
+}

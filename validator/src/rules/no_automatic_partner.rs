@@ -1,0 +1,68 @@
+//! CLU042: an availability group should have a replica that can take over automatically.
+
+use callboard_sim::model::availability_group::SynchronizationState;
+
+use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+use crate::survey::{ResourceType, Survey};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU042",
+    name: "no-automatic-partner",
+    severity: Severity::Warning,
+    summary: "an availability group should have a replica that can take over automatically",
+    grade: Grade::Documented,
+    sources: &["ag:AG-04", "ag:AG-10"],
+    page: include_str!("no_automatic_partner.md"),
+    harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
+    checks: &[Check::Estate(check)],
+};
+
+const SET_MODES: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
+        // A failover cluster instance fails over by itself (`ag:AG-92`).
+        let is_stand_alone =
+            |primary: &&ReplicaFacts| matches!(primary.instance, InstanceRef::StandAlone(..));
+        let Some(primary) = survey.primary_of(resource).filter(is_stand_alone) else { continue };
+        let name = &survey.resources[resource].name.value;
+        let partners = survey.automatic_partners(resource);
+        let obstacles: Vec<String> =
+            partners.iter().filter_map(|partner| obstacle(survey, partner)).collect();
+        let (reason, help) = if !primary.modes.is_automatic() {
+            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES)
+        } else if partners.is_empty() {
+            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_MODES)
+        } else if obstacles.len() == partners.len() {
+            (obstacles.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
+        } else {
+            if partners.iter().all(|partner| partner.state_is_unknown || obstacle(survey, partner).is_some())
+            {
+                findings.not_checked(name, SkipReason::Unknown, "`synchronization-state` was not read");
+            }
+            continue;
+        };
+        let place = survey.document.replica[primary.position].value.failover_mode.place();
+        findings
+            .report(name, place, format!("`{name}` cannot fail over automatically, because {reason}"))
+            .help(help);
+    }
+}
+
+/// The reason why an automatic partner cannot take over now.
+fn obstacle(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
+    let is = |state| survey.replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));
+    let why = match partner.state {
+        _ if is("Down") => "is on a node that is Down",
+        _ if is("Paused") => "is on a node that is Paused",
+        SynchronizationState::Synchronizing => "is SYNCHRONIZING",
+        SynchronizationState::NotSynchronizing => "is NOT SYNCHRONIZING",
+        _ if partner.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty()) => {
+            "does not let the cluster log on"
+        }
+        SynchronizationState::Synchronized => return None,
+    };
+    Some(format!("its partner `{}` {why}", partner.name.value))
+}

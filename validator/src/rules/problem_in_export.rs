@@ -1,0 +1,16 @@
+//! CLU041: the exports of a cluster should be readable, agree, and show no fault.
+
+use crate::finding::{Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+
+pub(crate) static RULE: Rule = Rule {
+    code: "CLU041",
+    name: "problem-in-export",
+    severity: Severity::Warning,
+    summary: "the exports of a cluster should be readable, agree, and show no fault",
+    grade: Grade::Derived,
+    sources: &["wsfc:W-NODE-02"],
+    page: include_str!("problem_in_export.md"),
+    harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
+    checks: &[Check::Import],
+};

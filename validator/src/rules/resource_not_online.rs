@@ -1,0 +1,101 @@
+//! CLU040: every resource that is meant to be online should be Online.
+
+use callboard_sim::model::availability_group::SynchronizationState;
+
+use super::wording::quoted;
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::unknown::Table;
+use crate::survey::{ResourceType, Survey};
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU040",
+    name: "resource-not-online",
+    severity: Severity::Warning,
+    summary: "every resource that is meant to be online should be Online",
+    grade: Grade::Derived,
+    sources: &["wsfc:W-RES-01"],
+    page: include_str!("resource_not_online.md"),
+    harm: Harm::None("it is a state of the cluster; `what-if` shows what one more failure would cost"),
+    checks: &[Check::State(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for role in 0..survey.groups.len() {
+        check_states(survey, role, findings);
+        check_owner(survey, role, findings);
+    }
+    for replica in survey.replicas.iter().filter(|one| one.state == SynchronizationState::NotSynchronizing) {
+        let group = &survey.resources[replica.availability_group].name.value;
+        let message = format!(
+            "replica `{}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes",
+            replica.name.value
+        );
+        findings
+            .report(
+                group,
+                survey.document.replica[replica.position].value.synchronization_state.place(),
+                message,
+            )
+            .help(
+                "check that its instance runs and is connected, then resume data movement for each database",
+            );
+    }
+}
+
+fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
+    let role_name = &survey.groups[role].name.value;
+    let has_failed = survey.resources_in(role).any(|one| survey.is_resource_in_state(one, "Failed"));
+    let is_stopped =
+        survey.document.group[role].value.persistent_state.value().is_some_and(|online| !online.0);
+    for resource in survey.resources_in(role) {
+        let (facts, document) = (&survey.resources[resource], &survey.document.resource[resource].value);
+        let name = &facts.name.value;
+        let Some(state) =
+            ["Failed", "Offline"].into_iter().find(|state| survey.is_resource_in_state(resource, state))
+        else {
+            continue;
+        };
+        let message = if survey.quorum_resource() == Some(resource) {
+            format!("the witness `{name}` is {state}, so it has no vote")
+        } else if state == "Failed" {
+            format!("`{name}` of role `{role_name}` is Failed")
+        } else if has_failed || is_stopped || facts.kind == ResourceType::IpAddress {
+            // It waits for the failed resource, was stopped with its role, or is the address of another subnet.
+            continue;
+        } else if survey.is_meant_online(resource) == Some(true) {
+            format!("`{name}` of role `{role_name}` is Offline, but is meant to be online")
+        } else {
+            continue;
+        };
+        findings
+            .report(name, document.state.place(), message)
+            .help("find the cause in the cluster events, correct it, and bring the resource online");
+    }
+}
+
+/// A role without any possible owner is CLU002's.
+fn check_owner(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
+    let (facts, hosts) = (&survey.groups[role], survey.hosts_of(role));
+    let Some(owner) = facts.owner.filter(|owner| !hosts.is_empty() && !hosts.contains(owner)) else { return };
+    let is_barred = |one: &usize| {
+        !survey.resources[*one].owners.contains(&owner)
+            && survey.is_meant_online(*one) == Some(true)
+            && !survey.is_unknown(Table::Resource(*one), "possible-owners")
+            && survey.role_needs(*one, |lost| !survey.resources[lost].owners.contains(&owner))
+    };
+    let barred: Vec<&String> =
+        survey.resources_in(role).filter(is_barred).map(|one| &survey.resources[one].name.value).collect();
+    if barred.is_empty() {
+        return;
+    }
+    let message = format!(
+        "role `{}` is on `{}`, which is not a possible owner of {}, so the role cannot be online there",
+        facts.name.value,
+        survey.nodes[owner].name.value,
+        quoted(barred.into_iter())
+    );
+    findings
+        .report(&facts.name.value, survey.document.group[role].value.owner_node.place(), message)
+        .help("move the role to a node that can run it, or correct `owner-node`");
+}

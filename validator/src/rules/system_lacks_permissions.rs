@@ -1,0 +1,36 @@
+//! CLU043: the local system account should have its three permissions on every replica.
+
+use callboard_sim::model::availability_group::SystemPermission;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU043",
+    name: "system-lacks-permissions",
+    severity: Severity::Warning,
+    summary: "the local system account should have its three permissions on every replica",
+    grade: Grade::Documented,
+    sources: &["ag:AG-90"],
+    page: include_str!("system_lacks_permissions.md"),
+    harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for replica in &survey.replicas {
+        let Some(missing) = replica.missing_permissions.as_ref().filter(|missing| !missing.is_empty()) else {
+            continue;
+        };
+        let named = SystemPermission::NAMED.iter().filter(|(_, permission)| missing.contains(permission));
+        let permissions = named.map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
+        let (group, name) = (&survey.resources[replica.availability_group].name.value, &replica.name.value);
+        let message = format!(
+            r"`{group}` cannot come online on replica `{name}`, because NT AUTHORITY\SYSTEM lacks {permissions} there"
+        );
+        findings
+            .report(group, survey.document.replica[replica.position].value.granted_to_system.place(), message)
+            .help(format!(r"run this on that instance: GRANT {permissions} TO [NT AUTHORITY\SYSTEM]"));
+    }
+}
