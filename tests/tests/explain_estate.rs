@@ -160,7 +160,7 @@ fn where_chance_decides_it_says_between_how_many() {
         let resource = "[[resource]]\nname = \"a1\"\ntype = \"Generic Application\"\ngroup = \"A\"\n";
         let estate = format!("windows-server = \"2019\"\n{nodes}{group}{resource}");
         let said = on(&estate, &["explain", "placement", MINE, "A"]).out;
-        let between = format!("one of {survivors} equally good nodes");
+        let between = format!("one of {survivors} nodes");
         assert_eq!(said.contains(&between), survivors > 1, "{said}");
     }
 }

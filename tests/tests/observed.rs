@@ -85,7 +85,7 @@ fn a_run_says_how_long_both_sides_had_a_role() {
 fn a_survival_by_coin_toss_is_no_yes() {
     for (question, verdict, by_coin_toss) in [
         ("ag2 lose N1", "unknown", true),
-        ("ag2 lose N2", "no", true),
+        ("ag2 lose N2", "unknown", true),
         ("k2d witness-loss then lose N1", "unknown", true),
         ("m4 lose N1 N2", "unknown", true),
         ("m3 lose N1 then lose N2", "unknown", true),

@@ -174,7 +174,7 @@ fn has_reason(answer: &Value, kinds: &[&str]) -> bool {
 const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"];
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn reading_less_never_improves_a_verdict(
@@ -204,12 +204,16 @@ proptest! {
     #[test]
     fn the_loss_of_a_node_has_one_outcome_in_every_command(cluster in untidy()) {
         let estate = cluster.text("");
-        let (answer, swept) = (what_if(&estate, &["lose", "N1"]), ask(&estate, &["sweep"], &["--only", "nodes"]));
-        prop_assume!(!has_reason(&answer, &["order-failed"]));
+        let (result, swept) = (ask(&estate, &["what-if"], &["lose", "N1"]), ask(&estate, &["sweep"], &["--only", "nodes"]));
+        let answer = &result["answer"];
+        if result["before"]["quorum"]["held"] == false {
+            prop_assert!(swept["answer"]["sentences"][0].as_str().unwrap().contains("is down before"));
+            return Ok(());
+        }
         let points = swept["points_of_failure"].as_array().unwrap();
         let is_lasting = |point: &&Value| point["outage_ms"].is_null() && point["resource"] != "Cluster IP" && point["resource"] != "Witness";
         let sweep_finds_loss = points.iter().filter(is_lasting).any(|point| point["fault"] == "node-power-off N1");
-        prop_assert_eq!(sweep_finds_loss, !verdict(&answer).starts_with("yes"), "{:#}\n{}", answer, estate);
+        prop_assert_eq!(sweep_finds_loss, !verdict(answer).starts_with("yes"), "{:#}\n{}", answer, estate);
 
         let state = ask(&estate, &["explain", "state"], &["A", "--then", "lose", "N1"]);
         let placement = ask(&estate, &["explain", "placement"], &["A"]);

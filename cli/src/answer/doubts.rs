@@ -32,6 +32,12 @@ pub(super) fn lead(estate: &Estate, assessment: &Assessment) -> Option<String> {
             let is_lucky = chance.worse.is_some();
             Some(format!("{}. What follows is the {} case", decides(estate, chance), if is_lucky { "lucky" } else { "unlucky" }))
         }
+        // The clause about a role without resources says the same, and names the role.
+        _ if assessment.deciding_facts().count() == 1
+            && effects.missing_evidence.iter().any(|one| matches!(one, MissingEvidence::Resources(_))) =>
+        {
+            None
+        }
         _ => facts().map(|facts| format!("the result depends on {facts}. What follows assumes the defaults")),
     }
 }

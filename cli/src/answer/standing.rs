@@ -5,7 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
-use callboard_sim::verdict::{Unread, unread_facts};
+use callboard_sim::verdict::{Unread, lacks_quorum, unread_facts};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
@@ -27,6 +27,10 @@ pub(crate) fn add_problems_with(
     report: &Report,
     unread: &[Unread],
 ) {
+    if lacks_quorum(estate) {
+        let lead = "The cluster is down before anything fails: the nodes that the estate states as running have no quorum.";
+        answer.sentences.insert(0, lead.to_owned());
+    }
     let world = World::new(&Scenario::of_nothing(estate.clone()));
     add_problems(answer, estate, &world, &|_| true);
     for service in estate.intended.iter().map(|intended| intended.resource) {

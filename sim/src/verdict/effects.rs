@@ -313,8 +313,10 @@ fn is_idle(run: &Observed<'_>, hit: &RoleImpact) -> bool {
 
 fn cluster_stop(run: &Observed<'_>) -> Option<ClusterStop> {
     let mut formed = run.trace().iter().filter(|record| record.what == RecordKind::ClusterFormed);
-    // The first start of a cluster that was down before ends no stop of this run.
-    if run.before().working_members().is_empty() {
+    // The first start of a cluster that was down before ends no stop of this run. An estate can also state nodes as Up
+    // that have no quorum; that cluster stops as the run begins.
+    let stops_at_once = run.outages().first().is_some_and(|outage| outage.from <= run.before().now);
+    if run.before().working_members().is_empty() && !stops_at_once {
         formed.next()?;
     }
     match run.last().working_members().is_empty() {

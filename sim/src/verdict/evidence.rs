@@ -14,7 +14,9 @@ use crate::model::object::Object;
 use crate::model::promise::{Condition, Promise};
 use crate::model::scenario::Scenario;
 use crate::model::unknown::UnknownFact;
+use crate::run::run;
 use crate::sweep::{Exploration, Settings, explore};
+use crate::world::choices::Nominal;
 
 /// Work budget for all repeated sweeps, in runs times resources.
 const BUDGET: u64 = 4_000_000;
@@ -99,6 +101,12 @@ impl SweepEvidence {
     pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
         self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
     }
+}
+
+/// Whether the nodes that an estate states as running have no quorum, so that the cluster is down before anything fails.
+pub fn lacks_quorum(estate: &Estate) -> bool {
+    let run = run(&Scenario::of_nothing(estate.clone()), &mut Nominal);
+    run.last.working_members().is_empty()
 }
 
 /// The unread facts of an estate for an answer that tries no other values: those that can decide a verdict come first.

@@ -19,7 +19,7 @@ mod variants;
 pub use assessment::{Assessment, Chance, Concerns, Options};
 pub use causes::{Failure, OfflineCause};
 pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
-pub use evidence::{SweepEvidence, unread_facts};
+pub use evidence::{SweepEvidence, lacks_quorum, unread_facts};
 pub use orders::{FailedOrder, OrderCause, OrderFailure};
 pub use takeover::Takeover;
 pub use unread::{Influence, Unread, roles_without_resources, unread_state};

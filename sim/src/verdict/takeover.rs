@@ -3,13 +3,14 @@
 use super::Verdict;
 use super::assessment::{Assessment, Options};
 use super::effects::{ClusterStop, Effects};
+use super::orders::{FailedOrder, OrderFailure};
 use super::trial::Trial;
 use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
 use crate::decisions::placement;
 use crate::model::ids::{GroupId, NodeId};
 use crate::model::scenario::ScriptStep;
 use crate::model::time::{Millis, SimTime};
-use crate::model::verb::Action;
+use crate::model::verb::{Action, Verb};
 use crate::world::MoveCause;
 use crate::world::choices::Choices;
 
@@ -54,7 +55,11 @@ impl Takeover {
         let move_to = |node: NodeId| {
             let mut chain = extended(chain, Action::Move { group: role, to: Some(node) })?;
             let ran_before = !played.before.working_members().is_empty();
-            Some((node, Trial::simulate(&mut chain, &mut choices.clone(), suspects, ran_before)?.effects))
+            let effects = Trial::simulate(&mut chain, &mut choices.clone(), suspects, ran_before)?.effects;
+            // A refused move says nothing about the node: a failover is never refused.
+            let is_refused =
+                |order: &FailedOrder| matches!(order.failure, OrderFailure::Refused(Verb::Move, _));
+            (!effects.failed_orders.iter().any(is_refused)).then_some((node, effects))
         };
         let candidates = placement::choose(estate, world, role, cause).candidates;
         Takeover { result, candidates: candidates.into_iter().filter_map(move_to).collect() }

@@ -6,6 +6,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::decisions::placement::possible_owners;
+use crate::engine::start::is_out_of_place;
+use crate::impact;
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::dependency::{DependencyExpression, DependencyPart};
 use crate::model::estate::Estate;
@@ -33,7 +36,7 @@ enum Value {
     /// The addresses of the network can't come online on another node.
     NetworkOfOwners,
     NetworkUnused,
-    /// A service depends on every other resource of its role.
+    /// A service depends on every other resource of its role, and a name on every address that is online.
     DependsOnAll,
     Locked,
     VetoesMoves,
@@ -227,7 +230,7 @@ impl Value {
     fn set_of_role(self, estate: &mut Estate, id: GroupId) {
         match self {
             Value::OwnedBy(node) => {
-                let is_possible = crate::decisions::placement::possible_owners(estate, id).contains(node);
+                let is_possible = possible_owners(estate, id).contains(node);
                 if is_possible && estate.cluster.nodes[node].starts_up {
                     estate.groups[id].owner_node = node;
                 }
@@ -303,25 +306,30 @@ fn addresses_in(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
     estate.resources.ids().filter(is_in).collect()
 }
 
-/// Only services get dependencies, and only on resources that have none on them, so no cycle can arise.
-fn depend_on_all(estate: &mut Estate, service: ResourceId) {
-    let role = estate.resources[service].group;
-    let services = crate::impact::services(estate, role);
+/// A provider that depends on the resource itself is left out, so no cycle can arise.
+fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
+    let role = estate.resources[dependent].group;
+    let services = impact::services(estate, role);
     let is_provider = |one: &ResourceId| {
-        !services.contains(one)
-            && estate.resources[*one].starts_online
-            && estate.resources[*one].kind != ResourceKind::SqlServerAgent
-            && crate::impact::is_used(estate, *one)
-            && estate.requirement(*one, service).is_empty()
+        let kind = &estate.resources[*one].kind;
+        let fits = match estate.resources[dependent].kind {
+            ResourceKind::NetworkName { .. } => matches!(kind, ResourceKind::IpAddress { .. }),
+            _ => {
+                services.contains(&dependent)
+                    && !services.contains(one)
+                    && *kind != ResourceKind::SqlServerAgent
+                    && impact::is_used(estate, *one)
+            }
+        };
+        fits && estate.resources[*one].starts_online
+            && !is_out_of_place(estate, *one, estate.groups[role].owner_node)
+            && estate.requirement(*one, dependent).is_empty()
     };
-    if !services.contains(&service) {
-        return;
-    }
     let providers: Vec<ResourceId> =
         estate.groups[role].resources.iter().copied().filter(is_provider).collect();
     for provider in providers {
-        estate.resources[service].depends_on.parts.push(DependencyPart { any_of: vec![provider] });
-        estate.resources[provider].dependents.push(service);
+        estate.resources[dependent].depends_on.parts.push(DependencyPart { any_of: vec![provider] });
+        estate.resources[provider].dependents.push(dependent);
     }
 }
 

@@ -81,11 +81,13 @@ resource = [{ name = 'Data', type = 'Physical Disk', group = 'Files' }]
 END
 ask() { callboard what-if estate.toml "$@" --format brief | grep -e '^[a-z-]*:' -e 'start again'; }
 ask lose N1
-#> unknown: If N1 loses power, "Shop" must start again; without its resources it is unknown whether and when.
+#> unknown: If N1 loses power, the result depends on a list that was not read (`[[resource]]`). What follows assumes the defaults.
+#> "Shop" must start again; without its resources it is unknown whether and when.
 ask move Mail
-#> unknown: If you move role "Mail", "Mail" must start again; without its resources it is unknown whether and when.
+#> unknown: If you move role "Mail", the result depends on a list that was not read (`[[resource]]`). What follows assumes the defaults.
+#> "Mail" must start again; without its resources it is unknown whether and when.
 ask lose N3
-#> unknown: If N3 loses power, no role is interrupted.
+#> yes-if: If N3 loses power, no role is interrupted.
 # Without quorum nobody takes the role over, and its node is gone all the same.
 ask lose N2 --then lose N3 at=0s
 #> no: If N2 loses power and N3 loses power, the whole cluster stops: role "Files" ("Data") stays offline until somebody acts.
@@ -101,7 +103,7 @@ resource = [{ name = 'Till', type = 'Physical Disk', group = 'Shop' },
 END
 ask() { callboard what-if estate.toml "$@" --format brief | grep -e '^[a-z-]*:' -e '^Unknown'; }
 ask lose N3
-#> unknown: If N3 loses power, no role is interrupted.
+#> unknown: If N3 loses power, the result depends on a fact that was not read (`owner-node` of "Shop"). What follows assumes the defaults.
 #> Unknown: `owner-node` of "Shop"; import the output of: Get-ClusterGroup | Format-List *
 ask fail Post
 #> yes: If "Post" fails, role "Mail" ("Post") is offline for 3.5 s and then runs on N2. Role "Shop" stays online.
@@ -119,7 +121,7 @@ ask move Shop
 #> Unknown: `preferred-owners` of "Shop"; import the output of: Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *
 echo "unknown = ['group']" >> estate.toml
 ask pause N3
-#> unknown: If you pause N3, no role is interrupted.
+#> unknown: If you pause N3, the result depends on a list that was not read (`[[group]]`). What follows assumes the defaults.
 #> Unknown: `group` of the cluster; import the output of: Get-ClusterGroup | Format-List *
 
 ## Unknown votes leave open whether the cluster stops, but only where the stated ones don't suffice
@@ -129,7 +131,7 @@ unknown = ['quorum']
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
 END
 callboard what-if estate.toml lose N1 --format brief | head -1
-#> unknown: If N1 loses power, no role is interrupted.
+#> unknown: If N1 loses power, the result depends on a fact that was not read (`quorum` of the cluster). What follows assumes the defaults.
 callboard what-if estate.toml lose N1 --then lose N2 at=0s --format brief | head -1
 #> unknown: If N1 loses power and N2 loses power, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
 
@@ -177,7 +179,7 @@ cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.dynamic-quorum = 0
 quorum.quorum-resource = 'Witness'
-node = [{ name = 'N1' }, { name = 'N2', state = 'Down', unknown = ['node-weight'] }]
+node = [{ name = 'N1' }, { name = 'N2', unknown = ['node-weight'] }]
 group = [{ name = 'Cluster Group', owner-node = 'N1' }, { name = 'G', owner-node = 'N1' }]
 resource = [{ name = 'Witness', type = 'Physical Disk', group = 'Cluster Group', restart-action = 0 },
             { name = 'D', type = 'Physical Disk', group = 'G' }]
@@ -186,12 +188,6 @@ ask() { callboard what-if estate.toml "$@" --fail-on unknown --format brief | gr
 ask witness-loss
 ask offline Witness
 ask fail Witness
-#> unknown: If the witness fails, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
-#> [exit 1]
-#> unknown: If you take "Witness" offline, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
-#> [exit 1]
-#> unknown: If "Witness" fails, role "G" ("D") is offline for 27.9 s and then runs on N1.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
-#> [exit 1]
+#> no: If the witness fails, the whole cluster stops: role "G" ("D") stays offline until somebody acts.
+#> no: If you take "Witness" offline, the whole cluster stops: role "G" ("D") stays offline until somebody acts.
+#> yes: If "Witness" fails, the whole cluster stops for lack of quorum, and runs again 15.9 s after the start.

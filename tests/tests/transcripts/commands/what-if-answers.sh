@@ -194,6 +194,7 @@ callboard what-if estate.toml client-list C1 store=file-system --format brief | 
 #> unknown: As the cluster is set up, client C1 can list packages in the package folder.
 #> Unknown: who has DCOM access on N2; state it as `dcom-access`
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
+#>         "detail": "dcom-access",
 #>       "who has DCOM access on N2; state it as `dcom-access`"
 #>       "DCOM permissions on N2: not stated, so callboard assumes that every user has access"
 

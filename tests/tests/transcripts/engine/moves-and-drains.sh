@@ -66,7 +66,7 @@ resource = [
 group-set = [{ name = 'First', groups = ['Storage'], startup-setting = 'Online' }, { name = 'Then', groups = ['DC1'], depends-on = ['First'] }]
 END
 callboard explain placement estate.toml DC2 --then lose N1 --at 30s | without_basis
-#> If its owner is lost, role "DC2" goes to N2. Until then it is Online on N3.
+#> If its owner is lost, role "DC2" goes to N2, but a coin toss decides whether the whole cluster stops. Until then it is Online on N3.
 #>
 #> NODE  CHOICE   WHY
 #> N1    skipped  it is not a member of the cluster

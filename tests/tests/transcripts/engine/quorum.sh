@@ -155,7 +155,7 @@ nodes 10 > ten.toml
 callboard what-if ten.toml lose N1 N2 N3 N4 N5 --format brief | head -1
 #> unknown: If N1 loses power, N2 loses power, N3 loses power and 2 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
 callboard what-if eight.toml lose $(seq -f N%g 8) then start N5 N6 N7 N8 --format brief | head -1
-#> unknown: If N1 loses power, N2 loses power, N3 loses power and 9 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and 9 more steps follow, the whole cluster can stop for lack of quorum, and runs again 81.9 s after the start.
 
 ## A forced node stays apart when a network is healed that does not lead to it
 callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start N1 how=force-quorum \
@@ -193,5 +193,5 @@ callboard run scenario.toml --show timeline | grep -E 'quorum votes|N2 unreachab
 { echo "windows-server = '2019'"; for n in $(seq 10); do printf "[[node]]\nname = 'N$n'\n"; done; } > ten.toml
 callboard what-if ten.toml lose $(seq -f N%g 10) then start N6 N7 N8 N9 N10 --format brief | head -1
 callboard what-if ten.toml lose $(seq -f N%g 10) then start N1 N2 N3 N4 N5 --format brief | head -1
-#> unknown: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
-#> no: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the unlucky case.
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, the whole cluster can stop for lack of quorum, and runs again 81.9 s after the start.
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and 12 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the unlucky case.

@@ -71,7 +71,7 @@ END
     callboard what-if estate.toml offline 'IP West' --format brief | head -1
 }
 estate "unknown = ['depends-on']"
-#> unknown: If you take "IP West" offline, no role is interrupted.
+#> yes: If you take "IP West" offline, no role is interrupted.
 estate "depends-on = ['IP East']"
 #> no: If you take "IP West" offline, "IP West" in "Web" stays offline until somebody acts.
 

@@ -228,6 +228,8 @@ done
 check CLU029 shipped:stand-alone "$OWN_EXPORTS"
 #> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
 #>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
+#> warning CLU029   s.toml:3: the registry value `Value` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
 
 ## A rule is explained by its name in any letter case
 callboard explain Double-Hop | head -1
