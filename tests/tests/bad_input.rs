@@ -232,8 +232,8 @@ fn zero_is_no_interval_and_no_timeout_and_every_least_value_is_taken() {
         ("reports-progress-every", 1),
         ("health-check-timeout", 15_000),
     ] {
-        says(&with(key, 0), 1, "is outside the range of this property");
-        says(&with(key, least - 1), 1, "is outside the range of this property");
+        says(&with(key, 0), 1, "is outside the range of");
+        says(&with(key, least - 1), 1, "is outside the range of");
         assert!(!with(key, least).out.contains("SYN003"), "{key}");
     }
     says(&with("failure-condition-level", 6), 1, "0 to 5");

@@ -354,7 +354,7 @@ fn amounts_that_are_none_are_refused_with_their_units() {
     for (wrong, why) in [
         ("package-size = \"5 MiB\"", "`5 MiB` is not a valid amount"),
         ("link-speed = 0", "`0` is outside the range of this key"),
-        ("round-trips = 2000000", "`2000000` is outside the range of this property"),
+        ("round-trips = 2000000", "`2000000` is outside the range of `round-trips`"),
         ("round-trip-time = \"soon\"", "`soon` is not a duration"),
     ] {
         let said = compare(&[&(read(K2) + &format!("\n[transfer]\n{wrong}\n")), &read(K2D)], &[]);

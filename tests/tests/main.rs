@@ -34,6 +34,8 @@ mod hop_programs;
 mod hop_verify;
 mod import;
 mod import_replicas;
+mod key_laws;
+mod key_table;
 mod laws;
 mod layers;
 mod lessons;

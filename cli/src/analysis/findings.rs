@@ -5,6 +5,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 
 const DISKS_STAY_BEHIND: &str = "CLU027";
+const SQL_SERVER_WITHOUT_DISK: &str = "CLU035";
 const REGISTRY_DIFFERS: &str = "CLU029";
 
 /// The findings about a role that comes Online on another node in the simulation, and may not work there.
@@ -14,7 +15,14 @@ pub(crate) fn unsimulated(findings: &[Finding]) -> impl Iterator<Item = &Finding
     })
 }
 
-/// The roles of those findings.
+/// Whether a change that brings this finding is refused. An estate may have its databases on a share, but an instance that loses
+/// its last disk loses its system databases.
+pub(crate) fn forbids_change(finding: &Finding) -> bool {
+    (finding.severity == Severity::Error || finding.code == SQL_SERVER_WITHOUT_DISK)
+        && finding.acknowledged.is_none()
+}
+
+/// The roles of the findings that are not simulated.
 pub(crate) fn suspect_roles(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
     let mut roles: Vec<GroupId> = unsimulated(findings).filter_map(|one| role_of(estate, one)).collect();
     roles.sort_unstable();

@@ -119,6 +119,17 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
                     .unknown
                     .push(format!("who has DCOM access on {}; state it as `dcom-access`", node(estate, on)));
             }
+            MissingEvidence::SettingNotSimulated(_) => {
+                let clause = "the effect of the change itself is not simulated".to_owned();
+                if !clauses.contains(&clause) {
+                    answer.unknown.push("what the change interrupts; try it on a test cluster".to_owned());
+                    clauses.push(clause);
+                }
+            }
+            // `flaws::add_new` names the error.
+            MissingEvidence::NewError => {
+                clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned())
+            }
             MissingEvidence::Resources(one) => restarted.push(role(estate, one)),
             MissingEvidence::Registration(name) => unregistered.push(resource(estate, name)),
             MissingEvidence::Suspect(one, on) => {

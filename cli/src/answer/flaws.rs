@@ -40,6 +40,20 @@ pub(super) fn add_first_error(
         .extend(first.map(|one| format!("This answer includes an error of the estate: {}.", clause(one))));
 }
 
+/// Names the findings that a `set` brings about, the worst first. `validate` would not show them: the file is unchanged.
+pub(super) fn add_new(answer: &mut AnswerV1, new: &[Finding]) {
+    const MAX_NAMED: usize = 2;
+    let mut new: Vec<&Finding> = new.iter().filter(|one| one.acknowledged.is_none()).collect();
+    new.sort_by_key(|one| !findings::forbids_change(one));
+    let sentences = new.iter().take(MAX_NAMED).map(|one| format!("After the change, {}.", clause(one)));
+    answer.sentences.splice(1..1, sentences);
+    let refused = new.first().filter(|one| findings::forbids_change(one));
+    let advice = refused.and_then(|one| one.help.as_ref());
+    answer
+        .to_do
+        .splice(..0, advice.map(|help| format!("Do not make this change; {}.", help.replace('`', "\""))));
+}
+
 /// Sends the reader to `validate` if the estate has errors.
 pub(super) fn advise_validate(answer: &mut AnswerV1, path: &str, findings: &[Finding]) {
     if let count @ 1.. = errors(findings).count() {

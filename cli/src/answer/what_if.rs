@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::chain::{Chain, ChainOutcome};
+use callboard_sim::model::effect::{Effect, Maintained};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::{Action, Settable};
 use callboard_sim::verdict::{Assessment, Verdict};
-use callboard_validator::finding::Report;
+use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
 use super::flaws;
@@ -21,6 +22,7 @@ pub(crate) fn of(
     played: &ChainOutcome,
     assessment: &Assessment,
     report: &Report,
+    new_findings: &[Finding],
 ) -> AnswerV1 {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&played.starts);
@@ -42,13 +44,26 @@ pub(crate) fn of(
     }
     let hit: BTreeSet<_> =
         played.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
-    flaws::add_first_error(&mut answer, estate, findings, &|role| hit.contains(&role));
+    let older: Vec<Finding> = findings.iter().filter(|one| !new_findings.contains(one)).cloned().collect();
+    flaws::add_new(&mut answer, new_findings);
+    answer.sentences.extend(script.iter().find_map(|step| stored_value(estate, &step.action)));
+    flaws::add_first_error(&mut answer, estate, &older, &|role| hit.contains(&role));
     // The advice for a wrong configuration leads to `validate` already.
     if !effects.is_wrong() {
-        flaws::advise_validate(&mut answer, path, findings);
+        flaws::advise_validate(&mut answer, path, &older);
     }
     answer.sentences.extend(script.iter().find_map(|step| which_is_meant(estate, &step.action)));
     answer
+}
+
+/// Explains a `set` whose value counts only from the next start.
+fn stored_value(estate: &Estate, action: &Action) -> Option<String> {
+    let Action::Set(setting) = action else { return None };
+    let (Settable::Resource(of), Effect::NextStart) = (setting.of, setting.consequence.effect) else {
+        return None;
+    };
+    let (key, of) = (&setting.property, name(&estate.resources[of].name));
+    Some(format!("A new value of `{key}` takes effect only when {of} restarts or fails over."))
 }
 
 /// Of an order that fits both a role and the resource of the same name.
@@ -56,7 +71,9 @@ fn which_is_meant(estate: &Estate, action: &Action) -> Option<String> {
     let role = match action {
         Action::OnlineGroup(role) | Action::OfflineGroup(role) => *role,
         Action::Set(setting) => match setting.of {
-            Settable::Group(role) if setting.property == "persistent-state" => role,
+            Settable::Group(role) if setting.consequence.replaces == Some(Maintained::PersistentState) => {
+                role
+            }
             _ => return None,
         },
         _ => return None,

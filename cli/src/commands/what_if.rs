@@ -7,7 +7,7 @@ use crate::analysis::findings;
 use callboard_sim::chain::{self, Chain, ChainOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
-use callboard_sim::verdict::{Assessment, Concerns, Options};
+use callboard_sim::verdict::{Assessment, Concerns, MissingEvidence, Options};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::finding::Report;
 use callboard_validator::what_if::Question;
@@ -93,16 +93,21 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     refuse_verb_as_estate(args)?;
     let name = inputs::estate(&args.estate, io)?;
-    let Question { mut chain, asked: verbs, report } =
+    let Question { mut chain, asked: verbs, report, new_findings } =
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
     let played = play(&chain, &verbs, args.seed)?;
     let is_needed = args.format != LinesFormat::Lines || !args.fail_on.is_empty();
-    let assessment = is_needed.then(|| assess(&mut chain, &played, args.seed, &report, false));
+    let mut assessment = is_needed.then(|| assess(&mut chain, &played, args.seed, &report, false));
+    if let Some(assessment) =
+        assessment.as_mut().filter(|_| new_findings.iter().any(findings::forbids_change))
+    {
+        assessment.add_missing_evidence(MissingEvidence::NewError);
+    }
     drop(progress);
     let requested = asked(&verbs, &chain, &played);
     if let Some((format, assessment)) = args.format.of_answer().zip(assessment.as_ref()) {
-        let answer = answer::what_if::of(&name, &chain, &played, assessment, &report);
+        let answer = answer::what_if::of(&name, &chain, &played, assessment, &report, &new_findings);
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::section((&chain, &requested, &played), &answer.risks, name, out)
         };

@@ -186,6 +186,8 @@ fn missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
         MissingEvidence::DcomAccess(on) => ("dcom-access", vec![node(on)]),
         MissingEvidence::Resources(one) => ("resources", vec![role(one)]),
         MissingEvidence::Registration(name) => ("dns-registration", vec![resource(name)]),
+        MissingEvidence::SettingNotSimulated(of) => ("setting-not-simulated", vec![of]),
+        MissingEvidence::NewError => ("new-error", vec![]),
         MissingEvidence::Suspect(one, on) => ("finding", vec![role(one), node(on)]),
     }
 }

@@ -1,6 +1,6 @@
 //! The names that Windows translates. An estate has the English ones, and the `real-name` of its core role tells the language.
 
-use callboard_validator::change::{AVAILABLE_STORAGE, CORE_ROLE, Kind, LiveCluster};
+use callboard_validator::change::{AVAILABLE_STORAGE, CORE_ROLE, Key, LiveCluster};
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
@@ -43,7 +43,7 @@ static LANGUAGES: [Language; 2] = [
 ];
 
 fn real_name<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a str> {
-    cluster.description().get(Kind::Role, role)["real-name"].as_str()
+    cluster.description().text(role, Key::RealName)
 }
 
 impl Language {

@@ -7,7 +7,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
-    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
+    Key, Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
 };
 use callboard_validator::words::accounts::plain_spelling;
 use callboard_validator::words::names::same_name;
@@ -19,7 +19,7 @@ use super::requests::Request;
 pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
     let name = &estate.cluster.nodes[id].name;
-    let (registry, notes) = (described.registry(name), described.get(Kind::Node, name));
+    let (registry, extras) = (described.registry(name), described.extras(Kind::Node, name));
     let running = || {
         world.resources_on(estate, id).into_iter().filter(|one| {
             world.resources[*one].state == ResourceState::Online && !world.resources[*one].broken
@@ -39,9 +39,9 @@ pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
     json!({
         "Name": name,
         "IsOn": cluster.reach(name).is_ok(),
-        "Restarted": notes["Restarted"],
-        "RestartPending": notes["RestartPending"] == true,
-        "Updates": notes["Updates"],
+        "Restarted": extras.restarted,
+        "RestartPending": extras.is_restart_pending,
+        "Updates": extras.updates,
         "Services": services(cluster, id),
         "Processes": processes.map(|one| json!({ "Resource": estate.resources[one].name, "Since": world.resources[one].since.0 })).collect::<Json>(),
         "Keys": registry.into_iter().flat_map(|all| all.keys()).collect::<Json>(),
@@ -98,7 +98,7 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
             "Name": if same_name(instance, "MSSQLSERVER") { default.to_owned() } else { format!("{prefix}${instance}") },
             "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node,
             "StartType": "Manual",
-            "Account": stated["service-account"].as_str().map(start_name),
+            "Account": stated[Key::SqlServiceAccount].as_str().map(start_name),
             "Resource": resource.name,
         }));
     }
@@ -132,9 +132,10 @@ pub(super) fn events(all: &[LoggedEvent], node: &str) -> Json {
 }
 
 /// A restart completes the updates of a node.
-pub(super) fn note_restart(cluster: &mut LiveCluster, request: Request<'_>) {
-    cluster.note(Kind::Node, request.text("name"), "Restarted", request.0["text"].clone());
-    cluster.note(Kind::Node, request.text("name"), "RestartPending", Json::Null);
+pub(super) fn note_restart(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+    let extras = cluster.extras_mut(Kind::Node, request.text("name"))?;
+    (extras.restarted, extras.is_restart_pending) = (request.0["text"].as_str().map(str::to_owned), false);
+    Ok(())
 }
 
 pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
@@ -184,14 +185,13 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
         ),
         "updates" => {
             cluster.reach(&node)?;
-            cluster.note(Kind::Node, &node, "Updates", json!(request.texts("updates")));
-            cluster.note(Kind::Node, &node, "RestartPending", json!(true));
+            let extras = cluster.extras_mut(Kind::Node, &node)?;
+            (extras.updates, extras.is_restart_pending) = (Some(request.texts("updates")), true);
             return Ok(());
         }
         "restart" => {
             cluster.order(&Action::NodeReboot(cluster.reach(&name)?))?;
-            note_restart(cluster, request);
-            return Ok(());
+            return note_restart(cluster, request);
         }
         other => return Err(Refusal(format!("there is no request `{other}`"))),
     };

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::resource::{MaintenanceMode, ResourceKind};
 use callboard_sim::model::states::NodeStatus;
-use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting};
+use callboard_validator::keys::TableKind;
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
-use callboard_validator::words::times::parse_time;
 use serde_json::{Map, Value as Json, json};
 
 use super::language::{Language, shown_role};
@@ -44,10 +44,13 @@ pub(super) fn guid(text: &str) -> String {
 
 /// An estate has no ids but that of the cluster, so they are made from the first name of each thing.
 pub(super) fn id(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
-    let thing = cluster.description().get(kind, name);
-    thing["Id"]
-        .as_str()
-        .or(thing["id"].as_str())
+    let described = cluster.description();
+    let stated = || described.text("", Key::ClusterId).filter(|_| kind == Kind::Cluster);
+    described
+        .extras(kind, name)
+        .id
+        .as_deref()
+        .or_else(stated)
         .map_or_else(|| guid(&format!("{} {name}", kind.word())), str::to_owned)
 }
 
@@ -93,7 +96,7 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
             named(
                 Kind::Network,
                 &network.name,
-                json!({ "State": world.networks[id].state.name(), "Address": stated["address"], "AddressMask": stated["address-mask"], "Ipv4Addresses": stated["address"].as_str().as_slice(), "AutoMetric": stated["Common.Metric"].is_null() }),
+                json!({ "State": world.networks[id].state.name(), "Address": stated[Key::NetworkAddress], "AddressMask": stated[Key::NetworkMask], "Ipv4Addresses": stated[Key::NetworkAddress].as_str().as_slice(), "AutoMetric": !cluster.description().extras(Kind::Network, &network.name).common.contains_key("Metric") }),
             ),
         );
         for (node, name) in network.nodes.iter().map(|node| (node, &estate.cluster.nodes[node].name)) {
@@ -130,30 +133,22 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
 }
 
 fn resource_type(cluster: &LiveCluster, name: &str) -> Json {
-    let mut types =
-        cluster.description().get(Kind::Estate, "")["resource-type"].as_array().into_iter().flatten();
-    let stated = types.find(|one| one["name"].as_str().is_some_and(|own| same_name(own, name)));
-    let time = |key: &str, default: u64| {
-        let value = &stated.unwrap_or(&Json::Null)[key];
-        let of_text =
-            || value.as_str().and_then(|text| text.parse().ok().or(parse_time(text).map(|time| time.0)));
-        value.as_u64().or_else(of_text).unwrap_or(default)
-    };
-    json!({
+    let mut types = cluster.description().value("", Key::ResourceTypes).as_array().into_iter().flatten();
+    let stated = types.find(|one| one[Key::TypeName].as_str().is_some_and(|own| same_name(own, name)));
+    let mut object = json!({
         "Name": name,
         "DisplayName": name.replace("Share Witness", "Share Quorum Witness"),
-        "LooksAlivePollInterval": time("looks-alive-poll-interval", 5_000),
-        "IsAlivePollInterval": time("is-alive-poll-interval", 60_000),
-        "DeadlockTimeout": time("deadlock-timeout", 300_000),
-        "PendingTimeout": 180_000,
-    })
+        "PendingTimeout": Key::PendingTimeout.row().default_number(),
+    });
+    properties::add_numbers(&mut object, stated.unwrap_or(&Json::Null), TableKind::ResourceType.keys());
+    object
 }
 
 fn whole(cluster: &LiveCluster) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     json!({
         "Name": if estate.cluster.name.is_empty() { &estate.name } else { &estate.cluster.name },
-        "Domain": cluster.description().get(Kind::Estate, "")["directory"]["domain"],
+        "Domain": cluster.description().get(Kind::Estate, "")[Key::Directory][Key::Domain],
         "ClusterFunctionalLevel": build(cluster)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
         "AvailableStorage": shown_role(cluster, AVAILABLE_STORAGE),
@@ -230,7 +225,7 @@ fn partitions(cluster: &LiveCluster, disk: &str) -> Json {
     let partition = |root: &String| {
         let mut root = root.clone();
         root.get_mut(..1).map(str::make_ascii_uppercase);
-        json!({ "Root": root, "FileSystem": stated["file-system"], "TotalSize": stated["total-size"] })
+        json!({ "Root": root, "FileSystem": stated[Key::FileSystem], "TotalSize": stated[Key::TotalSize] })
     };
     cluster.description().mount_points(disk).iter().map(partition).collect()
 }
@@ -243,8 +238,8 @@ fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
         (ResourceKind::IpAddress { network }, _) => {
             let network = network
                 .map(|network| &estate.cluster.networks[network].name)
-                .filter(|_| !stated["address"].is_null());
-            let mask = network.map(|name| &described.get(Kind::Network, name)["address-mask"]);
+                .filter(|_| !stated[Key::Address].is_null());
+            let mask = network.map(|name| &described.get(Kind::Network, name)[Key::NetworkMask]);
             json!({ "Network": network, "SubnetMask": mask, "EnableDhcp": 0, "EnableNetBIOS": 0, "OverrideAddressMatch": 0 })
         }
         (ResourceKind::NetworkName { dns_name }, _) => {
@@ -254,13 +249,13 @@ fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
             json!({ "VirtualServerName": virtual_server_name, "InstanceName": instance_name })
         }
         (ResourceKind::SqlServerAgent, _) => {
-            json!({ "VirtualServerName": stated["virtual-server-name"], "InstanceName": stated["instance-name"] })
+            json!({ "VirtualServerName": stated[Key::VirtualServerName], "InstanceName": stated[Key::InstanceName] })
         }
         (ResourceKind::PhysicalDisk, _) => {
             json!({ "DiskIdGuid": format!("{{{}}}", self::id(cluster, Kind::Resource, &resource.name)) })
         }
         (_, "File Share Witness") => {
-            json!({ "SharePath": stated["share-path"], "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000) })
+            json!({ "SharePath": stated[Key::SharePath], "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000) })
         }
         (_, "Cloud Witness") => json!({ "AccountName": "", "EndpointInfo": "" }),
         (_, "Generic Application") => json!({ "CurrentDirectory": "" }),

@@ -1,6 +1,8 @@
 //! Common and private properties. Those that an estate has no key for are stored, and do nothing.
 
-use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value, Witness};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
+use callboard_validator::keys::ChangedBy;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
@@ -20,8 +22,19 @@ const READ_ONLY: [&str; 10] = [
     "IsCoreGroup",
 ];
 
-fn note_prefix(is_private: bool) -> &'static str {
-    if is_private { "Private." } else { "Common." }
+/// The common properties of the cluster and of roles that a plan leaves to a person.
+fn manual_properties(kind: Kind) -> impl Iterator<Item = Key> {
+    let rows = kind.keys().filter(move |_| matches!(kind, Kind::Cluster | Kind::Role));
+    rows.filter(|key| key.row().changed_by == ChangedBy::Person && key.row().not_served.is_none())
+}
+
+/// Adds the numbers of some keys of a table to an object, under their names in Windows.
+pub(super) fn add_numbers(object: &mut Json, table: &Json, keys: impl Iterator<Item = Key>) {
+    for key in keys {
+        if let Some(name) = key.row().windows {
+            object[name] = json!(key.stored_number(&table[key]));
+        }
+    }
 }
 
 /// Adds the common or the private properties of a thing to an object.
@@ -34,10 +47,11 @@ pub(super) fn add_to(object: &mut Json, cluster: &LiveCluster, kind: Kind, name:
             _ => json!(object[property.name].as_str().unwrap_or_default()),
         };
     }
-    for (key, value) in cluster.description().get(kind, name).as_object().into_iter().flatten() {
-        if let Some(property) = key.strip_prefix(note_prefix(is_private)).filter(|_| !value.is_null()) {
-            object[property] = value.clone();
-        }
+    let (described, extras) = (cluster.description(), cluster.description().extras(kind, name));
+    add_numbers(object, described.get(kind, name), manual_properties(kind));
+    let others = if is_private { &extras.private } else { &extras.common };
+    for (property, value) in others.iter().filter(|(_, value)| !value.is_null()) {
+        object[property] = value.clone();
     }
 }
 
@@ -64,7 +78,15 @@ pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(),
             _ if known.is_list() => Value::Set(request.texts("value")),
             _ => Value::Text(request.texts("value").concat()),
         };
+        if known.id() == Key::Network {
+            keep_mask(cluster, name)?;
+        }
         return cluster.write(&Setting::Property(name.to_owned(), known), &to);
+    }
+    if let Some(key) =
+        manual_properties(kind).find(|key| key.row().windows.is_some_and(|own| same_name(own, property)))
+    {
+        return cluster.write(&Setting::of_key(name, key), &Value::Other(value.clone()));
     }
     match (property, is_private) {
         (_, false) if READ_ONLY.contains(&property) => {
@@ -73,10 +95,10 @@ pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(),
         ("Name", false) => {
             let id = objects::id(cluster, kind, name);
             cluster.rename(kind, name, request.text("value"))?;
-            cluster.note(kind, request.text("value"), "Id", json!(id));
+            cluster.extras_mut(kind, request.text("value"))?.id = Some(id);
         }
-        ("MaintenanceMode", false) => cluster.write(
-            &Setting::Other { kind, name: name.to_owned(), key: "maintenance-mode" },
+        ("MaintenanceMode", false) if kind == Kind::Resource => cluster.write(
+            &Setting::of_key(name, Key::MaintenanceMode),
             &Value::Other(json!((*value == true).then_some(1))),
         )?,
         ("SharePath", true) if matches!(cluster.read(&Setting::Witness), Value::Witness(_, witness) if witness == name) =>
@@ -86,7 +108,26 @@ pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(),
                 &Value::Witness(Witness::Share(Some(request.owned("value"))), name.to_owned()),
             )?;
         }
-        _ => cluster.note(kind, name, &format!("{}{property}", note_prefix(is_private)), value.clone()),
+        _ => {
+            let extras = cluster.extras_mut(kind, name)?;
+            let others = if is_private { &mut extras.private } else { &mut extras.common };
+            others.insert(property.to_owned(), value.clone());
+        }
     }
     Ok(())
+}
+
+/// Windows stores the mask of an address, so it does not follow to another network although the estate leaves it out.
+fn keep_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
+    let (described, estate) = (cluster.description(), cluster.estate());
+    let ResourceKind::IpAddress { network: Some(network) } =
+        estate.resources[cluster.resource(address)?].kind
+    else {
+        return Ok(());
+    };
+    let is_implied = described.states(address, Key::Address) && !described.states(address, Key::SubnetMask);
+    let mask =
+        described.text(&estate.cluster.networks[network].name, Key::NetworkMask).filter(|_| is_implied);
+    let Some(mask) = mask.map(str::to_owned) else { return Ok(()) };
+    cluster.write(&Setting::of_key(address, Key::SubnetMask), &Value::Text(mask))
 }

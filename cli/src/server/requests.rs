@@ -6,7 +6,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{
     Kind, LiveCluster, Refusal, Setting, Value, Witness, dependencies_of_expression,
 };
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
 use super::language::Language;
 use super::{machines, objects, properties};
@@ -38,7 +38,7 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
     if let Some(action) = order(cluster, request)? {
         cluster.order(&action)?;
         if matches!(request.text("do"), "shut-down" | "power-off") {
-            machines::note_restart(cluster, request);
+            machines::note_restart(cluster, request)?;
         }
     } else if let Some((setting, to)) = change(cluster, request)? {
         cluster.write(&setting, &to)?;
@@ -161,7 +161,7 @@ fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<()
     }
     if kind == Kind::Role {
         cluster.write(&Setting::Role(name.to_owned()), &Value::PRESENT)?;
-        cluster.note(kind, name, "Common.GroupType", request.0["type"].clone());
+        cluster.extras_mut(kind, name)?.common.insert("GroupType".to_owned(), request.0["type"].clone());
         // It begins on the node that asks, if that may have it.
         let _ = cluster.write(&Setting::Owner(name.to_owned()), &Value::Text(request.owned("on")));
         cluster.simulate(|simulation| simulation.wait(Millis::ZERO));
@@ -172,11 +172,7 @@ fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<()
         )?;
     }
     // Something of this name may have been there before, or be there under another.
-    cluster.note(
-        kind,
-        name,
-        "Id",
-        json!(objects::guid(&format!("{name} {}", cluster.simulation().transitions()))),
-    );
+    let id = objects::guid(&format!("{name} {}", cluster.simulation().transitions()));
+    cluster.extras_mut(kind, name)?.id = Some(id);
     Ok(())
 }

@@ -16,9 +16,10 @@ use crate::engine::step::{conclude, step_into};
 use crate::history::record::{RecordKind, Step, WindowsEvent};
 use crate::history::telling::sentence;
 use crate::model::dependency::DependencyExpression;
+use crate::model::effect::Consequence;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId, ServiceId};
-use crate::model::scenario::{Action, Scenario};
+use crate::model::scenario::{Action, Scenario, Settable};
 use crate::model::service::StartType;
 use crate::model::time::{Millis, SimTime};
 use crate::run::step_limit;
@@ -174,6 +175,11 @@ impl Simulation {
             }
             cx.world.resources.ids().for_each(|resource| health::recheck(cx, resource));
         });
+    }
+
+    /// Does what a change of one key does beside its new value, as the verb `set` does. Call it after [`Simulation::reconfigure`].
+    pub fn apply_consequence(&mut self, of: Settable, consequence: Consequence) {
+        self.intervene(&|cx| settings::apply_consequence(cx, of, consequence));
     }
 
     /// Lets time pass.

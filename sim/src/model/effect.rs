@@ -20,3 +20,22 @@ impl Effect {
         matches!(self, Effect::NextStart | Effect::StopsResource)
     }
 }
+
+/// A property that the cluster or SQL Server also writes while it runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants are the names of properties")]
+pub enum Maintained {
+    PersistentState,
+    DefaultOwner,
+    PreferredOwners,
+    PossibleOwners,
+}
+
+/// What a change of a setting does, beside giving it another value.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Consequence {
+    /// When the value takes effect.
+    pub effect: Effect,
+    /// The property whose running value it replaces, even if the estate has had the new value all along.
+    pub replaces: Option<Maintained>,
+}

@@ -2,6 +2,7 @@
 //! [`Action`].
 
 use super::availability_group::ModeChange;
+use super::effect::Consequence;
 use super::fault_class::FaultClass;
 use super::ids::*;
 use super::network::Reach;
@@ -262,6 +263,8 @@ pub struct Setting {
     pub value: String,
     /// Which estate follows on which, for every one that can be in force when the line is simulated.
     pub next: Vec<(EstateId, EstateId)>,
+    /// What the change does beside that.
+    pub consequence: Consequence,
 }
 
 /// What has properties.

@@ -141,6 +141,12 @@ impl Assessment {
         Ok((played, assessment))
     }
 
+    /// Adds something that the run does not show, and that the caller knows of. The verdict is then no `yes`.
+    pub fn add_missing_evidence(&mut self, missing: MissingEvidence) {
+        self.effects.missing_evidence.push(missing);
+        self.verdict = self.verdict.max(Verdict::Unknown);
+    }
+
     /// The unread facts that decide whether the run ends well.
     pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
         self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
@@ -157,7 +163,9 @@ impl Assessment {
                 || wrong
                 || self.chance.is_some()
                 || !self.effects.aftermath.risks.is_empty()
-                || missing.iter().any(|one| matches!(one, MissingEvidence::Suspect(..))),
+                || missing
+                    .iter()
+                    .any(|one| matches!(one, MissingEvidence::Suspect(..) | MissingEvidence::NewError)),
             unknown: self.verdict == Verdict::Unknown || !missing.is_empty(),
         }
     }

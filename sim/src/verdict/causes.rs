@@ -5,6 +5,7 @@ use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, Because};
 use crate::history::record::RecordKind;
 use crate::impact::RoleImpact;
+use crate::model::effect::Effect;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::resource::ResourceKind;
@@ -159,7 +160,8 @@ fn stopped_by_setting(run: &Observed<'_>, impact: &RoleImpact) -> Option<Offline
     run.steps().iter().rev().find_map(|step| {
         let Action::Set(setting) = &step.action else { return None };
         let Settable::Resource(resource) = setting.of else { return None };
-        let stops = impact.resources.contains(&resource)
+        let stops = setting.consequence.effect == Effect::StopsResource
+            && impact.resources.contains(&resource)
             && run
                 .outages()
                 .iter()

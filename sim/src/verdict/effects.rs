@@ -11,12 +11,14 @@ use crate::decisions::ssis::{self, Gap};
 use crate::engine::due::{self, Due};
 use crate::history::record::{Record, RecordKind};
 use crate::impact::{self, Aftermath, RoleImpact};
+use crate::model::effect::Effect;
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
+use crate::model::verb::Action;
 use crate::run::Outage;
 use crate::world::World;
 use crate::world::event::Event;
@@ -131,6 +133,10 @@ pub enum MissingEvidence {
     Registration(ResourceId),
     /// The role comes online on this node, and a rule says that it may not work there.
     Suspect(GroupId, NodeId),
+    /// A setting of this object changes, and what the change itself interrupts is not simulated.
+    SettingNotSimulated(Object),
+    /// A changed setting leaves the cluster with an error that a rule finds, whether or not this run shows its harm.
+    NewError,
 }
 
 /// A victim of a run. Runs are compared by their sets of these.
@@ -269,6 +275,12 @@ impl Effects {
         all.extend(run.trace().iter().filter_map(|record| match record.what {
             RecordKind::NameNotRegistered { resource } if self.readdressed.contains(&resource) => {
                 Some(MissingEvidence::Registration(resource))
+            }
+            _ => None,
+        }));
+        all.extend(run.steps().iter().filter_map(|step| match &step.action {
+            Action::Set(setting) if setting.consequence.effect == Effect::NotSimulated => {
+                Some(MissingEvidence::SettingNotSimulated(setting.of.object()))
             }
             _ => None,
         }));

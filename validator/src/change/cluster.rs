@@ -14,10 +14,11 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
-use super::description::{Description, Kind, items, items_mut, text};
+use super::description::{Description, Kind};
 use super::manual::ManualWork;
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
+use super::thing::{Extras, Notes, items, items_mut, text};
 use crate::check;
 use crate::document::keys::{ChangedBy, Key};
 use crate::finding::Severity;
@@ -93,7 +94,8 @@ fn index_of(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
 
 impl LiveCluster {
     /// The cluster as described. A node or a resource that is added later is as in `spare`, if that has one of its name.
-    pub fn new(description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
+    pub fn new(mut description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
+        description.texts.extend(spare.texts.clone());
         let estate = lower(&description)?;
         let mut cluster = LiveCluster {
             index: index_of(&estate),
@@ -138,8 +140,27 @@ impl LiveCluster {
     }
 
     /// Keeps something with a thing that is not simulated. `key` begins with a capital letter.
+    #[deprecated = "use `extras_mut`"]
+    #[doc(hidden)]
     pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        Arc::make_mut(&mut self.description).put(kind, name, key, value);
+        Arc::make_mut(&mut self.description).edit(kind, name)[key] = value;
+    }
+
+    /// The state of a thing that is not simulated.
+    pub fn extras_mut(&mut self, kind: Kind, name: &str) -> Result<&mut Extras, Refusal> {
+        self.require(kind, name)?;
+        Ok(&mut self.notes_mut(kind, name).extras)
+    }
+
+    pub(super) fn notes_mut(&mut self, kind: Kind, name: &str) -> &mut Notes {
+        Arc::make_mut(&mut self.description).notes_mut(kind, name)
+    }
+
+    pub(super) fn require(&self, kind: Kind, name: &str) -> Result<(), Refusal> {
+        self.description
+            .has(kind, name)
+            .then_some(())
+            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
     }
 
     fn position(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
@@ -181,10 +202,10 @@ impl LiveCluster {
     pub fn snapshot(&self) -> Description {
         let (mut now, estate, world) =
             (Description::clone(&self.description), self.estate(), self.simulation.world());
-        let mut put = |kind, name: &str, key, value: Json, default: Json| {
-            // What goes without saying is said only where the estate says it.
-            let is_said = value != default || now.get(kind, name)[key] == default;
-            now.put(kind, name, key, if is_said { value } else { Json::Null });
+        let mut put = |name: &str, key, value: Json, default: Json| {
+            // A default is left out unless the estate states it.
+            let is_stated = value != default || *now.value(name, key) == default;
+            now.put(name, key, if is_stated { value } else { Json::Null });
         };
         for (id, node) in estate.cluster.nodes.pairs() {
             let state = match world.node_state(id) {
@@ -192,24 +213,22 @@ impl LiveCluster {
                 NodeState::Paused => "Paused",
                 _ => "Down",
             };
-            put(Kind::Node, &node.name, "state", json!(state), json!("Up"));
+            put(&node.name, Key::NodeState, json!(state), json!("Up"));
         }
         let is_online = |id: ResourceId| world.resources[id].state == ResourceState::Online;
         for (id, role) in estate.groups.pairs() {
             let owner = Some(world.groups[id].owner)
                 .filter(|node| matches!(world.node_state(*node), NodeState::Up | NodeState::Paused));
             put(
-                Kind::Role,
                 &role.name,
-                "owner-node",
+                Key::OwnerNode,
                 json!(owner.map(|node| &estate.cluster.nodes[node].name)),
                 Json::Null,
             );
             let runs = role.resources.is_empty() || role.resources.iter().copied().any(is_online);
             put(
-                Kind::Role,
                 &role.name,
-                "persistent-state",
+                Key::RolePersistentState,
                 json!(u8::from(world.groups[id].persistent)),
                 json!(u8::from(runs)),
             );
@@ -218,18 +237,16 @@ impl LiveCluster {
             let wanted = world.resources[id].wanted;
             let online = is_online(id) || wanted && resource.starts_online && estate.is_alternative(id);
             put(
-                Kind::Resource,
                 &resource.name,
-                "state",
+                Key::ResourceState,
                 json!(if online { "Online" } else { "Offline" }),
                 json!("Online"),
             );
             // The default of an address of another subnet depends on the rest of its role.
             let may_stand_by = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(world.owner_of(estate, id)));
             put(
-                Kind::Resource,
                 &resource.name,
-                "persistent-state",
+                Key::ResourcePersistentState,
                 json!(u8::from(wanted)),
                 if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) },
             );
@@ -238,13 +255,11 @@ impl LiveCluster {
     }
 
     /// The same cluster, with each role whose owner is not stated where `other` has it, or else on the first node that may have it.
-    /// Such a role has the note `Placed`.
+    /// [`Description::is_placed`] tells which roles those are.
     pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
         let (estate, mut placed) = (self.estate(), Description::clone(&self.description));
-        for (id, role) in estate
-            .groups
-            .pairs()
-            .filter(|(_, role)| self.description.get(Kind::Role, &role.name)["owner-node"].is_null())
+        for (id, role) in
+            estate.groups.pairs().filter(|(_, role)| !self.description.states(&role.name, Key::OwnerNode))
         {
             let takes_roles = |node: &NodeId| {
                 let state = Setting::Node(estate.cluster.nodes[*node].name.clone());
@@ -262,13 +277,8 @@ impl LiveCluster {
                 .into_iter()
                 .chain(may_own.iter())
                 .find(takes_roles);
-            placed.put(
-                Kind::Role,
-                &role.name,
-                "owner-node",
-                json!(node.map(|node| &estate.cluster.nodes[node].name)),
-            );
-            placed.put(Kind::Role, &role.name, "Placed", json!(true));
+            placed.put(&role.name, Key::OwnerNode, json!(node.map(|node| &estate.cluster.nodes[node].name)));
+            placed.notes_mut(Kind::Role, &role.name).is_placed = true;
         }
         LiveCluster::new(placed, Description::clone(&self.spare))
     }
@@ -276,29 +286,28 @@ impl LiveCluster {
     /// Takes times, loads, clients, packages and the like from another estate, and its promises beside the own ones.
     pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        let mut promises = items(&next.get(Kind::Estate, "")["promise"]).to_vec();
+        let mut promises = items(next.value("", Key::Promises)).to_vec();
         for ((kind, name), theirs) in
             other.things.iter().filter(|(id, _)| self.description.things.contains_key(id))
         {
+            let theirs = &theirs.keys;
             for key in kind
                 .keys_changed_by(ChangedBy::Nobody)
-                .map(Key::name)
-                .filter(|key| !theirs[*key].is_null() || *key == "ssis")
+                .filter(|key| !theirs[*key].is_null() || *key == Key::Ssis)
             {
-                next.put(*kind, name, key, theirs[key].clone());
+                next.put(name, key, theirs[key].clone());
             }
-            for folder in items(&theirs["folder"]) {
-                for own in next.edit(*kind, name)["folder"]
-                    .as_array_mut()
-                    .into_iter()
-                    .flatten()
-                    .filter(|own| same_name(text(&own["path"]), text(&folder["path"])))
+            let folders = if *kind == Kind::Node { Key::NodeFolders } else { Key::DiskFolders };
+            for folder in items(&theirs[folders]) {
+                let own = next.edit(*kind, name)[folders].as_array_mut().into_iter().flatten();
+                for own in
+                    own.filter(|own| same_name(text(&own[Key::FolderPath]), text(&folder[Key::FolderPath])))
                 {
-                    own["packages"] = folder["packages"].clone();
+                    own[Key::FolderPackages] = folder[Key::FolderPackages].clone();
                 }
             }
         }
-        let all = items_mut(&mut next.edit(Kind::Estate, "")["promise"]);
+        let all = items_mut(&mut next.edit(Kind::Estate, "")[Key::Promises]);
         promises.retain(|promise| !all.contains(promise));
         all.extend(promises);
         self.commit(next)

@@ -1,22 +1,19 @@
 //! An estate with everything that it refers to, in a form that can be edited.
-//!
-//! Each thing is a table with the keys of the estate format. A key that begins with a capital letter is a note of whoever
-//! edits it, and is written to no file.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
 use super::registry::Registry;
-use super::setting::Dependencies;
+use super::setting::{Dependencies, TextFile};
+use super::thing::{Extras, Notes, Thing, entry, items, items_mut, table, text, texts};
 use crate::document::estate::EstateDocument;
-use crate::document::keys::{ChangedBy, Key, TableKind};
+use crate::document::keys::{ChangedBy, Form, Key, TableKind, UNKNOWN};
 use crate::document::spelling::respell;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
-use crate::source::text::Decoded;
 use crate::source::text::{Encoding, decode};
 use crate::survey::{ONLY_NETWORK, ResourceType};
 use crate::survey::{Survey, keys};
@@ -48,19 +45,44 @@ impl Kind {
 
     /// What people call it.
     pub fn word(self) -> &'static str {
-        if self == Kind::Role { "role" } else { self.table() }
+        match self {
+            Kind::Role => "role",
+            _ => self.header().map_or("estate", Key::name),
+        }
     }
 
-    pub(super) fn table(self) -> &'static str {
+    /// The key at the top of an estate under which such things stand.
+    pub(super) fn header(self) -> Option<Key> {
+        Some(match self {
+            Kind::Estate => return None,
+            Kind::Cluster => Key::Cluster,
+            Kind::Quorum => Key::Quorum,
+            Kind::Network => Key::Networks,
+            Kind::Node => Key::Nodes,
+            Kind::Role => Key::Roles,
+            Kind::Resource => Key::Resources,
+        })
+    }
+
+    /// The key that names such a thing.
+    pub(super) fn name_key(self) -> Key {
         match self {
-            Kind::Estate => "estate",
-            Kind::Cluster => "cluster",
-            Kind::Quorum => "quorum",
-            Kind::Network => "network",
-            Kind::Node => "node",
-            Kind::Role => "group",
-            Kind::Resource => "resource",
+            Kind::Estate | Kind::Quorum => Key::EstateName,
+            Kind::Cluster => Key::ClusterName,
+            Kind::Network => Key::NetworkName,
+            Kind::Node => Key::NodeName,
+            Kind::Role => Key::RoleName,
+            Kind::Resource => Key::ResourceName,
         }
+    }
+
+    /// The kind of the things that have a key.
+    ///
+    /// # Panics
+    ///
+    /// If the key is that of an inner table, such as a service or a promise.
+    pub fn of(key: Key) -> Kind {
+        Kind::of_table(key.row().table).expect("the key is not that of an inner table")
     }
 
     /// The kind of the things that have a table of this kind.
@@ -99,44 +121,12 @@ pub(super) struct Checkpoint {
 /// An estate that can be edited. A clone shares what neither changes.
 #[derive(Debug, Clone, Default)]
 pub struct Description {
-    pub(super) things: BTreeMap<(Kind, String), Arc<Json>>,
+    pub(super) things: BTreeMap<(Kind, String), Arc<Thing>>,
     /// By node; a node whose registry was not read has none.
     pub(super) registries: BTreeMap<String, Arc<Registry>>,
     pub(super) checkpoints: Vec<Checkpoint>,
-}
-
-pub(super) fn text(json: &Json) -> &str {
-    json.as_str().unwrap_or_default()
-}
-
-/// An estate may state a list of one text without its brackets.
-pub(super) fn items(json: &Json) -> &[Json] {
-    match json {
-        Json::Array(items) => items,
-        Json::String(_) => std::slice::from_ref(json),
-        _ => &[],
-    }
-}
-
-pub(super) fn items_mut(json: &mut Json) -> &mut Vec<Json> {
-    if !json.is_array() {
-        *json = json!(items(json));
-    }
-    json.as_array_mut().expect("it has just become a list")
-}
-
-pub(super) fn texts(json: &Json) -> Vec<String> {
-    items(json).iter().map(|item| text(item).to_owned()).collect()
-}
-
-/// The table of a list that has this name, made if it is missing.
-pub(super) fn entry<'a>(list: &'a mut Json, key: &str, name: &str) -> &'a mut Json {
-    let list = items_mut(list);
-    let at = list.iter().position(|table| same_name(text(&table[key]), name)).unwrap_or(list.len());
-    if at == list.len() {
-        list.push(json!({ key: name }));
-    }
-    &mut list[at]
+    /// The content of each file, by the name that its key `from` has here.
+    pub(super) texts: BTreeMap<String, Arc<TextFile>>,
 }
 
 impl Description {
@@ -147,41 +137,106 @@ impl Description {
         let document = reader.document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
         respell("", &mut tree, &mut Vec::new());
-        let mut top = json_of(&tree, &|file| decode(files.read_named(&resolve(name, file)).ok()?).ok());
+        let mut description = Description::default();
+        let mut top = json_of(&tree, Some(TableKind::Estate), &mut |file| {
+            let file = decode(files.read_named(&resolve(name, file)).ok()?).ok()?;
+            let is_utf16 = matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
+            Some(description.store(TextFile { text: file.text, is_utf16 }))
+        });
         resolve_names(&mut top, &survey);
 
         let mut registry = |file: Json| {
             reader.registry(&resolve(name, file.as_str()?), Some(tree.place)).as_ref().map(Registry::of)
         };
-        let mut description = Description::default();
-        for node in items_mut(&mut top["node"]) {
+        for node in items_mut(&mut top[Key::Nodes]) {
             description.registries.extend(
-                registry(node["registry"].take()).map(|read| (folded(text(&node["name"])), Arc::new(read))),
+                registry(node[Key::Registry].take())
+                    .map(|read| (folded(text(&node[Key::NodeName])), Arc::new(read))),
             );
         }
-        let stated = top["checkpoint"].take();
+        let stated = top[Key::Checkpoints].take();
         for checkpoint in &survey.checkpoints {
             description.checkpoints.push(Checkpoint {
                 resource: survey.resources[checkpoint.resource?].name.value.clone(),
                 key: checkpoint.key.value.clone(),
-                copy: registry(stated[checkpoint.position?]["copy"].clone()),
+                copy: registry(stated[checkpoint.position?][Key::CheckpointCopy].clone()),
             });
         }
-        for kind in Kind::NAMED {
-            for thing in items_mut(&mut top[kind.table()].take()).drain(..) {
-                description.insert(kind, thing);
+        for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {
+            match top[kind.header()?].take() {
+                Json::Array(all) => {
+                    all.into_iter().for_each(|keys| description.insert(kind, Thing::new(keys)))
+                }
+                single if !Kind::NAMED.contains(&kind) => *description.edit(kind, "") = single,
+                _ => {}
             }
         }
-        for kind in [Kind::Cluster, Kind::Quorum] {
-            *description.edit(kind, "") = top[kind.table()].take();
-        }
         *description.edit(Kind::Estate, "") = top;
+        description.note_derived_values(&survey);
         Some(description)
     }
 
-    /// The keys of a thing; null if there is none.
+    fn note_derived_values(&mut self, survey: &Survey) {
+        // SQL Server creates a listener with all its addresses registered.
+        let providers = survey
+            .replicas
+            .iter()
+            .flat_map(|one| survey.resources[one.availability_group].depends_on.providers());
+        for listener in providers.filter_map(|provider| provider.resource) {
+            let notes = self.notes_mut(Kind::Resource, &survey.resources[listener].name.value);
+            notes.defaults.insert(Key::RegisterAllProvidersIp, json!(1));
+        }
+        for node in &survey.nodes {
+            self.notes_mut(Kind::Node, &node.name.value).node_id = Some(node.number.into());
+        }
+        for index in survey.of_kind(ResourceType::NetworkName) {
+            let name = &survey.resources[index].name.value;
+            if !self.states(name, Key::DnsName) {
+                self.notes_mut(Kind::Resource, name)
+                    .defaults
+                    .insert(Key::DnsName, json!(survey.dns_name(index)));
+            }
+        }
+    }
+
+    /// The keys of a thing, which a [`Key`] indexes; null if there is no such thing.
     pub fn get(&self, kind: Kind, name: &str) -> &Json {
-        self.things.get(&(kind, folded(name))).map_or(&Json::Null, |thing| thing)
+        self.thing(kind, name).map_or(&Json::Null, |thing| &thing.keys)
+    }
+
+    /// The value of a key of the thing of this name; null if the estate leaves it out.
+    pub fn value(&self, name: &str, key: Key) -> &Json {
+        &self.get(Kind::of(key), name)[key]
+    }
+
+    /// The value of a key, if it is a text.
+    pub fn text(&self, name: &str, key: Key) -> Option<&str> {
+        self.value(name, key).as_str()
+    }
+
+    /// The texts of a key that holds a list.
+    pub fn texts(&self, name: &str, key: Key) -> Vec<String> {
+        texts(self.value(name, key))
+    }
+
+    /// Whether the estate states a key.
+    pub fn states(&self, name: &str, key: Key) -> bool {
+        !self.value(name, key).is_null()
+    }
+
+    /// Whether the estate says that a key was not read.
+    pub fn is_unread(&self, name: &str, key: Key) -> bool {
+        self.is_unknown(Kind::of(key), name, key.name())
+    }
+
+    /// Whether [`LiveCluster::placed_like`](super::LiveCluster::placed_like) has chosen the owner node of a role.
+    pub fn is_placed(&self, role: &str) -> bool {
+        self.notes(Kind::Role, role).is_placed
+    }
+
+    /// The state of a thing that is not simulated.
+    pub fn extras(&self, kind: Kind, name: &str) -> &Extras {
+        &self.notes(kind, name).extras
     }
 
     /// Whether there is such a thing.
@@ -191,7 +246,7 @@ impl Description {
 
     /// The keys of each thing of a kind.
     pub fn all(&self, kind: Kind) -> impl Iterator<Item = &Json> {
-        self.things.iter().filter(move |((of, _), _)| *of == kind).map(|(_, thing)| &**thing)
+        self.things.iter().filter(move |((of, _), _)| *of == kind).map(|(_, thing)| &thing.keys)
     }
 
     /// The names of all things of a kind.
@@ -199,16 +254,15 @@ impl Description {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        let mut all: Vec<&Json> = self.all(kind).collect();
-        if kind == Kind::Node {
-            all.sort_by_key(|node| node["Number"].as_u64());
-        }
-        all.into_iter().map(|thing| text(&thing["name"]).to_owned()).collect()
+        let mut all: Vec<&Thing> =
+            self.things.iter().filter(|((of, _), _)| *of == kind).map(|(_, thing)| &**thing).collect();
+        all.sort_by_key(|thing| thing.notes.node_id);
+        all.into_iter().map(|thing| text(&thing.keys[kind.name_key()]).to_owned()).collect()
     }
 
-    /// Whether the estate says that a key was not read.
+    /// The same as [`Description::is_unread`], for a key by its name.
     pub fn is_unknown(&self, kind: Kind, name: &str, key: &str) -> bool {
-        items(&self.get(kind, name)["unknown"]).iter().any(|unread| keywords::same_word(text(unread), key))
+        items(&self.get(kind, name)[UNKNOWN]).iter().any(|unread| keywords::same_word(text(unread), key))
     }
 
     /// The registry of a node, if it was read.
@@ -223,17 +277,17 @@ impl Description {
 
     /// The role of a resource.
     pub fn role_of(&self, resource: &str) -> &str {
-        text(&self.get(Kind::Resource, resource)["group"])
+        text(&self.get(Kind::Resource, resource)[Key::OwnerGroup])
     }
 
     /// The type of a resource.
     pub fn type_of(&self, resource: &str) -> &str {
-        text(&self.get(Kind::Resource, resource)["type"])
+        text(&self.get(Kind::Resource, resource)[Key::Type])
     }
 
     /// The dependencies of a resource, in the order in which they were written.
     pub fn dependencies(&self, resource: &str) -> Dependencies {
-        items(&self.get(Kind::Resource, resource)["depends-on"]).iter().map(texts).collect()
+        items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(texts).collect()
     }
 
     /// Without what a change between the two has no use for, and what may be secret: registry keys that are neither of SSIS nor
@@ -243,9 +297,9 @@ impl Description {
         for resource in
             self.names(Kind::Resource).iter().filter(|name| self.type_of(name) == other.type_of(name))
         {
-            for key in ["command-line", "startup-parameters"] {
-                if self.get(Kind::Resource, resource)[key] == other.get(Kind::Resource, resource)[key] {
-                    reduced.put(Kind::Resource, resource, key, Json::Null);
+            for key in Kind::Resource.keys().filter(|key| key.row().is_secret()) {
+                if self.value(resource, key) == other.value(resource, key) {
+                    reduced.put(resource, key, Json::Null);
                 }
             }
         }
@@ -270,32 +324,68 @@ impl Description {
         self
     }
 
-    pub(super) fn edit(&mut self, kind: Kind, name: &str) -> &mut Json {
+    pub(super) fn thing(&self, kind: Kind, name: &str) -> Option<&Thing> {
+        self.things.get(&(kind, folded(name))).map(|thing| &**thing)
+    }
+
+    pub(super) fn thing_mut(&mut self, kind: Kind, name: &str) -> &mut Thing {
         Arc::make_mut(self.things.entry((kind, folded(name))).or_default())
     }
 
+    pub(super) fn edit(&mut self, kind: Kind, name: &str) -> &mut Json {
+        &mut self.thing_mut(kind, name).keys
+    }
+
+    pub(super) fn notes(&self, kind: Kind, name: &str) -> &Notes {
+        static NONE: LazyLock<Notes> = LazyLock::new(Notes::default);
+        self.thing(kind, name).map_or(&NONE, |thing| &thing.notes)
+    }
+
+    pub(super) fn notes_mut(&mut self, kind: Kind, name: &str) -> &mut Notes {
+        &mut self.thing_mut(kind, name).notes
+    }
+
     /// Null takes the key away.
-    pub(super) fn put(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        if self.get(kind, name)[key] != value {
-            self.edit(kind, name)[key] = value;
+    pub(super) fn put(&mut self, name: &str, key: Key, value: Json) {
+        if *self.value(name, key) != value {
+            self.edit(Kind::of(key), name)[key] = value;
         }
     }
 
     /// The same for a key that was perhaps not read before.
-    pub(super) fn state(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        if self.is_unknown(kind, name, key) {
-            items_mut(&mut self.edit(kind, name)["unknown"])
-                .retain(|unread| !keywords::same_word(text(unread), key));
+    pub(super) fn state(&mut self, name: &str, key: Key, value: Json) {
+        if self.is_unread(name, key) {
+            items_mut(&mut self.edit(Kind::of(key), name)[UNKNOWN])
+                .retain(|unread| !keywords::same_word(text(unread), key.name()));
         }
-        self.put(kind, name, key, value);
+        self.put(name, key, value);
     }
 
-    pub(super) fn insert(&mut self, kind: Kind, thing: Json) {
-        self.things.insert((kind, folded(text(&thing["name"]))), Arc::new(thing));
+    pub(super) fn insert(&mut self, kind: Kind, thing: Thing) {
+        self.things.insert((kind, folded(text(&thing.keys[kind.name_key()]))), Arc::new(thing));
     }
 
-    pub(super) fn remove(&mut self, kind: Kind, name: &str) -> Json {
+    /// Adds a thing that states only its name.
+    pub(super) fn add(&mut self, kind: Kind, name: &str) {
+        self.insert(kind, Thing::new(table([(kind.name_key(), json!(name))])));
+    }
+
+    pub(super) fn remove(&mut self, kind: Kind, name: &str) -> Thing {
         self.things.remove(&(kind, folded(name))).map(Arc::unwrap_or_clone).unwrap_or_default()
+    }
+
+    /// Keeps the content of a file. Gives the value for its key `from`, which is the same in every description.
+    pub(super) fn store(&mut self, file: TextFile) -> Json {
+        let hash = hmac_sha256::Hash::hash(file.text.as_bytes());
+        let digits: String = hash[..8].iter().map(|byte| format!("{byte:02X}")).collect();
+        let name = format!("content {digits}{}", if file.is_utf16 { " in UTF-16" } else { "" });
+        self.texts.insert(name.clone(), Arc::new(file));
+        name.into()
+    }
+
+    /// The content of a `file` table, if it has one.
+    pub(super) fn stored(&self, file: &Json) -> Option<&TextFile> {
+        self.texts.get(file[Key::FileFrom].as_str()?).map(|file| &**file)
     }
 
     pub(super) fn registry_mut(&mut self, node: &str) -> &mut Registry {
@@ -303,35 +393,38 @@ impl Description {
     }
 }
 
-/// With the text of each file in the place of its name, and one grant to an account.
-fn json_of(tree: &Tree, read: &dyn Fn(&str) -> Option<Decoded>) -> Json {
+/// With one spelling of each key, and one grant to an account. `store` gives each file its name in the description.
+fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> Option<Json>) -> Json {
     let entries = match &tree.node {
         Node::String(text) => return json!(text),
         Node::Integer(number) => return json!(number),
         Node::Float(number) => return json!(number),
         Node::Boolean(yes) => return json!(yes),
-        Node::Array(list) => return list.iter().map(|item| json_of(item, read)).collect(),
+        Node::Array(list) => return list.iter().map(|item| json_of(item, kind, store)).collect(),
         Node::Table(entries) => entries,
     };
     let mut table = json!({});
-    for (key, value) in entries {
-        let value = json_of(value, read);
-        match key.value.as_str() {
-            "from" => {
-                if let Some(file) = read(text(&value)) {
-                    table["Utf16"] = json!(matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be));
-                    table["Text"] = json!(file.text);
-                }
-            }
-            "grant" => {
+    for (name, value) in entries {
+        let key = kind.and_then(|kind| kind.key(&name.value));
+        let form = key.map(|key| key.row().form);
+        let value =
+            json_of(value, if let Some(Form::Table(inner)) = form { Some(inner) } else { None }, store);
+        match key {
+            Some(Key::FileFrom) => table[Key::FileFrom] = store(text(&value)).unwrap_or_default(),
+            Some(Key::Grants) => {
                 for grant in items(&value) {
-                    for account in accounts::several(text(&grant["to"])) {
-                        items_mut(&mut entry(&mut table["grant"], "to", &accounts::plain_spelling(account))["rights"]).extend_from_slice(items(&grant["rights"]));
+                    for account in accounts::several(text(&grant[Key::GrantTo])) {
+                        let own =
+                            entry(&mut table[Key::Grants], Key::GrantTo, &accounts::plain_spelling(account));
+                        items_mut(&mut own[Key::Rights]).extend_from_slice(items(&grant[Key::Rights]));
                     }
                 }
             }
-            "name" if value.is_number() => table["name"] = json!(value.to_string()),
-            key => table[key.trim_end_matches("-in-seconds")] = value,
+            Some(key) if value.is_number() && matches!(form, Some(Form::Text(_))) => {
+                table[key] = json!(value.to_string())
+            }
+            Some(key) => table[key] = value,
+            None => table[&name.value] = value,
         }
     }
     table
@@ -348,28 +441,29 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
             *stated = with;
         }
     };
-    top["quorum"]["quorum-resource"] =
+    top[Key::Quorum][Key::QuorumResource] =
         resource_name(survey.document.quorum.quorum_resource.text().and_then(|name| survey.resource(name)));
-    for (node, facts) in items_mut(&mut top["node"]).iter_mut().zip(&survey.nodes) {
-        node["Number"] = json!(facts.number);
+    for replica in &survey.replicas {
+        top[Key::Replicas][replica.position][Key::ReplicaGroup] =
+            resource_name(Some(replica.availability_group));
     }
-    for (network, facts) in items_mut(&mut top["network"]).iter_mut().zip(&survey.networks) {
-        replace(&mut network["nodes"], nodes(&facts.nodes));
+    for (network, facts) in items_mut(&mut top[Key::Networks]).iter_mut().zip(&survey.networks) {
+        replace(&mut network[Key::NetworkNodes], nodes(&facts.nodes));
     }
-    if items(&top["network"]).is_empty() {
-        top["network"] = json!([{ "name": ONLY_NETWORK }]);
+    if items(&top[Key::Networks]).is_empty() {
+        top[Key::Networks] = json!([table([(Key::NetworkName, json!(ONLY_NETWORK))])]);
     }
-    for (role, facts) in items_mut(&mut top["group"]).iter_mut().zip(&survey.groups) {
-        role["owner-node"] = nodes(facts.owner.as_slice())[0].clone();
-        replace(&mut role["preferred-owners"], nodes(&facts.preferred));
+    for (role, facts) in items_mut(&mut top[Key::Roles]).iter_mut().zip(&survey.groups) {
+        role[Key::OwnerNode] = nodes(facts.owner.as_slice())[0].clone();
+        replace(&mut role[Key::PreferredOwners], nodes(&facts.preferred));
     }
     for (index, (resource, facts)) in
-        items_mut(&mut top["resource"]).iter_mut().zip(&survey.resources).enumerate()
+        items_mut(&mut top[Key::Resources]).iter_mut().zip(&survey.resources).enumerate()
     {
-        resource["group"] = json!(survey.group_name(index));
-        replace(&mut resource["possible-owners"], nodes(&facts.owners));
+        resource[Key::OwnerGroup] = json!(survey.group_name(index));
+        replace(&mut resource[Key::PossibleOwners], nodes(&facts.owners));
         replace(
-            &mut resource["depends-on"],
+            &mut resource[Key::DependsOn],
             facts
                 .depends_on
                 .parts
@@ -377,8 +471,5 @@ fn resolve_names(top: &mut Json, survey: &Survey) {
                 .map(|any| any.iter().map(|one| resource_name(one.resource)).collect::<Json>())
                 .collect(),
         );
-        if facts.kind == ResourceType::NetworkName && resource["dns-name"].is_null() {
-            resource["Default.dns-name"] = json!(survey.dns_name(index));
-        }
     }
 }

@@ -4,8 +4,12 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value as Json, json};
 
-use super::description::{AVAILABLE_STORAGE, Description, Kind, items, text, texts};
+use super::description::{AVAILABLE_STORAGE, Description, Kind};
+use super::setting::TextFile;
+use super::storage::path_of;
+use super::thing::{FolderOrigin, Notes, items, table, text, texts};
 use crate::check;
+use crate::document::keys::{Form, Key, TableKind};
 use crate::finding::{Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
 use crate::source::text::{Encoding, declared_encoding, encode};
@@ -16,8 +20,8 @@ use crate::syntax::quoted;
 /// The name of the estate among the files of a description.
 pub const ESTATE_FILE: &str = "estate.toml";
 
-#[derive(Default)]
-struct Writer {
+struct Writer<'a> {
+    description: &'a Description,
     toml: String,
     files: MemoryFiles,
     /// The name of each kept file, and its path on the cluster.
@@ -41,8 +45,15 @@ impl Description {
     pub(super) fn checked(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
         let mut left_out = BTreeSet::new();
         loop {
-            let mut writer = Writer { left_out, ..Writer::default() };
-            writer.estate(self);
+            let mut writer = Writer {
+                description: self,
+                toml: String::new(),
+                files: MemoryFiles::default(),
+                paths: Vec::new(),
+                optional: Vec::new(),
+                left_out,
+            };
+            writer.estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
             let mut report = check(&writer.files, ESTATE_FILE);
             let errors = report
@@ -73,41 +84,41 @@ impl Description {
     }
 }
 
-impl Writer {
-    fn estate(&mut self, description: &Description) {
+impl Writer<'_> {
+    fn estate(&mut self) {
+        let description = self.description;
         let top = description.get(Kind::Estate, "");
         let (tables, plain): (Vec<_>, Vec<_>) =
             keys(top).partition(|(_, value)| value.is_object() || value[0].is_object());
         plain.into_iter().for_each(|(key, value)| self.line(key, value));
-        self.table("[cluster]", description.get(Kind::Cluster, ""));
-        self.table("[quorum]", description.get(Kind::Quorum, ""));
+        self.table("[cluster]", description.get(Kind::Cluster, ""), None);
+        self.table("[quorum]", description.get(Kind::Quorum, ""), None);
         for kind in Kind::NAMED {
-            let names = description.names(kind);
+            let (names, header) = (description.names(kind), kind.header().map_or("", Key::name));
             for (position, name) in (1..).zip(&names) {
-                let thing = description.get(kind, name);
+                let (thing, notes) = (description.get(kind, name), description.notes(kind, name));
+                let is_empty = || {
+                    description
+                        .names(Kind::Resource)
+                        .iter()
+                        .all(|one| description.role_of(one) != AVAILABLE_STORAGE)
+                };
                 let is_implied = match kind {
                     Kind::Network => names == [ONLY_NETWORK] && keys(thing).count() == 1,
-                    Kind::Role => {
-                        thing["Implied"] == true
-                            && description
-                                .names(Kind::Resource)
-                                .iter()
-                                .all(|one| description.role_of(one) != AVAILABLE_STORAGE)
-                    }
-                    _ => false,
+                    _ => notes.is_implied && is_empty(),
                 };
                 if !is_implied {
-                    self.table(&format!("[[{}]]", kind.table()), thing);
+                    self.table(&format!("[[{header}]]"), thing, Some(notes));
                 }
                 if kind == Kind::Node {
-                    self.rest_of_node(description, thing, position);
+                    self.rest_of_node(name, position);
                 }
             }
         }
-        self.checkpoints(description);
+        self.checkpoints();
         for (key, value) in tables {
             for table in items(value) {
-                self.optional(&|writer| writer.table(&format!("[[{key}]]"), table));
+                self.optional(&|writer| writer.table(&format!("[[{key}]]"), table, None));
             }
             if value.is_object() {
                 self.optional_keys(key, value);
@@ -115,28 +126,35 @@ impl Writer {
         }
     }
 
-    fn rest_of_node(&mut self, description: &Description, node: &Json, position: u64) {
-        if node["node-id"].is_null() && node["Number"] != position {
-            self.line("node-id", &node["Number"]);
+    fn rest_of_node(&mut self, node: &str, position: u64) {
+        let node_id = self.description.notes(Kind::Node, node).node_id;
+        if !self.description.states(node, Key::NodeId) && node_id != Some(position) {
+            self.line(Key::NodeId.name(), &json!(node_id));
         }
-        if let Some(registry) = description.registry(text(&node["name"])) {
+        if let Some(registry) = self.description.registry(node) {
             let file = self.keep("reg", encode(&registry.exported(), Encoding::Utf16Le));
-            self.line("registry", &file);
+            self.line(Key::Registry.name(), &file);
         }
     }
 
-    fn checkpoints(&mut self, description: &Description) {
+    fn checkpoints(&mut self) {
+        let description = self.description;
         for (resource, key, copy) in description.checkpoints() {
-            let owner = description.get(Kind::Role, description.role_of(resource))["owner-node"].as_str();
+            let owner = description.text(description.role_of(resource), Key::OwnerNode);
             let of_owner =
                 owner.map(|node| description.registry(node).map(|all| all.below(key)).unwrap_or_default());
             let copy = copy.filter(|copy| of_owner.is_none_or(|values| !values.has_values_of(copy)));
             let copy = copy.map(|copy| self.keep("reg", encode(&copy.exported(), Encoding::Utf16Le)));
-            self.table("[[checkpoint]]", &json!({ "resource": resource, "key": key, "copy": copy }));
+            let keys = [
+                (Key::CheckpointResource, json!(resource)),
+                (Key::CheckpointKey, json!(key)),
+                (Key::CheckpointCopy, json!(copy)),
+            ];
+            self.table("[[checkpoint]]", &table(keys), None);
         }
     }
 
-    fn optional(&mut self, write: &dyn Fn(&mut Writer)) {
+    fn optional(&mut self, write: &dyn Fn(&mut Self)) {
         let start = self.toml.len();
         if !self.left_out.contains(&self.optional.len()) {
             write(self);
@@ -146,8 +164,10 @@ impl Writer {
 
     fn optional_keys(&mut self, heading: &str, table: &Json) {
         self.toml += &format!("\n[{heading}]\n");
-        let (inner, plain): (Vec<_>, Vec<_>) =
-            keys(table).partition(|(key, _)| ["online", "offline", "intended"].contains(key));
+        let form = |name| Some(TableKind::of_header(heading)?.key(name)?.row().form);
+        let (inner, plain): (Vec<_>, Vec<_>) = keys(table).partition(|(key, value)| {
+            value.is_object() && matches!(form(key), Some(Form::Entries | Form::Table(_)))
+        });
         for (key, value) in plain {
             self.optional(&|writer| writer.line(key, value));
         }
@@ -159,19 +179,21 @@ impl Writer {
         }
     }
 
-    fn table(&mut self, heading: &str, table: &Json) {
+    /// The name comes first. A node or a disk has `notes` about its folders.
+    fn table(&mut self, heading: &str, table: &Json, notes: Option<&Notes>) {
         self.toml.extend(["\n", heading, "\n"]);
-        if table["name"].is_string() {
-            self.line("name", &table["name"]);
-        }
-        for (key, value) in keys(table) {
-            match key {
-                "name" => {}
-                "depends-on" if value[0].is_array() => self.line(key, &expression(value)),
-                "folder" => {
-                    let listed: Vec<Json> =
-                        items(value).iter().filter(|folder| !is_implied(folder, table)).cloned().collect();
-                    if !listed.is_empty() || table["file"].is_null() {
+        let (name, rest): (Vec<_>, Vec<_>) =
+            keys(table).partition(|(key, _)| *key == Key::ResourceName.name());
+        for (key, value) in name.into_iter().chain(rest) {
+            match TableKind::Resource.key(key).zip(notes) {
+                Some((Key::DependsOn, _)) if value[0].is_array() => self.line(key, &expression(value)),
+                Some((Key::DiskFolders, notes)) => {
+                    let listed: Vec<Json> = items(value)
+                        .iter()
+                        .filter(|folder| !is_implied(folder, table, notes))
+                        .cloned()
+                        .collect();
+                    if !listed.is_empty() || table[Key::DiskFiles].is_null() {
                         self.line(key, &listed.into());
                     }
                 }
@@ -192,31 +214,28 @@ impl Writer {
                 format!("[{}]", list.iter().map(|item| self.inline(item)).collect::<Vec<_>>().join(", "))
             }
             Json::Object(_) => {
-                let from = value["Text"].as_str().map(|text| self.keep_text(text, value["Utf16"] == true));
-                self.paths.extend(
-                    from.as_ref().map(|name| (text(name).to_owned(), text(&value["path"]).to_owned())),
-                );
-                let all = keys(value).chain(from.as_ref().map(|name| ("from", name)));
-                format!(
-                    "{{ {} }}",
-                    all.map(|(key, value)| format!("{key} = {}", self.inline(value)))
-                        .collect::<Vec<_>>()
-                        .join(", ")
-                )
+                let mut table = value.clone();
+                if let Some(file) = self.description.stored(value) {
+                    table[Key::FileFrom] = self.keep_text(file);
+                    self.paths.push((text(&table[Key::FileFrom]).to_owned(), path_of(value).to_owned()));
+                }
+                let all: Vec<String> =
+                    keys(&table).map(|(key, value)| format!("{key} = {}", self.inline(value))).collect();
+                format!("{{ {} }}", all.join(", "))
             }
             _ => value.to_string(),
         }
     }
 
-    fn keep_text(&mut self, text: &str, is_utf16: bool) -> Json {
-        let mut text = text.to_owned();
+    fn keep_text(&mut self, file: &TextFile) -> Json {
+        let mut text = file.text.clone();
         // A code page can't be kept, so the file must not claim one.
         if let Some(name) = declared_encoding(&text)
             .filter(|name| !text.is_ascii() && !text[name.clone()].starts_with(['u', 'U']))
         {
             text.replace_range(name, "utf-8");
         }
-        self.keep("ini.xml", encode(&text, if is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }))
+        self.keep("ini.xml", encode(&text, if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }))
     }
 
     fn keep(&mut self, ending: &str, bytes: Vec<u8>) -> Json {
@@ -227,7 +246,7 @@ impl Writer {
     }
 }
 
-/// The keys of the format that a table states.
+/// The keys that a table states, without what the deprecated `LiveCluster::note` has put beside them.
 fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
     table
         .as_object()
@@ -238,15 +257,15 @@ fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
 }
 
 /// An estate lists package folders. One that only holds files goes without saying.
-fn is_implied(folder: &Json, volume: &Json) -> bool {
-    let inside = format!("{}\\", canonical(text(&folder["path"])));
+fn is_implied(folder: &Json, volume: &Json, notes: &Notes) -> bool {
+    let path = canonical(path_of(folder));
     let holds_something = || {
-        items(&volume["file"])
-            .iter()
-            .chain(items(&volume["folder"]))
-            .any(|other| canonical(text(&other["path"])).starts_with(&inside))
+        let inside = format!("{path}\\");
+        let mut all = items(&volume[Key::DiskFiles]).iter().chain(items(&volume[Key::DiskFolders]));
+        all.any(|other| canonical(path_of(other)).starts_with(&inside))
     };
-    keys(folder).count() == 1 && (folder["Implied"] == true || folder["Made"] == true && holds_something())
+    let origin = notes.new_folders.get(&path).filter(|_| keys(folder).count() == 1);
+    origin.is_some_and(|origin| *origin == FolderOrigin::Emptied || holds_something())
 }
 
 /// A list where that will do, because an expression can't hold a name with a bracket.

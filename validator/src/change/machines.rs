@@ -10,10 +10,13 @@ use callboard_sim::world::reason::Reason;
 use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{Checkpoint, Description, Kind, entry, items, items_mut, text};
+use super::description::{Checkpoint, Description, Kind};
 use super::registry::RegistryData;
 use super::setting::Value;
+use super::storage::path_of;
+use super::thing::{entry, items, items_mut, text};
 use super::write::json_of;
+use crate::document::keys::Key;
 use crate::survey::paths::canonical;
 use crate::words::names::{folded, same_name};
 
@@ -33,19 +36,19 @@ impl LiveCluster {
         &mut self,
         node: &str,
         service: &str,
-        key: &str,
+        key: Key,
         to: &Value,
     ) -> Result<(), Refusal> {
         self.reach(node)?;
         let mut next = self.snapshot();
-        let services = &mut next.edit(Kind::Node, node)["service"];
-        entry(services, "name", service)[key] = json_of(to);
-        if key == "start-type" && *to == Value::None {
-            items_mut(services).retain(|one| !same_name(text(&one["name"]), service));
+        let services = &mut next.edit(Kind::Node, node)[Key::Services];
+        entry(services, Key::InstalledService, service)[key] = json_of(to);
+        if key == Key::StartType && *to == Value::None {
+            items_mut(services).retain(|one| !same_name(text(&one[Key::InstalledService]), service));
         }
         match (key, self.service(node, service), to) {
-            ("start-type", Ok(_), Value::None) => self.run_setup(&mut next, node, service, false),
-            ("start-type", Err(_), _) => self.run_setup(&mut next, node, service, true),
+            (Key::StartType, Ok(_), Value::None) => self.run_setup(&mut next, node, service, false),
+            (Key::StartType, Err(_), _) => self.run_setup(&mut next, node, service, true),
             _ => {}
         }
         self.commit(next)
@@ -55,26 +58,26 @@ impl LiveCluster {
     fn run_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
         let Some(release) = ssis_versions_of_service(service).last() else { return };
         let (key, path) = (release.literals().configuration_key, release.default_configuration_file());
-        let is_its = |file: &Json| canonical(text(&file["path"])) == canonical(&path);
+        let is_its = |file: &Json| canonical(path_of(file)) == canonical(&path);
         if installs && next.registry_mut(node).get(key, "").is_none() {
             next.registry_mut(node).set(
                 key,
                 "",
                 Some(RegistryData { kind: RegistryData::STRING, text: path.clone() }),
             );
-            let files = items_mut(&mut next.edit(Kind::Node, node)["file"]);
+            let files = items_mut(&mut next.edit(Kind::Node, node)[Key::NodeFiles]);
             if !files.iter().any(is_its) {
                 files.extend(
-                    items(&self.spare.get(Kind::Node, node)["file"])
+                    items(&self.spare.get(Kind::Node, node)[Key::NodeFiles])
                         .iter()
                         .find(|file| is_its(file))
                         .cloned(),
                 );
             }
-            next.put(Kind::Node, node, "SetUp", true.into());
-        } else if !installs && next.get(Kind::Node, node)["SetUp"] == true {
+            next.notes_mut(Kind::Node, node).has_ssis_from_setup = true;
+        } else if !installs && next.notes(Kind::Node, node).has_ssis_from_setup {
             next.registry_mut(node).set(key, "", None);
-            items_mut(&mut next.edit(Kind::Node, node)["file"]).retain(|file| !is_its(file));
+            items_mut(&mut next.edit(Kind::Node, node)[Key::NodeFiles]).retain(|file| !is_its(file));
         }
     }
 

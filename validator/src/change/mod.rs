@@ -15,6 +15,7 @@ mod rename;
 mod setting;
 mod storage;
 mod structure;
+mod thing;
 mod write;
 
 pub use crate::document::keys::{Effect, Key};
@@ -25,3 +26,4 @@ pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
 pub use storage::{parent_of, rights_in_letters};
+pub use thing::Extras;

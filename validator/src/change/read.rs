@@ -6,9 +6,10 @@ use callboard_sim::model::states::{NodeState, NodeStatus, ResourceState};
 use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
-use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind, items, text, texts};
+use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind};
 use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
+use super::thing::{items, text, texts};
 use crate::document::keys::{ChangedBy, DefaultValue, Form, Key};
 use crate::survey::keys;
 use crate::words::names::same_name;
@@ -43,9 +44,8 @@ impl LiveCluster {
         let thing = self.description.get(kind, name);
         all.extend(
             kind.keys_changed_by(ChangedBy::Person)
-                .map(Key::name)
                 .filter(|key| !thing[*key].is_null())
-                .map(|key| Setting::Other { kind, name: own(), key }),
+                .map(|key| Setting::Other { kind, name: own(), key: key.name() }),
         );
         if kind == Kind::Resource {
             all.extend(
@@ -56,8 +56,8 @@ impl LiveCluster {
             );
             all.extend(self.description.contents(&Volume::Disk(own())));
         } else if kind == Kind::Node {
-            for service in items(&thing["service"]) {
-                let service = || text(&service["name"]).to_owned();
+            for service in items(&thing[Key::Services]) {
+                let service = || text(&service[Key::InstalledService]).to_owned();
                 all.extend([
                     Setting::StartType { node: own(), service: service() },
                     Setting::ServiceAccount { node: own(), service: service() },
@@ -111,9 +111,7 @@ impl LiveCluster {
                 Ok(state) => Value::Word(state.name()),
             },
             Setting::Property(name, property) => self.property(name, property)?,
-            Setting::PreferredOwners(role) => {
-                Value::Sequence(texts(&described.get(Kind::Role, role)["preferred-owners"]))
-            }
+            Setting::PreferredOwners(role) => Value::Sequence(described.texts(role, Key::PreferredOwners)),
             Setting::PossibleOwners(name) => Value::Set(
                 estate.resources[self.resource(name).ok()?]
                     .possible_owners
@@ -135,7 +133,7 @@ impl LiveCluster {
                 })
             }
             Setting::ServiceAccount { node, service } => {
-                Value::Text(self.stated_service(node, service)["account"].as_str()?.to_owned())
+                Value::Text(self.stated_service(node, service)[Key::ServiceAccount].as_str()?.to_owned())
             }
             Setting::Service { node, service } => {
                 match self.service(node, service).ok().and_then(|service| world.services[service]) {
@@ -156,11 +154,9 @@ impl LiveCluster {
             Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
                 self.manual.read(setting)
             }
-            Setting::Update(node) => {
-                (described.get(Kind::Node, node)["Updated"] == true).then_some(Value::DONE)?
-            }
+            Setting::Update(node) => described.notes(Kind::Node, node).is_updated.then_some(Value::DONE)?,
             Setting::Other { kind, name, key: "" } => described.has(*kind, name).then_some(Value::PRESENT)?,
-            Setting::Other { kind, name, key } => Value::Other(described.get(*kind, name)[key].clone()),
+            Setting::Other { name, .. } => Value::Other(described.value(name, setting.key()?).clone()),
         })
     }
 
@@ -179,9 +175,9 @@ impl LiveCluster {
         let kind = match cluster.witness?.kind {
             WitnessKind::Disk if cluster.disk_only => Witness::DiskOnly,
             WitnessKind::Disk => Witness::Disk,
-            WitnessKind::FileShare => Witness::Share(
-                self.description.get(Kind::Resource, &name)["share-path"].as_str().map(str::to_owned),
-            ),
+            WitnessKind::FileShare => {
+                Witness::Share(self.description.text(&name, Key::SharePath).map(str::to_owned))
+            }
             WitnessKind::Cloud => Witness::Cloud,
         };
         Some(Value::Witness(kind, name))
@@ -189,35 +185,34 @@ impl LiveCluster {
 
     fn property(&self, name: &str, property: &Property) -> Option<Value> {
         let thing = self.description.get(property.of, name);
-        let row = property.row();
-        let number = match (&thing[property.key], row.default) {
+        let (row, noted) =
+            (property.row(), self.description.notes(property.of, name).defaults.get(&property.id()));
+        let number = match (&thing[property.id()], row.default) {
             _ if thing.is_null() && property.of != Kind::Cluster => return None,
             (stated, _) if property.is_list() => return Some(Value::Set(texts(stated))),
             (Json::Null, _) if row.form == Form::Flag && !row.exists_in(self.estate().cluster.windows) => 0,
-            (Json::Null, DefaultValue::Number(number)) => number.into(),
+            (Json::Null, DefaultValue::Number(number)) => {
+                noted.and_then(Json::as_u64).unwrap_or(number.into())
+            }
             (Json::Null, DefaultValue::OfCluster(_, read)) => read(&self.estate().cluster),
             (Json::Null, DefaultValue::OfResource(_, read)) => {
                 read(&self.estate().resources[self.resource(name).ok()?])
             }
             (Json::Null, _) => {
-                return Some(Value::Text(thing[format!("Default.{}", property.key)].as_str()?.to_owned()));
+                return Some(Value::Text(noted?.as_str()?.to_owned()));
             }
-            (stated, _) => {
-                let written = stated.as_str().map_or_else(|| stated.to_string(), str::to_owned);
-                return if property.is_number() {
-                    row.form.stored_number(&written).map(Value::Number)
-                } else {
-                    Some(Value::Text(written))
-                };
+            (stated, _) if property.is_number() => {
+                return property.id().stored_number(stated).map(Value::Number);
             }
+            (stated, _) => return Some(Value::Text(stated.as_str()?.to_owned())),
         };
         number.try_into().ok().map(Value::Number)
     }
 
     fn stated_service(&self, node: &str, service: &str) -> &Json {
-        items(&self.description.get(Kind::Node, node)["service"])
+        items(&self.description.get(Kind::Node, node)[Key::Services])
             .iter()
-            .find(|one| same_name(text(&one["name"]), service))
+            .find(|one| same_name(text(&one[Key::InstalledService]), service))
             .unwrap_or(&Json::Null)
     }
 
@@ -229,66 +224,60 @@ impl LiveCluster {
             .keys()
             .filter(|key| key.row().stands_for_listing && key.row().read_by == property.row().read_by);
         // Some listings of roles have the failover policy, and lack only the lists.
-        let has_policy = property.of == Kind::Role && !thing[Key::FailoverPeriod.name()].is_null();
-        thing[property.key].is_null()
+        let has_policy = property.of == Kind::Role && !thing[Key::FailoverPeriod].is_null();
+        thing[property.id()].is_null()
             && !has_policy
-            && signs.any(|key| self.description.is_unknown(property.of, name, key.name()))
+            && signs.any(|key| self.description.is_unread(name, key))
     }
 
     /// Whether the estate tells what a setting holds: by a value, or by leaving out a key that has a default.
     pub fn knows(&self, setting: &Setting) -> bool {
         let described = &self.description;
-        let was_read = |kind, name: &str, key: &str| !described.is_unknown(kind, name, key);
-        let has = |kind, name: &str, key: &str| {
-            !described.get(kind, name)[key].is_null() || was_read(kind, name, key)
+        let was_read = |name: &str, key| !described.is_unread(name, key);
+        let has = |name: &str, key| described.states(name, key) || was_read(name, key);
+        let lists = |kind: Kind, name: &str| {
+            described.has(kind, name) || kind.header().is_none_or(|all| was_read("", all))
         };
-        let lists =
-            |kind: Kind, name: &str| described.has(kind, name) || was_read(Kind::Estate, "", kind.table());
         let exists = || self.read(setting) != Value::None;
         match setting {
-            Setting::Node(name) => lists(Kind::Node, name) && has(Kind::Node, name, "state"),
+            Setting::Node(name) => lists(Kind::Node, name) && has(name, Key::NodeState),
             Setting::Role(name) => lists(Kind::Role, name),
-            Setting::Resource(name) => lists(Kind::Resource, name) && has(Kind::Resource, name, "type"),
-            Setting::Owner(role) => has(Kind::Role, role, "owner-node"),
-            Setting::State(name) => has(Kind::Resource, name, "state"),
+            Setting::Resource(name) => lists(Kind::Resource, name) && has(name, Key::Type),
+            Setting::Owner(role) => has(role, Key::OwnerNode),
+            Setting::State(name) => has(name, Key::ResourceState),
             Setting::Property(name, property) => {
-                has(property.of, name, property.key)
+                has(name, property.id())
                     && !self.is_among_unread(name, property)
                     && (property.has_default()
                         || exists()
-                        || has(property.of, name, "type")
-                            && !self.properties_of(property.of, name).any(|own| own.key == property.key))
+                        || has(name, Key::Type)
+                            && !self.properties_of(property.of, name).any(|own| own.id() == property.id()))
             }
-            Setting::PreferredOwners(role) => has(Kind::Role, role, "preferred-owners"),
-            Setting::PossibleOwners(name) => has(Kind::Resource, name, "possible-owners"),
-            Setting::Dependencies(name) => has(Kind::Resource, name, "depends-on"),
-            Setting::Witness => {
-                exists()
-                    || was_read(Kind::Estate, "", "quorum") && was_read(Kind::Quorum, "", "quorum-resource")
-            }
+            Setting::PreferredOwners(role) => has(role, Key::PreferredOwners),
+            Setting::PossibleOwners(name) => has(name, Key::PossibleOwners),
+            Setting::Dependencies(name) => has(name, Key::DependsOn),
+            Setting::Witness => exists() || was_read("", Key::Quorum) && was_read("", Key::QuorumResource),
             Setting::Checkpoint { resource, .. } => {
-                exists()
-                    || was_read(Kind::Estate, "", "checkpoint")
-                    || !described.has(Kind::Resource, resource)
+                exists() || was_read("", Key::Checkpoints) || !described.has(Kind::Resource, resource)
             }
             Setting::StartType { node, service } | Setting::Service { node, service } => {
-                !self.stated_service(node, service).is_null() || was_read(Kind::Node, node, "service")
+                !self.stated_service(node, service).is_null() || was_read(node, Key::Services)
             }
             Setting::ServiceAccount { node, service } => {
-                exists() || self.service(node, service).is_err() && was_read(Kind::Node, node, "service")
+                exists() || self.service(node, service).is_err() && was_read(node, Key::Services)
             }
             Setting::RegistryValue { node, key, .. } => {
                 described.registry(node).is_some()
                     || keys::is_attempt(key)
-                        && was_read(Kind::Node, node, "service")
+                        && was_read(node, Key::Services)
                         && self.node(node).is_ok_and(|node| {
                             !self.estate().services_on(node).any(|service| self.estate().is_ssis(service))
                         })
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) => {
                 exists()
-                    || was_read(volume.kind(), volume.name(), "file")
-                        && has(volume.kind(), volume.name(), "volumes")
+                    || was_read(volume.name(), volume.files())
+                        && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
             Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),
             Setting::Update(_) | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
@@ -296,7 +285,7 @@ impl LiveCluster {
             }
             Setting::Name { kind, old, new } => lists(*kind, old) || lists(*kind, new),
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
-            Setting::Other { kind, name, key } => has(*kind, name, key),
+            Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),
         }
     }
 }

@@ -1,20 +1,24 @@
 //! A role, a resource or a network gets another name, and keeps its state.
 
+use std::sync::Arc;
+
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
+use crate::document::keys::{Form, Key, Meaning};
 use crate::words::names::same_name;
 
 impl LiveCluster {
     /// Renames a thing and every reference to it.
     pub fn rename(&mut self, kind: Kind, old: &str, new: &str) -> Result<(), Refusal> {
-        let references: &[&str] = match kind {
-            Kind::Role => &["group", "groups"],
-            Kind::Resource => &["resource", "depends-on", "quorum-resource"],
-            Kind::Network => &["network"],
+        let meaning = match kind {
+            Kind::Role => Meaning::Role,
+            Kind::Resource => Meaning::Resource,
+            Kind::Network => Meaning::Network,
             _ => return Err(Refusal(format!("the {} cannot be renamed here", kind.word()))),
         };
+        self.require(kind, old)?;
         if self.description.has(kind, new) && !same_name(old, new) {
             return Err(Refusal(format!("the {} {new} already exists", kind.word())));
         }
@@ -25,14 +29,17 @@ impl LiveCluster {
         };
         let mut next = self.snapshot();
         let mut thing = next.remove(kind, old);
-        thing["name"] = json!(new);
-        if thing["dns-name"].is_null() {
-            thing["dns-name"] = thing["Default.dns-name"].take();
+        thing.keys[kind.name_key()] = json!(new);
+        // The name that clients use stays as it is.
+        if thing.keys[Key::DnsName].is_null()
+            && let Some(dns_name) = thing.notes.defaults.remove(&Key::DnsName)
+        {
+            thing.keys[Key::DnsName] = dns_name;
         }
         next.insert(kind, thing);
-        next.things
-            .values_mut()
-            .for_each(|thing| each_reference(std::sync::Arc::make_mut(thing), references, false, &rename));
+        for ((of, _), thing) in &mut next.things {
+            each_reference(&mut Arc::make_mut(thing).keys, &mut of.keys(), meaning, &rename);
+        }
         let mut renamed = self.clone();
         renamed.simulation.rename(|estate| match kind {
             Kind::Role => estate.groups.iter_mut().for_each(|one| rename(&mut one.name)),
@@ -48,15 +55,26 @@ impl LiveCluster {
     }
 }
 
-fn each_reference(json: &mut Json, keys: &[&str], is_reference: bool, edit: &dyn Fn(&mut String)) {
-    match json {
-        Json::String(name) if is_reference => edit(name),
-        Json::Array(items) => {
-            items.iter_mut().for_each(|item| each_reference(item, keys, is_reference, edit));
-        }
-        Json::Object(table) => table
-            .iter_mut()
-            .for_each(|(key, value)| each_reference(value, keys, keys.contains(&key.as_str()), edit)),
-        _ => {}
+/// Edits each text of this meaning under some keys of a table, and in the tables below them.
+fn each_reference(
+    table: &mut Json,
+    keys: &mut dyn Iterator<Item = Key>,
+    meaning: Meaning,
+    edit: &dyn Fn(&mut String),
+) {
+    for key in keys {
+        let Some(value) = table.get_mut(key.name()) else { continue };
+        each_item(value, &mut |item| match (key.row().form, item) {
+            (Form::Table(inner), item) => each_reference(item, &mut inner.keys(), meaning, edit),
+            (form, Json::String(name)) if form.meaning() == Some(meaning) => edit(name),
+            _ => {}
+        });
+    }
+}
+
+fn each_item(value: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
+    match value {
+        Json::Array(items) => items.iter_mut().for_each(|item| each_item(item, visit)),
+        single => visit(single),
     }
 }

@@ -73,6 +73,14 @@ pub enum Setting {
 }
 
 impl Setting {
+    /// The setting that holds a key of the thing of this name. Keys that a command of their own changes have other variants.
+    pub fn of_key(name: &str, key: Key) -> Setting {
+        match Property::of_key(key) {
+            Some(property) => Setting::Property(name.to_owned(), property),
+            None => Setting::Other { kind: Kind::of(key), name: name.to_owned(), key: key.name() },
+        }
+    }
+
     /// Equal for all spellings of the same setting.
     pub fn identity(&self) -> String {
         folded(&self.to_string())
@@ -82,7 +90,9 @@ impl Setting {
     pub fn key(&self) -> Option<Key> {
         match self {
             Setting::Property(_, property) => Some(property.id()),
-            Setting::Other { kind, key, .. } => kind.keys().find(|known| known.name() == *key),
+            Setting::Other { kind, key, .. } => {
+                kind.keys().find(|known| known.name() == *key || known.row().other_name == Some(key))
+            }
             Setting::Owner(_) => Some(Key::OwnerNode),
             Setting::State(_) => Some(Key::ResourceState),
             Setting::PreferredOwners(_) => Some(Key::PreferredOwners),
@@ -165,6 +175,16 @@ impl Volume {
             Volume::Local(_) => Kind::Node,
             Volume::Disk(_) => Kind::Resource,
         }
+    }
+
+    /// The key that lists its files.
+    pub(super) fn files(&self) -> Key {
+        if self.kind() == Kind::Node { Key::NodeFiles } else { Key::DiskFiles }
+    }
+
+    /// The key that lists its folders.
+    pub(super) fn folders(&self) -> Key {
+        if self.kind() == Kind::Node { Key::NodeFolders } else { Key::DiskFolders }
     }
 }
 

@@ -4,8 +4,10 @@ use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{Description, Kind, entry, items, items_mut, text, texts};
+use super::description::Description;
 use super::setting::{Setting, TextFile, Value, Volume};
+use super::thing::{FolderOrigin, entry, items, items_mut, table, text, texts};
+use crate::document::keys::Key;
 use crate::survey::paths::{self, canonical};
 use crate::words::accounts::same_account;
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
@@ -45,66 +47,76 @@ pub fn parent_of(path: &str) -> Option<&str> {
         .filter(|parent| parent.contains('\\'))
 }
 
+/// The path of a file or a folder.
+pub(super) fn path_of(table: &Json) -> &str {
+    text(&table[Key::FilePath])
+}
+
 fn is_at(table: &Json, path: &str) -> bool {
-    canonical(text(&table["path"])) == canonical(path)
+    canonical(path_of(table)) == canonical(path)
 }
 
 fn is_within(table: &Json, folder: &str) -> bool {
-    is_at_or_below(&canonical(text(&table["path"])), &canonical(folder))
+    is_at_or_below(&canonical(path_of(table)), &canonical(folder))
 }
 
 /// The table of a path in a list, made if it is missing.
 fn entry_at<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
-    let spelled = items(list)
-        .iter()
-        .find(|table| is_at(table, path))
-        .map_or(path, |table| text(&table["path"]))
-        .to_owned();
-    entry(list, "path", &spelled)
+    let spelled = items(list).iter().find(|table| is_at(table, path)).map_or(path, path_of).to_owned();
+    entry(list, Key::FilePath, &spelled)
 }
 
 impl Description {
-    fn listed(&self, volume: &Volume, list: &str) -> &[Json] {
-        items(&self.get(volume.kind(), volume.name())[list])
+    fn listed(&self, volume: &Volume, list: Key) -> &[Json] {
+        items(self.value(volume.name(), list))
+    }
+
+    fn list_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
+        &mut self.edit(volume.kind(), volume.name())[list]
+    }
+
+    fn add_folder(&mut self, volume: &Volume, path: &str, origin: FolderOrigin) {
+        entry_at(self.list_mut(volume, volume.folders()), path);
+        self.notes_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
     fn folder(&self, volume: &Volume, path: &str) -> &Json {
-        self.listed(volume, "folder").iter().find(|folder| is_at(folder, path)).unwrap_or(&Json::Null)
+        self.listed(volume, volume.folders()).iter().find(|folder| is_at(folder, path)).unwrap_or(&Json::Null)
     }
 
     fn has_folder(&self, volume: &Volume, path: &str) -> bool {
-        self.listed(volume, "folder")
+        self.listed(volume, volume.folders())
             .iter()
-            .chain(self.listed(volume, "file"))
+            .chain(self.listed(volume, volume.files()))
             .any(|table| is_within(table, path))
     }
 
     /// The packages in a folder.
     pub fn packages(&self, volume: &Volume, path: &str) -> Vec<String> {
-        texts(&self.folder(volume, path)["packages"])
+        texts(&self.folder(volume, path)[Key::FolderPackages])
     }
 
     /// Whether the estate says which files a volume has.
     pub fn lists_files(&self, volume: &Volume) -> bool {
-        let holder = self.get(volume.kind(), volume.name());
-        !holder["file"].is_null() || !holder["folder"].is_null()
+        self.states(volume.name(), volume.files()) || self.states(volume.name(), volume.folders())
     }
 
     /// The folders of a volume with their rights, and its files.
     pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
-        let path = |table: &Json| {
-            paths::expand(text(&table["path"])).replace('/', "\\").trim_end_matches('\\').to_owned()
-        };
+        let path =
+            |table: &Json| paths::expand(path_of(table)).replace('/', "\\").trim_end_matches('\\').to_owned();
         let mut all = Vec::new();
-        for folder in self.listed(volume, "folder") {
+        for folder in self.listed(volume, volume.folders()) {
             all.push(Setting::Folder(volume.clone(), path(folder)));
-            all.extend(items(&folder["grant"]).iter().map(|grant| Setting::Rights {
+            all.extend(items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
                 volume: volume.clone(),
                 path: path(folder),
-                account: text(&grant["to"]).to_owned(),
+                account: text(&grant[Key::GrantTo]).to_owned(),
             }));
         }
-        all.extend(self.listed(volume, "file").iter().map(|file| Setting::File(volume.clone(), path(file))));
+        all.extend(
+            self.listed(volume, volume.files()).iter().map(|file| Setting::File(volume.clone(), path(file))),
+        );
         all
     }
 
@@ -113,28 +125,26 @@ impl Description {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
             Setting::File(volume, path) => {
-                self.listed(volume, "file").iter().find(|file| is_at(file, path)).map(|file| {
-                    Value::File(TextFile {
-                        text: text(&file["Text"]).to_owned(),
-                        is_utf16: file["Utf16"] == true,
-                    })
+                self.listed(volume, volume.files()).iter().find(|file| is_at(file, path)).map(|file| {
+                    let empty = TextFile { text: String::new(), is_utf16: false };
+                    Value::File(self.stored(file).cloned().unwrap_or(empty))
                 })
             }
-            Setting::Rights { volume, path, account } => items(&self.folder(volume, path)["grant"])
+            Setting::Rights { volume, path, account } => items(&self.folder(volume, path)[Key::Grants])
                 .iter()
-                .find(|grant| same_account(text(&grant["to"]), account))
-                .map(|grant| Value::Text(rights_in_letters(&texts(&grant["rights"])))),
+                .find(|grant| same_account(text(&grant[Key::GrantTo]), account))
+                .map(|grant| Value::Text(rights_in_letters(&texts(&grant[Key::Rights])))),
             _ => None,
         }
     }
 
     pub(super) fn knows_rights(&self, volume: &Volume, path: &str) -> bool {
-        !self.has_folder(volume, path) || !self.folder(volume, path)["grant"].is_null()
+        !self.has_folder(volume, path) || !self.folder(volume, path)[Key::Grants].is_null()
     }
 
     /// The drive letters and mount points of a disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
-        texts(&self.get(Kind::Resource, disk)["volumes"]).iter().map(|root| paths::volume(root)).collect()
+        self.texts(disk, Key::Volumes).iter().map(|root| paths::volume(root)).collect()
     }
 }
 
@@ -166,36 +176,42 @@ impl LiveCluster {
         }
     }
 
-    fn edit_volume(&mut self, volume: &Volume, path: &str, edit: &dyn Fn(&mut Json)) -> Result<(), Refusal> {
+    fn edit_volume(
+        &mut self,
+        volume: &Volume,
+        path: &str,
+        edit: &dyn Fn(&mut Description),
+    ) -> Result<(), Refusal> {
         self.reach(self.mounted_on(volume)?)?;
         let mut next = self.snapshot();
-        edit(next.edit(volume.kind(), volume.name()));
+        edit(&mut next);
         // The folder stays when its last file goes.
         if let Some(parent) = parent_of(path).filter(|parent| !next.has_folder(volume, parent)) {
-            entry_at(&mut next.edit(volume.kind(), volume.name())["folder"], parent)["Implied"] = json!(true);
+            next.add_folder(volume, parent, FolderOrigin::Emptied);
         }
         self.commit(next)
     }
 
     pub(super) fn set_folder(&mut self, volume: &Volume, path: &str, exists: bool) -> Result<(), Refusal> {
-        self.edit_volume(volume, path, &|holder| {
+        self.edit_volume(volume, path, &|next| {
             if exists {
-                entry_at(&mut holder["folder"], path)["Made"] = json!(true);
-            } else {
-                for list in ["file", "folder"] {
-                    items_mut(&mut holder[list]).retain(|table| !is_within(table, path));
-                }
+                return next.add_folder(volume, path, FolderOrigin::Created);
             }
+            for list in [volume.files(), volume.folders()] {
+                items_mut(next.list_mut(volume, list)).retain(|table| !is_within(table, path));
+            }
+            let folders = &mut next.notes_mut(volume.kind(), volume.name()).new_folders;
+            folders.retain(|folder, _| !is_at_or_below(folder, &canonical(path)));
         })
     }
 
     pub(super) fn set_file(&mut self, volume: &Volume, path: &str, to: &Value) -> Result<(), Refusal> {
-        self.edit_volume(volume, path, &|holder| match to {
+        self.edit_volume(volume, path, &|next| match to {
             Value::File(file) => {
-                *entry_at(&mut holder["file"], path) =
-                    json!({ "path": path, "Text": file.text, "Utf16": file.is_utf16 });
+                let file = table([(Key::FilePath, json!(path)), (Key::FileFrom, next.store(file.clone()))]);
+                *entry_at(next.list_mut(volume, volume.files()), path) = file;
             }
-            _ => items_mut(&mut holder["file"]).retain(|file| !is_at(file, path)),
+            _ => items_mut(next.list_mut(volume, volume.files())).retain(|file| !is_at(file, path)),
         })
     }
 
@@ -215,10 +231,13 @@ impl LiveCluster {
             .filter(|(letters, _)| given.split(',').any(|one| one == *letters))
             .flat_map(|(_, words)| words.iter().copied())
             .collect();
-        self.edit_volume(volume, path, &|holder| {
-            let grants = items_mut(&mut entry_at(&mut holder["folder"], path)["grant"]);
-            grants.retain(|grant| !same_account(text(&grant["to"]), account));
-            grants.extend((!words.is_empty()).then(|| json!({ "to": account, "rights": words })));
+        self.edit_volume(volume, path, &|next| {
+            let grants = items_mut(&mut entry_at(next.list_mut(volume, volume.folders()), path)[Key::Grants]);
+            grants.retain(|grant| !same_account(text(&grant[Key::GrantTo]), account));
+            grants.extend(
+                (!words.is_empty())
+                    .then(|| table([(Key::GrantTo, json!(account)), (Key::Rights, json!(words))])),
+            );
         })
     }
 }

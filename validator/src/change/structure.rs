@@ -8,10 +8,11 @@ use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
-use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind, text, texts};
+use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
 use super::setting::{Setting, Value, Witness};
+use super::thing::{Thing, table, text};
 use super::write::json_of;
-use crate::document::keys::{ChangedBy, Key};
+use crate::document::keys::{ChangedBy, Form, Key, Meaning};
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
@@ -43,22 +44,24 @@ impl LiveCluster {
         let first = self.estate().cluster.nodes.as_slice()[0].name.as_str();
         let (source, like) =
             if self.spare.has(Kind::Node, name) { (&self.spare, name) } else { (&self.description, first) };
-        let mut node = source.get(Kind::Node, like).clone();
+        let mut node = source.thing(Kind::Node, like).cloned().unwrap_or_default();
         let is_free =
             |number: &u64| self.estate().cluster.nodes.iter().all(|other| u64::from(other.number) != *number);
-        let number = json!(node["Number"].as_u64().into_iter().chain(1..).find(is_free));
-        if !node["node-id"].is_null() {
-            node["node-id"] = number.clone();
+        node.notes.node_id = node.notes.node_id.into_iter().chain(1..).find(is_free);
+        if !node.keys[Key::NodeId].is_null() {
+            node.keys[Key::NodeId] = json!(node.notes.node_id);
         }
-        (node["name"], node["Number"], node["state"], node["node-weight"]) =
-            (json!(name), number, Json::Null, Json::Null);
+        (node.keys[Key::NodeName], node.keys[Key::NodeState], node.keys[Key::NodeWeight]) =
+            (json!(name), Json::Null, Json::Null);
         for network in next.names(Kind::Network) {
-            let theirs = &source.get(Kind::Network, &network)["nodes"];
-            let is_attached = match &node["Networks"] {
-                Json::Null => theirs.is_null() || texts(theirs).iter().any(|one| same_name(one, like)),
-                earlier => texts(earlier).contains(&network),
+            let is_attached = match &node.notes.networks {
+                Some(earlier) => earlier.contains(&network),
+                None => {
+                    !source.states(&network, Key::NetworkNodes)
+                        || source.texts(&network, Key::NetworkNodes).iter().any(|one| same_name(one, like))
+                }
             };
-            match &mut next.edit(Kind::Network, &network)["nodes"] {
+            match &mut next.edit(Kind::Network, &network)[Key::NetworkNodes] {
                 Json::Array(members) if is_attached => members.push(json!(name)),
                 all @ Json::Null if !is_attached => *all = json!(self.description.names(Kind::Node)),
                 _ => {}
@@ -83,24 +86,17 @@ impl LiveCluster {
         }
         let mut next = self.snapshot();
         let mut machine = next.remove(Kind::Node, name);
-        machine["Networks"] = self
-            .estate()
-            .cluster
-            .networks
-            .iter()
-            .filter(|network| network.nodes.contains(node))
-            .map(|network| json!(network.name))
-            .collect();
-        let is_meant = |one: &Json| same_name(text(one), name) || *one == machine["Number"];
-        for (kind, key) in [
-            (Kind::Network, "nodes"),
-            (Kind::Role, "preferred-owners"),
-            (Kind::Resource, "possible-owners"),
-            (Kind::Role, "default-owner"),
-            (Kind::Cluster, "lower-quorum-priority-node-id"),
-        ] {
-            for holder in next.names(kind) {
-                match &mut next.edit(kind, &holder)[key] {
+        let networks = self.estate().cluster.networks.iter().filter(|network| network.nodes.contains(node));
+        machine.notes.networks = Some(networks.map(|network| network.name.clone()).collect());
+        let is_meant = |one: &Json| same_name(text(one), name) || *one == json!(machine.notes.node_id);
+        let names_node =
+            |key: &Key| key.row().form == Form::NodeId || key.row().form.meaning() == Some(Meaning::Node);
+        for kind in [Kind::Cluster, Kind::Network, Kind::Role, Kind::Resource] {
+            let holders = next.names(kind);
+            for (key, holder) in
+                kind.keys().filter(names_node).flat_map(|key| holders.iter().map(move |holder| (key, holder)))
+            {
+                match &mut next.edit(kind, holder)[key] {
                     Json::Array(nodes) => nodes.retain(|one| !is_meant(one)),
                     one if is_meant(one) => *one = Json::Null,
                     _ => {}
@@ -115,9 +111,9 @@ impl LiveCluster {
 
     pub(super) fn set_presence(&mut self, kind: Kind, name: &str, exists: bool) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        match (exists, self.spare.get(kind, name)) {
-            (true, Json::Null) => next.insert(kind, json!({ "name": name })),
-            (true, spare) => next.insert(kind, spare.clone()),
+        match (exists, self.spare.thing(kind, name)) {
+            (true, None) => next.add(kind, name),
+            (true, Some(spare)) => next.insert(kind, spare.clone()),
             (false, _) => Arc::make_mut(&mut self.spare).insert(kind, next.remove(kind, name)),
         }
         self.commit(next)
@@ -129,7 +125,7 @@ impl LiveCluster {
             if next.has(Kind::Role, name) {
                 return Err(Refusal(format!("the role {name} already exists")));
             }
-            next.insert(Kind::Role, json!({ "name": name }));
+            next.add(Kind::Role, name);
         } else {
             if !self.estate().groups[self.role(name)?].resources.is_empty() {
                 return Err(Refusal(format!("the role {name} still has resources")));
@@ -162,17 +158,24 @@ impl LiveCluster {
 
     fn add_resource(&mut self, name: &str, kind: &str, role: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        let mut resource = json!({ "name": name, "type": kind, "group": self.role_for_resource(&mut next, role)?, "state": "Offline" });
-        if same_name(self.spare.type_of(name), kind) {
-            let spare = self.spare.get(Kind::Resource, name);
-            // A disk that was taken out of the cluster still has its files.
-            let contents: &[&str] = if spare["Removed"] == true { &["file", "folder"] } else { &[] };
+        let mut resource = Thing::new(table([
+            (Key::ResourceName, json!(name)),
+            (Key::Type, json!(kind)),
+            (Key::OwnerGroup, json!(self.role_for_resource(&mut next, role)?)),
+            (Key::ResourceState, json!("Offline")),
+        ]));
+        if let Some(spare) =
+            self.spare.thing(Kind::Resource, name).filter(|_| same_name(self.spare.type_of(name), kind))
+        {
             let kept = [ChangedBy::Nobody, ChangedBy::Person]
                 .into_iter()
                 .flat_map(|who| Kind::Resource.keys_changed_by(who));
-            for key in kept.map(Key::name).chain(contents.iter().copied()) {
-                resource[key] = spare[key].clone();
+            // A disk that was taken out of the cluster still has its files.
+            let contents = [Key::DiskFiles, Key::DiskFolders].into_iter().filter(|_| spare.notes.was_removed);
+            for key in kept.chain(contents) {
+                resource.keys[key] = spare.keys[key].clone();
             }
+            resource.notes.new_folders.clone_from(&spare.notes.new_folders);
         }
         next.insert(Kind::Resource, resource);
         self.commit(next)
@@ -183,7 +186,8 @@ impl LiveCluster {
         match (self.role(role), [CORE_ROLE, AVAILABLE_STORAGE].into_iter().find(|name| same_name(name, role)))
         {
             (Err(_), Some(name)) => {
-                next.insert(Kind::Role, json!({ "name": name, "Implied": name == AVAILABLE_STORAGE }));
+                next.add(Kind::Role, name);
+                next.notes_mut(Kind::Role, name).is_implied = name == AVAILABLE_STORAGE;
                 Ok(name.to_owned())
             }
             (role, _) => Ok(self.estate().groups[role?].name.clone()),
@@ -209,7 +213,7 @@ impl LiveCluster {
                     one.name
                 )));
             }
-            next.put(Kind::Resource, &one.name, "group", json!(to));
+            next.put(&one.name, Key::OwnerGroup, json!(to));
             connected.extend(one.depends_on.providers().chain(one.dependents.iter().copied()));
         }
         self.commit(next)
@@ -223,7 +227,7 @@ impl LiveCluster {
                 if same_name(&old, new) => {}
             (Value::Witness(Witness::Disk | Witness::DiskOnly, disk), _) => {
                 let role = self.role_for_resource(&mut next, AVAILABLE_STORAGE)?;
-                next.put(Kind::Resource, &disk, "group", json!(role));
+                next.put(&disk, Key::OwnerGroup, json!(role));
             }
             (Value::Witness(_, old), _) => drop(remove_resource(&mut next, &old)),
             _ => {}
@@ -232,10 +236,10 @@ impl LiveCluster {
             Value::Witness(witness, name) => (self.place_witness(&mut next, witness, name)?, json!(name)),
             _ => ("NodeMajority", Json::Null),
         };
-        if quorum_type == "DiskOnly" || !next.get(Kind::Quorum, "")["quorum-type"].is_null() {
-            next.put(Kind::Quorum, "", "quorum-type", json!(quorum_type));
+        if quorum_type == "DiskOnly" || next.states("", Key::QuorumType) {
+            next.put("", Key::QuorumType, json!(quorum_type));
         }
-        next.state(Kind::Quorum, "", "quorum-resource", resource);
+        next.state("", Key::QuorumResource, resource);
         self.commit(next)
     }
 
@@ -261,29 +265,35 @@ impl LiveCluster {
             return Err(Refusal(format!("the disk {name} is not online")));
         }
         if !next.has(Kind::Resource, name) {
-            next.insert(Kind::Resource, json!({ "name": name, "type": kind }));
+            next.add(Kind::Resource, name);
+            next.put(name, Key::Type, json!(kind));
         }
         let role = self.role_for_resource(next, CORE_ROLE)?;
-        next.put(Kind::Resource, name, "group", json!(role));
+        next.put(name, Key::OwnerGroup, json!(role));
         if let Witness::Share(path) = witness {
-            next.state(Kind::Resource, name, "share-path", json!(path));
+            // `Set-ClusterQuorum` brings the resource online with its new share.
+            if next.text(name, Key::SharePath) != path.as_deref() {
+                next.put(name, Key::ResourceState, Json::Null);
+                next.put(name, Key::ResourcePersistentState, Json::Null);
+            }
+            next.state(name, Key::SharePath, json!(path));
         }
         Ok(quorum_type)
     }
 }
 
 /// With its checkpoints, and out of the dependencies of others.
-fn remove_resource(next: &mut Description, name: &str) -> Json {
+fn remove_resource(next: &mut Description, name: &str) -> Thing {
     for other in next.names(Kind::Resource) {
         let mut parts = next.dependencies(&other);
         if parts.iter().flatten().any(|provider| same_name(provider, name)) {
             parts.iter_mut().for_each(|any| any.retain(|provider| !same_name(provider, name)));
             parts.retain(|any| !any.is_empty());
-            next.put(Kind::Resource, &other, "depends-on", json_of(&Value::Dependencies(parts)));
+            next.put(&other, Key::DependsOn, json_of(&Value::Dependencies(parts)));
         }
     }
     next.checkpoints.retain(|checkpoint| !same_name(&checkpoint.resource, name));
     let mut removed = next.remove(Kind::Resource, name);
-    removed["Removed"] = json!(true);
+    removed.notes.was_removed = true;
     removed
 }

@@ -2,7 +2,7 @@
 
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::scenario::Action;
+use callboard_sim::model::scenario::{Action, Settable};
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
@@ -10,13 +10,17 @@ use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
 use super::properties::Property;
 use super::setting::{Setting, Value};
+use crate::document::keys::Key;
+use crate::words::resource_types::ResourceType;
 
 impl LiveCluster {
     /// Begins a change. What takes time, such as a move, goes on when the simulation does.
     pub fn write(&mut self, setting: &Setting, to: &Value) -> Result<(), Refusal> {
         match setting {
-            Setting::StartType { node, service } => self.configure_service(node, service, "start-type", to),
-            Setting::ServiceAccount { node, service } => self.configure_service(node, service, "account", to),
+            Setting::StartType { node, service } => self.configure_service(node, service, Key::StartType, to),
+            Setting::ServiceAccount { node, service } => {
+                self.configure_service(node, service, Key::ServiceAccount, to)
+            }
             Setting::Service { node, service } => self.run_service(node, service, *to == Value::RUNNING),
             Setting::RegistryValue { node, key, name } => self.set_registry_value(node, key, name, to),
             Setting::Folder(volume, path) => self.set_folder(volume, path, *to != Value::None),
@@ -24,7 +28,7 @@ impl LiveCluster {
             Setting::Rights { volume, path, account } => self.set_rights(volume, path, account, to),
             Setting::Update(node) => {
                 self.order(&Action::NodeReboot(self.node(node)?))?;
-                self.note(Kind::Node, node, "Updated", json!(*to == Value::DONE));
+                self.notes_mut(Kind::Node, node).is_updated = *to == Value::DONE;
                 Ok(())
             }
             _ if self.simulation.world().working_members().is_empty() => Err(Reason::ClusterIsDown.into()),
@@ -48,12 +52,15 @@ impl LiveCluster {
             }
             Setting::State(resource) => self.order(&Action::OfflineResource(self.resource(resource)?)),
             Setting::Property(name, property) => self.set_property(name, property, to),
-            Setting::PreferredOwners(role) => self.set_key(Kind::Role, role, "preferred-owners", json_of(to)),
+            Setting::PreferredOwners(role) => self.set_key(role, Key::PreferredOwners, json_of(to)),
             Setting::PossibleOwners(resource) => self.set_possible_owners(resource, to),
             Setting::Dependencies(resource) => self.set_dependencies(resource, to),
             Setting::Checkpoint { resource, key } => self.set_checkpoint(resource, key, *to != Value::None),
             Setting::Other { kind, name, key: "" } => self.set_presence(*kind, name, *to != Value::None),
-            Setting::Other { kind, name, key } => self.set_key(*kind, name, key, json_of(to)),
+            Setting::Other { kind, name, key } => match setting.key() {
+                Some(key) => self.set_key(name, key, json_of(to)),
+                None => Err(Refusal(format!("a {} has no key `{key}`", kind.word()))),
+            },
         }
     }
 
@@ -62,26 +69,37 @@ impl LiveCluster {
         Ok(self.simulate(|simulation| simulation.order(action))?)
     }
 
-    fn set_key(&mut self, kind: Kind, name: &str, key: &str, value: Json) -> Result<(), Refusal> {
-        if !self.description.has(kind, name) {
-            return Err(Refusal(format!("there is no {} {name}", kind.word())));
+    /// Gives a key its value, with the checks and the effect that the verb `set` has.
+    fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
+        let kind = Kind::of(key);
+        self.require(kind, name)?;
+        if let Some(why) = value.as_str().and_then(|text| key.row().form.malformed(text)) {
+            return Err(Refusal(why));
         }
         let mut next = self.snapshot();
-        next.state(kind, name, key, value);
-        self.commit(next)
+        next.state(name, key, value);
+        self.commit(next)?;
+        let (of, resource_type) = match kind {
+            Kind::Resource => (Settable::Resource(self.resource(name)?), self.description.type_of(name)),
+            Kind::Role => (Settable::Group(self.role(name)?), ""),
+            Kind::Node => (Settable::Node(self.node(name)?), ""),
+            _ => (Settable::Cluster, ""),
+        };
+        let consequence = key.consequence(ResourceType::named(resource_type));
+        self.simulate(|simulation| simulation.apply_consequence(of, consequence));
+        Ok(())
     }
 
     fn set_property(&mut self, name: &str, property: &'static Property, to: &Value) -> Result<(), Refusal> {
         // A key that the estate left out is left out again when it gets its old value back.
-        let (note, thing) = (format!("Default.{}", property.key), self.description.get(property.of, name));
-        let default = if thing[property.key].is_null() {
-            json_of(&self.read(&Setting::Property(name.to_owned(), property)))
-        } else {
-            thing[&note].clone()
+        let key = property.id();
+        let default = match self.description.states(name, key) {
+            true => self.description.notes(property.of, name).defaults.get(&key).cloned().unwrap_or_default(),
+            false => json_of(&self.read(&Setting::Property(name.to_owned(), property))),
         };
         let value = json_of(to);
-        self.set_key(property.of, name, property.key, if value == default { Json::Null } else { value })?;
-        self.note(property.of, name, &note, default);
+        self.set_key(name, key, if value == default { Json::Null } else { value })?;
+        self.notes_mut(property.of, name).defaults.insert(key, default);
         Ok(())
     }
 
@@ -90,7 +108,7 @@ impl LiveCluster {
         let owners: NodeSet = to.names().iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
         self.simulation.may_change(resource, &self.estate().resources[resource].depends_on, owners)?;
         let value = if owners == self.estate().cluster.all_nodes() { Json::Null } else { json_of(to) };
-        self.set_key(Kind::Resource, name, "possible-owners", value)
+        self.set_key(name, Key::PossibleOwners, value)
     }
 
     fn set_dependencies(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
@@ -106,7 +124,7 @@ impl LiveCluster {
             &expression,
             self.estate().resources[resource].possible_owners,
         )?;
-        self.set_key(Kind::Resource, name, "depends-on", json_of(to))
+        self.set_key(name, Key::DependsOn, json_of(to))
     }
 }
 

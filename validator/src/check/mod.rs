@@ -4,6 +4,7 @@ mod acknowledge;
 mod artefacts;
 mod expected;
 mod rehearsal;
+mod stored_values;
 mod unknown;
 pub mod what_if;
 

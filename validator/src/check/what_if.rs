@@ -9,7 +9,7 @@ use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::world::World;
 
-use super::acknowledge;
+use super::{acknowledge, stored_values};
 use crate::check;
 use crate::document::estate::EstateDocument;
 use crate::document::values::parse_time;
@@ -93,6 +93,8 @@ pub struct Question {
     pub asked: Vec<RequestedAction>,
     /// What the rules find in the estate, as the steps leave it.
     pub report: Report,
+    /// The errors and warnings of that report which its `set` steps bring about.
+    pub new_findings: Vec<Finding>,
 }
 
 /// The same as [`read`], with the findings that an answer should mention.
@@ -137,7 +139,7 @@ fn read_question(
         return Err(refused(&reader));
     };
     let settings =
-        kept.map(|tree| settings::follow(&tree, source, &spoken.script, Some(&estate), &mut reader));
+        kept.as_ref().map(|tree| settings::follow(tree, source, &spoken.script, Some(&estate), &mut reader));
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
@@ -147,9 +149,18 @@ fn read_question(
         spoken.script.lines.iter().for_each(|line| survey.apply(&line.step));
         check::check_estate(&survey, &mut reader);
     }
+    let stored = kept.map(|tree| stored_values::at_end(&spoken.script, &tree)).unwrap_or_default();
+    let stored: Vec<_> = stored.into_iter().map(|resource| lowered.resource(resource)).collect();
     let chain =
         spoken.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
-    Ok(Question { chain, asked, report: check::report(reader, Some(&survey), None) })
+    if let Some(restart) = stored_values::restart(&chain, &stored) {
+        return read_question(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
+    }
+    let report = check::report(reader, Some(&survey), None);
+    let is_changed = applies_rules && !chain.scenario.later.is_empty();
+    let new_findings =
+        if is_changed { report.findings_since(&check::estate(files, name)) } else { Vec::new() };
+    Ok(Question { chain, asked, report, new_findings })
 }
 
 /// The estate in force and its state after some verbs; `None` where they cannot be simulated.

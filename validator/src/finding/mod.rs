@@ -245,6 +245,19 @@ pub struct Report {
 }
 
 impl Report {
+    /// The errors and warnings that an earlier report of the same cluster does not have.
+    pub(crate) fn findings_since(&self, earlier: &Report) -> Vec<Finding> {
+        fn identity(finding: &Finding) -> (&str, &str, Severity) {
+            (finding.code, &finding.object, finding.severity)
+        }
+        let known: Vec<_> = earlier.findings.iter().map(identity).collect();
+        let new = self
+            .findings
+            .iter()
+            .filter(|one| one.severity > Severity::Info && !known.contains(&identity(one)));
+        new.cloned().collect()
+    }
+
     /// Takes in what another look at the same things found.
     pub fn take_in(&mut self, other: Report) {
         let by = self.sources.take_in(other.sources);

@@ -13,16 +13,15 @@ use callboard_sim::model::version::WindowsVersion;
 
 use super::registry::Registry;
 use super::{Lowering, in_id_order};
-use crate::document::values::{Quantity, Unit};
+use crate::document::keys::Key;
 use crate::survey::paths::canonical;
 use crate::survey::witness::{ShareServer, server_of};
 use crate::survey::{ResourceType, same_name};
-use crate::syntax::field::Field;
 use crate::words::names::folded;
 use crate::words::registry;
 
-/// Default of `CrossSiteThreshold` (`wsfc.md` section 2).
-const CROSS_SITE_THRESHOLD: u64 = 20;
+const NETWORK_ROLES: [NetworkRole; 3] =
+    [NetworkRole::None, NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient];
 /// From power-on to a running Cluster service (assumed).
 const NODE_BOOT: Timing = Timing::Fixed(Millis::seconds(60));
 
@@ -30,74 +29,45 @@ impl Lowering<'_, '_> {
     pub(super) fn cluster(&mut self, registry: &Registry, assumptions: &Assumptions) -> Cluster {
         let document = self.survey.document.cluster.clone();
         let windows = self.survey.windows.unwrap_or(WindowsVersion::Ws2019);
-        let second = Millis::seconds(1);
-        self.say_what_came_later();
+        let (defaults, limits) = (self.survey.heartbeat_defaults(windows), windows.most_missed_heartbeats());
         let same_subnet = Heartbeat {
-            delay: self.time(&document.same_subnet_delay, Unit::Milliseconds, 250..=2000).unwrap_or(second),
+            delay: self.duration(Key::SameSubnetDelay, &document.same_subnet_delay),
             threshold: self
-                .number(&document.same_subnet_threshold, 3..=windows.most_missed_heartbeats().0)
-                .map_or(self.survey.heartbeat_defaults(windows).same_subnet_threshold(), u64::from),
+                .stated_count(Key::SameSubnetThreshold, &document.same_subnet_threshold, limits.0)
+                .map_or(defaults.same_subnet_threshold(), u64::from),
         };
         let cross_subnet = Heartbeat {
-            delay: self.time(&document.cross_subnet_delay, Unit::Milliseconds, 250..=4000).unwrap_or(second),
+            delay: self.duration(Key::CrossSubnetDelay, &document.cross_subnet_delay),
             threshold: self
-                .number(&document.cross_subnet_threshold, 3..=windows.most_missed_heartbeats().1)
-                .map_or(self.survey.heartbeat_defaults(windows).cross_subnet_threshold(), u64::from),
+                .stated_count(Key::CrossSubnetThreshold, &document.cross_subnet_threshold, limits.1)
+                .map_or(defaults.cross_subnet_threshold(), u64::from),
         };
         let cross_site = Heartbeat {
-            delay: self.time(&document.cross_site_delay, Unit::Milliseconds, 250..=4000).unwrap_or(second),
-            threshold: self
-                .number(&document.cross_site_threshold, 3..=120)
-                .map_or(CROSS_SITE_THRESHOLD, u64::from),
+            delay: self.duration(Key::CrossSiteDelay, &document.cross_site_delay),
+            threshold: self.count(Key::CrossSiteThreshold, &document.cross_site_threshold).into(),
         };
-        let pruning = self.regroup_timeout(
-            &document.clus_svc_regroup_pruning_timeout,
-            &document.clus_svc_regroup_pruning_timeout_in_seconds,
-            1..=30,
-        );
-        let witness_restart = self.time(&document.witness_restart_interval, Unit::Minutes, 5..=1440);
-        let hang = self.time(&document.clus_svc_hang_timeout, Unit::Seconds, 6..=u64::from(u32::MAX));
-        let reply = self.time(&document.request_reply_timeout, Unit::Minutes, 5..=1440);
-        let hang_recovery_action = self.hang_recovery_action(windows);
-        let resiliency_level = match self.number(&document.resiliency_level, 1..=2) {
-            Some(1) => ResiliencyLevel::IsolateOnSpecialHeartbeat,
-            _ => ResiliencyLevel::AlwaysIsolate,
-        };
-        let resiliency =
-            self.time(&document.resiliency_default_period, Unit::Seconds, 0..=u64::from(u32::MAX));
-        let quarantine_threshold = self.number(&document.quarantine_threshold, 1..=u32::MAX).unwrap_or(3);
-        let quarantine_duration =
-            self.time(&document.quarantine_duration, Unit::Seconds, 0..=u64::from(u32::MAX));
-        let tick = self.time(&document.clus_svc_regroup_tick_in_milliseconds, Unit::Milliseconds, 50..=1000);
         let opening = self.regroup_timeout(
+            Key::RegroupOpeningTimeout,
             &document.clus_svc_regroup_opening_timeout,
             &document.clus_svc_regroup_opening_timeout_in_seconds,
-            1..=20,
         );
         let stage = self.regroup_timeout(
+            Key::RegroupStageTimeout,
             &document.clus_svc_regroup_stage_timeout,
             &document.clus_svc_regroup_stage_timeout_in_seconds,
-            2..=30,
         );
-        let arbitration = self.time(&document.quorum_arbitration_time_max, Unit::Seconds, 1..=3600);
-        let shutdown = self.time(&document.shutdown_timeout_in_minutes, Unit::Minutes, 0..=1440);
-        let group_wait =
-            self.time(&document.cluster_group_wait_delay, Unit::Seconds, 0..=3600).filter(|_| {
-                self.since(
-                    WindowsVersion::Ws2012,
-                    document.cluster_group_wait_delay.place(),
-                    "cluster-group-wait-delay",
-                )
-            });
-        let dependency_timeout = self
-            .time(&document.group_dependency_timeout, Unit::Seconds, 0..=u64::from(u32::MAX))
-            .filter(|_| {
-                self.since(
-                    WindowsVersion::Ws2016,
-                    document.group_dependency_timeout.place(),
-                    "group-dependency-timeout",
-                )
-            });
+        let pruning = self.regroup_timeout(
+            Key::RegroupPruningTimeout,
+            &document.clus_svc_regroup_pruning_timeout,
+            &document.clus_svc_regroup_pruning_timeout_in_seconds,
+        );
+        let resiliency_level = match self.count(Key::ResiliencyLevel, &document.resiliency_level) {
+            1 => ResiliencyLevel::IsolateOnSpecialHeartbeat,
+            _ => ResiliencyLevel::AlwaysIsolate,
+        };
+        let quarantine_threshold = self.count(Key::QuarantineThreshold, &document.quarantine_threshold);
+        let arbitration =
+            self.stated_duration(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
         let boot = self.timing(self.survey.document.timings.node_boot.located());
         let witness = self.witness(assumptions);
         let disk_only = self.disk_only();
@@ -113,67 +83,48 @@ impl Lowering<'_, '_> {
             cross_subnet,
             cross_site,
             networks: self.networks(),
-            regroup_tick: tick.unwrap_or(Millis(300)),
-            regroup_stage_limits: opening.unwrap_or(Millis::seconds(5)) + stage.unwrap_or(Millis::seconds(5)),
-            regroup_pruning_timeout: pruning.unwrap_or(Millis::seconds(5)),
-            witness_restart_interval: witness_restart.unwrap_or(Millis::minutes(15)),
-            clus_svc_hang_timeout: hang.unwrap_or(Millis::seconds(60)),
-            hang_recovery_action,
-            request_reply_timeout: reply.unwrap_or(Millis::hours(1)),
+            regroup_tick: self.duration(Key::RegroupTick, &document.clus_svc_regroup_tick_in_milliseconds),
+            regroup_stage_limits: opening + stage,
+            regroup_pruning_timeout: pruning,
+            witness_restart_interval: self
+                .duration(Key::WitnessRestartInterval, &document.witness_restart_interval),
+            clus_svc_hang_timeout: self.duration(Key::ClusSvcHangTimeout, &document.clus_svc_hang_timeout),
+            hang_recovery_action: self.hang_recovery_action(windows),
+            request_reply_timeout: self.duration(Key::RequestReplyTimeout, &document.request_reply_timeout),
             resiliency_level: windows.has_sites().then_some(resiliency_level),
-            resiliency_default_period: resiliency.unwrap_or(Millis::seconds(240)),
+            resiliency_default_period: self
+                .duration(Key::ResiliencyDefaultPeriod, &document.resiliency_default_period),
             quarantine_threshold: windows.has_sites().then_some(quarantine_threshold),
-            quarantine_duration: quarantine_duration.unwrap_or(Millis::hours(2)),
+            quarantine_duration: self.duration(Key::QuarantineDuration, &document.quarantine_duration),
             quorum_arbitration_time_max: arbitration.unwrap_or(windows.quorum_arbitration_time_max()),
             disk_arb_interval: self.disk_arb_interval(),
-            dynamic_quorum: windows.has_dynamic_quorum() && self.flag(&document.dynamic_quorum, true),
-            drain_on_shutdown: windows.drains_on_shutdown() && self.flag(&document.drain_on_shutdown, true),
-            shutdown_timeout: shutdown.unwrap_or(Millis::minutes(20)),
-            disable_preferred_owner_randomization: self
-                .flag(&document.disable_group_preferred_owner_randomization, false),
+            dynamic_quorum: self.is_on(Key::DynamicQuorum, &document.dynamic_quorum),
+            drain_on_shutdown: self.is_on(Key::DrainOnShutdown, &document.drain_on_shutdown),
+            shutdown_timeout: self.duration(Key::ShutdownTimeout, &document.shutdown_timeout_in_minutes),
+            disable_preferred_owner_randomization: self.is_on(
+                Key::DisablePreferredOwnerRandomization,
+                &document.disable_group_preferred_owner_randomization,
+            ),
             lower_quorum_priority_node: self.lower_quorum_priority_node(),
             witness,
             witness_share: self.witness_share(),
             disk_only,
             node_boot: boot.unwrap_or(NODE_BOOT),
-            enforced_anti_affinity: self.flag(&document.cluster_enforced_anti_affinity, false),
-            preferred_site: self.site(&document.preferred_site, "preferred-site"),
+            enforced_anti_affinity: self
+                .is_on(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
+            preferred_site: self.site(Key::ClusterPreferredSite, &document.preferred_site),
             ignore_persistent_state_on_startup: self
-                .flag(&document.ignore_persistent_state_on_startup, false),
-            group_wait_delay: group_wait.unwrap_or(Millis::seconds(120)),
-            group_dependency_timeout: dependency_timeout.unwrap_or(Millis::seconds(600)),
-        }
-    }
-
-    /// Keys of a later release do nothing, and are said to (`wsfc.md` section 16).
-    fn say_what_came_later(&mut self) {
-        let keys = self.survey.document.cluster.clone();
-        let arbitration_delay = self.survey.document.quorum.arbitration_delay.place();
-        let later = [
-            (WindowsVersion::Ws2012, arbitration_delay, "arbitration-delay"),
-            (WindowsVersion::Ws2012, keys.dynamic_quorum.place(), "dynamic-quorum"),
-            (WindowsVersion::Ws2012R2, keys.drain_on_shutdown.place(), "drain-on-shutdown"),
-            (
-                WindowsVersion::Ws2012R2,
-                keys.lower_quorum_priority_node_id.place(),
-                "lower-quorum-priority-node-id",
-            ),
-            (WindowsVersion::Ws2016, keys.cross_site_delay.place(), "cross-site-delay"),
-            (WindowsVersion::Ws2016, keys.cross_site_threshold.place(), "cross-site-threshold"),
-            (WindowsVersion::Ws2016, keys.quarantine_threshold.place(), "quarantine-threshold"),
-            (WindowsVersion::Ws2016, keys.quarantine_duration.place(), "quarantine-duration"),
-            (WindowsVersion::Ws2016, keys.resiliency_level.place(), "resiliency-level"),
-            (WindowsVersion::Ws2016, keys.resiliency_default_period.place(), "resiliency-default-period"),
-        ];
-        for (first, place, key) in later {
-            self.since(first, place, key);
+                .is_on(Key::IgnorePersistentStateOnStartup, &document.ignore_persistent_state_on_startup),
+            group_wait_delay: self.duration(Key::ClusterGroupWaitDelay, &document.cluster_group_wait_delay),
+            group_dependency_timeout: self
+                .duration(Key::GroupDependencyTimeout, &document.group_dependency_timeout),
         }
     }
 
     fn hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
         let written = self.survey.document.cluster.hang_recovery_action.clone();
         let default = if windows.ends_hung_service() { 6 } else { 3 };
-        let stated = self.number(&written, 0..=6).filter(|value| {
+        let stated = self.stated_count(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
             let first = match value {
                 0..=3 => WindowsVersion::Ws2008,
                 4 | 5 => WindowsVersion::Ws2012,
@@ -198,36 +149,22 @@ impl Lowering<'_, '_> {
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
             networks.push(Network {
                 name: facts.name.value.clone(),
-                role: self.network_role(&written),
+                role: self.variant(Key::NetworkRole, &written, &NETWORK_ROLES),
                 nodes: facts.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
             });
         }
         networks.into_iter().collect()
     }
 
-    fn network_role(&mut self, field: &Field<Quantity>) -> NetworkRole {
-        let Some(written) = field.located() else { return NetworkRole::ClusterAndClient };
-        match written.value {
-            Quantity::Number(0) => NetworkRole::None,
-            Quantity::Number(1) => NetworkRole::ClusterOnly,
-            Quantity::Number(3) => NetworkRole::ClusterAndClient,
-            other => {
-                let help = "0 (not used), 1 (cluster only) or 3 (cluster and client)";
-                let message = format!("`{other}` is not a network role");
-                self.reader.report("SYN003", other.to_string(), written.place, message).help(help);
-                NetworkRole::ClusterAndClient
-            }
-        }
-    }
-
     /// `DiskArbInterval` (`wsfc:W-DISK-02`).
     pub(super) fn disk_arb_interval(&mut self) -> Millis {
         let written = self.survey.document.cluster.disk_arb_interval.clone();
-        self.time(&written, Unit::Seconds, 1..=u64::from(u32::MAX)).unwrap_or(Millis::seconds(3))
+        self.duration(Key::DiskArbInterval, &written)
     }
 
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
         let written = self.survey.document.cluster.lower_quorum_priority_node_id.located()?;
+        self.exists(Key::LowerQuorumPriorityNodeId, Some(written.place));
         let node = self.survey.nodes.iter().position(|node| node.number == *written.value);
         // Windows shows 0 where no node is chosen.
         if node.is_none() && *written.value != 0 {
@@ -263,6 +200,7 @@ impl Lowering<'_, '_> {
     }
 
     fn witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
+        let delay = self.duration(Key::ArbitrationDelay, &self.survey.document.quorum.arbitration_delay);
         let written = self.survey.document.quorum.quorum_resource.located()?;
         let Some(resource) = self.survey.resource(written.value) else {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
@@ -281,10 +219,9 @@ impl Lowering<'_, '_> {
             }
         };
         self.check_quorum_type(kind);
-        let delay = self.time(&self.survey.document.quorum.arbitration_delay.clone(), Unit::Seconds, 0..=60);
         let challenge = match kind {
             WitnessKind::Disk => assumptions.time(Assumption::DiskChallengeWait),
-            WitnessKind::FileShare | WitnessKind::Cloud => delay.unwrap_or(Millis::seconds(6)),
+            WitnessKind::FileShare | WitnessKind::Cloud => delay,
         };
         Some(Witness { resource: self.ids.resources[resource], kind, challenge })
     }
@@ -347,9 +284,9 @@ impl Lowering<'_, '_> {
             nodes.push(Node {
                 name: facts.name.value.clone(),
                 number: facts.number,
-                node_weight: self.flag(&document.node_weight, true),
+                node_weight: self.is_on(Key::NodeWeight, &document.node_weight),
                 subnet: number_of(&mut subnets, document.subnet.text().unwrap_or("")),
-                site: self.site(&document.site, "site"),
+                site: self.site(Key::NodeSite, &document.site),
                 capacity: survey.capacity_of(index),
                 starts_up,
                 starts_paused,

@@ -4,14 +4,12 @@ use std::collections::{HashMap, HashSet};
 
 use callboard_sim::model::group_set::{AffinityKind, AffinityRule, GroupSet, StartupSetting};
 use callboard_sim::model::ids::*;
-use callboard_sim::model::time::Millis;
-use callboard_sim::model::version::WindowsVersion;
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
 
 use super::{Lowering, in_id_order, ranked};
 use crate::document::estate::GroupSetDocument;
-use crate::document::values::Unit;
+use crate::document::keys::Key;
 use crate::reader::names::unknown_name;
 use crate::source::{Located, Place};
 use crate::survey::folded;
@@ -58,7 +56,7 @@ impl Lowering<'_, '_> {
         let mut known = true;
         let names = NameCounts::of(documents.iter().map(|set| &set.value.name));
         for set in &documents {
-            known = self.since(WindowsVersion::Ws2016, Some(set.place), "group-set");
+            known = self.exists(Key::GroupSets, Some(set.place));
             self.check_name("group set", &set.value.name, set.place, &names);
         }
         let name = |index: usize| documents[index].value.name.text().unwrap_or("").trim().to_lowercase();
@@ -83,7 +81,7 @@ impl Lowering<'_, '_> {
         let document = &set.value;
         let groups = self.listed_groups(&document.groups);
         let settings = [("Delay", StartupSetting::Delay), ("Online", StartupSetting::Online)];
-        let delay = self.time(&document.startup_delay, Unit::Seconds, 0..=u64::from(u32::MAX));
+        let delay = self.duration(Key::StartupDelay, &document.startup_delay);
         let startup_count = match document.startup_count.value().copied().unwrap_or(ALL) {
             ALL => groups.len(),
             MAJORITY => groups.len() / 2 + 1,
@@ -107,7 +105,7 @@ impl Lowering<'_, '_> {
             groups,
             providers,
             startup_setting: self.word(&document.startup_setting, &settings, StartupSetting::Delay),
-            startup_delay: delay.unwrap_or(Millis::seconds(20)),
+            startup_delay: delay,
         }
     }
 
@@ -190,7 +188,7 @@ impl Lowering<'_, '_> {
         let mut rules = Vec::new();
         let names = NameCounts::of(documents.iter().map(|rule| &rule.value.name));
         for rule in &documents {
-            let known = self.since(WindowsVersion::Ws2022, Some(rule.place), "affinity-rule");
+            let known = self.exists(Key::AffinityRules, Some(rule.place));
             self.check_name("affinity rule", &rule.value.name, rule.place, &names);
             if rule.value.kind.0.is_none() {
                 let message = "an affinity rule has no `type`";
@@ -200,7 +198,7 @@ impl Lowering<'_, '_> {
             }
             let kind = self.word(&rule.value.kind, &KINDS, AffinityKind::SameNode);
             let groups = self.listed_groups(&rule.value.groups);
-            if known && self.flag(&rule.value.enabled, true) {
+            if known && self.is_on(Key::AffinityRuleEnabled, &rule.value.enabled) {
                 rules.push(AffinityRule { kind, groups });
             }
         }

@@ -10,17 +10,16 @@ use callboard_sim::model::resource::Resource;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::WindowsVersion;
 
+use super::rows::default_duration;
 use super::{Lowering, in_id_order};
 use crate::document::estate::GroupDocument;
-use crate::document::values::{Quantity, Unit};
+use crate::document::keys::{Key, NOT_SET};
+use crate::document::values::Quantity;
 use crate::reader::names::unknown_name;
 use crate::source::Place;
 use crate::survey::same_name;
 use crate::syntax::field::Field;
 use crate::words::names::folded;
-
-/// `FailoverThreshold` that stands for "nodes - 1" (`wsfc:W-FO-04`).
-const DEFAULT_FAILOVER_THRESHOLD: u32 = u32::MAX;
 
 /// The name of the group for spare disks, in the languages of Windows Server.
 const AVAILABLE_STORAGE: [&str; 16] = [
@@ -42,27 +41,9 @@ const AVAILABLE_STORAGE: [&str; 16] = [
     "사용 가능한 저장소",
 ];
 
-const PRIORITIES: [(&str, Priority); 8] = [
-    ("0", Priority::NoAutoStart),
-    ("1000", Priority::Low),
-    ("2000", Priority::Medium),
-    ("3000", Priority::High),
-    ("NoAutoStart", Priority::NoAutoStart),
-    ("Low", Priority::Low),
-    ("Medium", Priority::Medium),
-    ("High", Priority::High),
-];
-
-const COLD_STARTS: [(&str, ColdStartSetting); 6] = [
-    ("0", ColdStartSetting::Always),
-    ("1", ColdStartSetting::DoNotStart),
-    ("2", ColdStartSetting::Allowed),
-    ("Always", ColdStartSetting::Always),
-    ("DoNotStart", ColdStartSetting::DoNotStart),
-    ("Allowed", ColdStartSetting::Allowed),
-];
-
-const FAILBACKS: [(&str, bool); 4] = [("0", false), ("1", true), ("Prevent", false), ("Allow", true)];
+const PRIORITIES: [Priority; 4] = [Priority::NoAutoStart, Priority::Low, Priority::Medium, Priority::High];
+const COLD_STARTS: [ColdStartSetting; 3] =
+    [ColdStartSetting::Always, ColdStartSetting::DoNotStart, ColdStartSetting::Allowed];
 
 impl Lowering<'_, '_> {
     pub(super) fn groups(
@@ -92,11 +73,6 @@ impl Lowering<'_, '_> {
         let document = &survey.document.group[index].value;
         let facts = &survey.groups[index];
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
-        let threshold = document.failover_threshold.value().copied();
-        let period = self.time(&document.failover_period, Unit::Hours, 0..=1193);
-        let delay = self.time(&document.group_start_delay, Unit::Milliseconds, 0..=1_800_000).filter(|_| {
-            self.since(WindowsVersion::Ws2012R2, document.group_start_delay.place(), "group-start-delay")
-        });
         let mut own: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         own.sort();
@@ -112,52 +88,36 @@ impl Lowering<'_, '_> {
             name: facts.name.value.clone(),
             owner_node: facts.owner.map_or(first_up, |owner| self.ids.nodes[owner]),
             preferred_owners: facts.preferred.iter().map(|node| self.ids.nodes[*node]).collect(),
-            failover_threshold: threshold.filter(|threshold| *threshold != DEFAULT_FAILOVER_THRESHOLD),
-            failover_period: period.unwrap_or(Millis::hours(6)),
+            failover_threshold: Some(self.count(Key::FailoverThreshold, &document.failover_threshold))
+                .filter(|count| *count != NOT_SET),
+            failover_period: self.duration(Key::FailoverPeriod, &document.failover_period),
             virtual_machine: own.iter().any(is_machine),
             resources: own,
             core: facts.is_core(),
             available_storage: AVAILABLE_STORAGE.iter().any(|name| same_name(name, &facts.name.value)),
             resiliency_period: self.resiliency_period(document),
-            priority: self.priority(document),
+            priority: self.variant(Key::Priority, &document.priority, &PRIORITIES),
             persistent_state: self.flag(&document.persistent_state, was_online),
-            cold_start_setting: self.cold_start_setting(document),
-            default_owner: self.default_owner(document).filter(|_| {
-                self.since(WindowsVersion::Ws2012, document.default_owner.place(), "default-owner")
-            }),
-            group_start_delay: delay.unwrap_or(Millis::ZERO),
+            cold_start_setting: self.variant(
+                Key::ColdStartSetting,
+                &document.cold_start_setting,
+                &COLD_STARTS,
+            ),
+            default_owner: self
+                .default_owner(document)
+                .filter(|_| self.exists(Key::DefaultOwner, document.default_owner.place())),
+            group_start_delay: self.duration(Key::GroupStartDelay, &document.group_start_delay),
             failback: self.failback(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
-            preferred_site: self.site(&document.preferred_site, "preferred-site"),
+            preferred_site: self.site(Key::RolePreferredSite, &document.preferred_site),
             set: set_of.get(&self.ids.groups[index]).copied(),
         }
     }
 
-    /// `ResiliencyPeriod`; 0 is the cluster's default.
+    /// `ResiliencyPeriod`; 0 and -1 are the cluster's default.
     fn resiliency_period(&mut self, document: &GroupDocument) -> Option<Millis> {
-        let field = &document.resiliency_period;
-        let known = self.since(WindowsVersion::Ws2016, field.place(), "resiliency-period");
-        let period = self.time(field, Unit::Seconds, 0..=u64::from(u32::MAX));
-        period.filter(|period| known && *period > Millis::ZERO)
-    }
-
-    fn priority(&mut self, document: &GroupDocument) -> Priority {
-        let known = self.since(WindowsVersion::Ws2012, document.priority.place(), "priority");
-        let priority = self.encoded(&document.priority, &PRIORITIES, Priority::Medium);
-        if known { priority } else { Priority::Medium }
-    }
-
-    fn cold_start_setting(&mut self, document: &GroupDocument) -> ColdStartSetting {
-        let field = &document.cold_start_setting;
-        let known = self.since(WindowsVersion::Ws2016, field.place(), "cold-start-setting");
-        let setting = self.encoded(field, &COLD_STARTS, ColdStartSetting::Always);
-        if known { setting } else { ColdStartSetting::Always }
-    }
-
-    /// One of the values of an enumeration, by number or name.
-    fn encoded<T: Copy>(&mut self, field: &Field<Quantity>, words: &[(&str, T)], default: T) -> T {
-        let text = field.located().map(|written| written.map(ToString::to_string));
-        self.word(&Field(text.map(Box::new)), words, default)
+        let period = self.duration(Key::ResiliencyPeriod, &document.resiliency_period);
+        (period > Millis::ZERO && period != default_duration(Key::ResiliencyPeriod)).then_some(period)
     }
 
     /// A NodeID, or the node's name; -1 is nobody.
@@ -182,7 +142,7 @@ impl Lowering<'_, '_> {
     fn failback(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
         let start = Self::hour(&document.failback_window_start);
         let end = Self::hour(&document.failback_window_end);
-        let allowed = self.encoded(&document.auto_failback_type, &FAILBACKS, false);
+        let allowed = self.variant(Key::AutoFailbackType, &document.auto_failback_type, &[false, true]);
         let window = match (start, end) {
             (Some(start), Some(end)) => FailbackWindow::Hours { start, end },
             _ => FailbackWindow::Always,
@@ -196,8 +156,8 @@ impl Lowering<'_, '_> {
     }
 
     /// A site's name, in releases that have sites.
-    pub(super) fn site(&mut self, field: &Field<String>, key: &str) -> Option<String> {
-        let known = self.since(WindowsVersion::Ws2016, field.place(), key);
+    pub(super) fn site(&mut self, key: Key, field: &Field<String>) -> Option<String> {
+        let known = self.exists(key, field.place());
         let name = field.text().map(folded);
         name.filter(|name| known && !name.is_empty())
     }

@@ -1,7 +1,5 @@
 //! Health checks of resources: health checks, timeouts, `sp_server_diagnostics`; and the types that state them.
 
-use std::ops::RangeInclusive;
-
 use callboard_sim::model::resource::{Components, SqlHealth};
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::SqlVersion;
@@ -9,11 +7,10 @@ use callboard_sim::model::version::SqlVersion;
 use super::Lowering;
 use super::resources::INFINITE;
 use crate::document::estate::{ResourceDocument, ResourceTypeDocument};
-use crate::document::values::{Quantity, Unit};
+use crate::document::keys::Key;
+use crate::document::values::Quantity;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
-
-const MOST: u64 = u32::MAX as u64;
 
 /// What a resource, its type or the default says.
 pub(super) struct Intervals {
@@ -27,20 +24,20 @@ impl<'a> Lowering<'a, '_> {
     pub(super) fn intervals(&mut self, kind: ResourceType, document: &ResourceDocument) -> Intervals {
         let unstated = ResourceTypeDocument::default();
         let of_type = self.resource_type(document).unwrap_or(&unstated);
-        let by_type = |lowering: &mut Self, field: &Field<Quantity>, least: u64, default: Millis| {
-            lowering.time(field, Unit::Milliseconds, least..=MOST).unwrap_or(default)
-        };
-        let looks_alive = by_type(self, &of_type.looks_alive_poll_interval, 1, Millis(5_000));
-        let is_alive = by_type(self, &of_type.is_alive_poll_interval, 1, Millis(60_000));
-        let deadlock_timeout = by_type(self, &of_type.deadlock_timeout, 30_000, Millis(300_000));
+        let looks_alive = self.duration(Key::TypeLooksAlivePollInterval, &of_type.looks_alive_poll_interval);
+        let is_alive = self.duration(Key::TypeIsAlivePollInterval, &of_type.is_alive_poll_interval);
+        let deadlock_timeout = self.duration(Key::TypeDeadlockTimeout, &of_type.deadlock_timeout);
         // `observed:O-023`, `O-042`.
         let reports_at_once = matches!(kind, ResourceType::GenericApplication | ResourceType::IpAddress);
         let polled = !self.flag(&document.asynchronous_failure_detection, reports_at_once);
-        let looks_alive = self.poll(&document.looks_alive_poll_interval, looks_alive);
+        let looks_alive =
+            self.poll(Key::LooksAlivePollInterval, &document.looks_alive_poll_interval, looks_alive);
         Intervals {
             looks_alive: polled.then_some(looks_alive),
-            is_alive: self.poll(&document.is_alive_poll_interval, is_alive),
-            deadlock_timeout: self.at_least(&document.deadlock_timeout, 1_000).unwrap_or(deadlock_timeout),
+            is_alive: self.poll(Key::IsAlivePollInterval, &document.is_alive_poll_interval, is_alive),
+            deadlock_timeout: self
+                .stated_duration(Key::DeadlockTimeout, &document.deadlock_timeout)
+                .unwrap_or(deadlock_timeout),
         }
     }
 
@@ -52,22 +49,11 @@ impl<'a> Lowering<'a, '_> {
         own.map(|of_type| &of_type.value)
     }
 
-    fn poll(&mut self, field: &Field<Quantity>, of_type: Millis) -> Millis {
+    fn poll(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
         match field.value() {
-            Some(value) if *value != INFINITE => self.at_least(field, 10).unwrap_or(of_type),
+            Some(value) if *value != INFINITE => self.stated_duration(key, field).unwrap_or(of_type),
             _ => of_type,
         }
-    }
-
-    /// Milliseconds from a least value on.
-    pub(super) fn at_least(&mut self, field: &Field<Quantity>, least: u64) -> Option<Millis> {
-        self.time(field, Unit::Milliseconds, least..=MOST)
-    }
-
-    /// A number of a small range, such as an enumeration of Windows.
-    pub(super) fn small(&mut self, field: &Field<u32>, range: RangeInclusive<u32>, default: u8) -> u8 {
-        let number = self.number(field, range);
-        number.and_then(|number| u8::try_from(number).ok()).unwrap_or(default)
     }
 
     pub(super) fn sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
@@ -75,9 +61,11 @@ impl<'a> Lowering<'a, '_> {
         let default = if old { Millis(60_000) } else { Millis(30_000) };
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
-            health_check_timeout: self.at_least(&document.health_check_timeout, 15_000).unwrap_or(default),
+            health_check_timeout: self
+                .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
+                .unwrap_or(default),
             failure_condition_level: self
-                .small(&document.failure_condition_level, 0..=5, 3)
+                .small(Key::FailureConditionLevel, &document.failure_condition_level)
                 .min(highest_level),
             components: self.components(document),
         }

@@ -20,6 +20,7 @@ mod rates;
 mod registry;
 mod replicas;
 mod resources;
+mod rows;
 pub mod scenario;
 pub(crate) mod settings;
 mod storage;
@@ -34,7 +35,7 @@ use callboard_sim::model::service::{Service, ServiceKind, StartType};
 use callboard_sim::model::version::ssis_versions_of_service;
 
 use crate::document::estate::ResourceDocument;
-use crate::document::values::Unit;
+use crate::document::keys::Key;
 use crate::finding::Severity;
 use crate::reader::Reader;
 use crate::source::Located;
@@ -146,6 +147,13 @@ pub(crate) fn estate(survey: &Survey, script: &Script, reader: &mut Reader<'_>) 
 pub(crate) struct Lowered {
     ids: Ids,
     storage: Storage,
+}
+
+impl Lowered {
+    /// The id of a resource, by its index in the survey.
+    pub(crate) fn resource(&self, index: usize) -> ResourceId {
+        self.ids.resources[index]
+    }
 }
 
 /// Whether the readers reported something that leaves no estate to run.
@@ -279,7 +287,7 @@ impl Lowering<'_, '_> {
                     StartType::Automatic,
                 );
                 let recovery =
-                    self.time(&document.restart_service_after, Unit::Milliseconds, 0..=u64::from(u32::MAX));
+                    self.stated_duration(Key::RestartServiceAfter, &document.restart_service_after);
                 services.push(Service {
                     node: self.ids.nodes[node],
                     name: service.name.value.clone(),

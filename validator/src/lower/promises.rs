@@ -7,6 +7,7 @@ use callboard_sim::model::time::Millis;
 
 use super::{Lowering, expectations};
 use crate::document::estate::PromiseDocument;
+use crate::document::keys::Key;
 use crate::document::values::Unit;
 use crate::source::{Located, Place};
 use crate::syntax::nearest::nearest;
@@ -40,7 +41,7 @@ impl Lowering<'_, '_> {
         let within = match document.within.located() {
             Some(_) => {
                 let longest = Millis::hours(LONGEST_HOURS).0;
-                Some(self.time(&document.within, Unit::Milliseconds, 0..=longest)?)
+                Some(self.time(Key::PromiseWithin, &document.within, Unit::Milliseconds, 0..=longest)?)
             }
             None => None,
         };

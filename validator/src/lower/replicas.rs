@@ -7,12 +7,9 @@ use callboard_sim::model::resource::SqlHealth;
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
-use crate::document::values::Unit;
+use crate::document::keys::Key;
 use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
-
-/// The longest time that a key of a replica can state, in seconds.
-const MAX_SECONDS: u64 = i32::MAX as u64;
 
 impl Lowering<'_, '_> {
     /// Adds the availability groups to an estate that has everything else.
@@ -52,9 +49,13 @@ impl Lowering<'_, '_> {
         let document = &survey.document.resource[index].value;
         estate.resources[resource].primary_health = Some(SqlHealth {
             health_check_timeout: self
-                .at_least(&document.health_check_timeout, 15_000)
+                .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(Millis(30_000)),
-            failure_condition_level: self.small(&document.failure_condition_level, 1..=5, 3),
+            failure_condition_level: self.small_from(
+                Key::FailureConditionLevel,
+                &document.failure_condition_level,
+                1,
+            ),
             components: self.components(document),
         });
         if survey.resources[index].group.is_some_and(|group| survey.groups[group].owner.is_none()) {
@@ -85,11 +86,10 @@ impl Lowering<'_, '_> {
             resource: self.ids.resources[index],
             replicas,
             primary,
-            db_failover: self.flag(&document.db_failover, false),
+            db_failover: self.is_on(Key::DbFailover, &document.db_failover),
             required_synchronized_secondaries: self.small(
+                Key::RequiredSynchronizedSecondaries,
                 &document.required_synchronized_secondaries_to_commit,
-                0..=8,
-                0,
             ),
             databases,
             stated_possible_owners: None,
@@ -122,7 +122,7 @@ impl Lowering<'_, '_> {
 
     fn replica(&mut self, facts: &ReplicaFacts) -> Replica {
         let document = &self.survey.document.replica[facts.position].value;
-        let session_timeout = self.time(&document.session_timeout, Unit::Seconds, 5..=MAX_SECONDS);
+        let session_timeout = self.duration(Key::SessionTimeout, &document.session_timeout);
         Replica {
             availability_group: self.ids.resources[facts.availability_group],
             server_name: facts.name.value.clone(),
@@ -133,11 +133,11 @@ impl Lowering<'_, '_> {
                 InstanceRef::Clustered(sql) => Instance::Clustered(self.ids.resources[sql]),
             },
             modes: facts.modes,
-            session_timeout: session_timeout.unwrap_or(Millis::seconds(10)),
+            session_timeout,
             synchronization_state: facts.state,
             state_is_unknown: facts.state_is_unknown,
-            catch_up_time: self.time(&document.catch_up_time, Unit::Seconds, 0..=MAX_SECONDS),
-            estimated_data_loss: self.time(&document.estimated_data_loss, Unit::Seconds, 0..=MAX_SECONDS),
+            catch_up_time: self.stated_duration(Key::CatchUpTime, &document.catch_up_time),
+            estimated_data_loss: self.stated_duration(Key::EstimatedDataLoss, &document.estimated_data_loss),
             account: facts.account.as_ref().map(|account| account.value.clone()),
             missing_permissions: facts.missing_permissions.clone(),
         }

@@ -12,8 +12,9 @@ use callboard_sim::model::version::WindowsVersion;
 
 use super::{Lowering, in_id_order};
 use crate::document::estate::ResourceDocument;
+use crate::document::keys::{Key, NOT_SET};
+use crate::document::values::Quantity;
 use crate::document::values::Spread;
-use crate::document::values::{Quantity, Unit};
 use crate::finding::Severity;
 use crate::survey::unknown::Table;
 use crate::survey::{ResourceType, same_name};
@@ -21,16 +22,10 @@ use crate::syntax::field::{Entries, Field};
 use crate::words::names::folded;
 
 /// "Never", or "use the type's value".
-pub(super) const INFINITE: Quantity = Quantity::Number(u32::MAX as u64);
+pub(super) const INFINITE: Quantity = Quantity::Number(NOT_SET as u64);
 
-const ACTIONS: [(&str, RestartAction); 6] = [
-    ("0", RestartAction::DontRestart),
-    ("1", RestartAction::RestartNoNotify),
-    ("2", RestartAction::RestartNotify),
-    ("DontRestart", RestartAction::DontRestart),
-    ("RestartNoNotify", RestartAction::RestartNoNotify),
-    ("RestartNotify", RestartAction::RestartNotify),
-];
+const ACTIONS: [RestartAction; 3] =
+    [RestartAction::DontRestart, RestartAction::RestartNoNotify, RestartAction::RestartNotify];
 
 impl Lowering<'_, '_> {
     pub(super) fn resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
@@ -81,25 +76,27 @@ impl Lowering<'_, '_> {
             depends_on: self.expression(index),
             dependents: Vec::new(),
             restart_action,
-            restart_threshold: document.restart_threshold.value().copied().unwrap_or(1),
-            restart_period: self.whole_time(
-                &document.restart_period,
-                survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period(),
-            ),
-            restart_delay: self.whole_time(&document.restart_delay, Millis(500)),
-            retry_period_on_failure: self
-                .policy_time(&document.retry_period_on_failure)
-                .unwrap_or(Some(Millis(3_600_000))),
-            pending_timeout: self.at_least(&document.pending_timeout, 10).unwrap_or(Millis(180_000)),
+            restart_threshold: self.count(Key::RestartThreshold, &document.restart_threshold),
+            restart_period: self
+                .stated_duration(Key::RestartPeriod, &document.restart_period)
+                .unwrap_or(survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period()),
+            restart_delay: self.duration(Key::RestartDelay, &document.restart_delay),
+            retry_period_on_failure: Some(
+                self.duration(Key::RetryPeriodOnFailure, &document.retry_period_on_failure),
+            )
+            .filter(|period| period.0 != u64::from(NOT_SET)),
+            pending_timeout: self.duration(Key::PendingTimeout, &document.pending_timeout),
             deadlock_timeout: intervals.deadlock_timeout,
-            reports_progress_every: self.at_least(&document.reports_progress_every, 1),
+            reports_progress_every: self
+                .stated_duration(Key::ReportsProgressEvery, &document.reports_progress_every),
             looks_alive_poll_interval: intervals.looks_alive,
             is_alive_poll_interval: intervals.is_alive,
-            separate_monitor: self.flag(&document.separate_monitor, false),
+            separate_monitor: self.is_on(Key::SeparateMonitor, &document.separate_monitor),
             maintenance_mode: self.maintenance_mode(document),
-            locked: self.flag(&document.locked, false),
-            vetoes_moves: self.flag(&document.vetoes_moves, false),
-            embedded_failure_action: self.small(&document.embedded_failure_action, 0..=2, 2),
+            locked: self.is_on(Key::Locked, &document.locked),
+            vetoes_moves: self.is_on(Key::VetoesMoves, &document.vetoes_moves),
+            embedded_failure_action: self
+                .small(Key::EmbeddedFailureAction, &document.embedded_failure_action),
             load: survey.load_of(index),
             times_are_assumed: online_time.is_none() || offline_time.is_none(),
             online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
@@ -111,7 +108,7 @@ impl Lowering<'_, '_> {
             persistent_state: self.flag(&document.persistent_state, starts_online || starts_failed),
             checkpoints: Vec::new(),
             lease_timeout: (facts.kind == ResourceType::AvailabilityGroup)
-                .then(|| survey.lease_timeout(index)),
+                .then(|| self.duration(Key::LeaseTimeout, &document.lease_timeout)),
             restart_action_is_assumed,
             primary_health: None,
         }
@@ -230,42 +227,25 @@ impl Lowering<'_, '_> {
         document: &ResourceDocument,
         assumptions: &Assumptions,
     ) -> (RestartAction, bool) {
-        let written = document.restart_action.located();
-        let text = match written {
-            Some(written) => written.value.to_string(),
-            None if kind == ResourceType::SqlServerAgent => {
-                assumptions.text(Assumption::SqlAgentRestartAction)
-            }
-            None => return (RestartAction::RestartNotify, false),
-        };
-        let known = ACTIONS.iter().find(|(word, _)| same_name(word, &text)).map(|(_, action)| *action);
-        if let (None, Some(written)) = (known, written) {
-            let message = format!("`{text}` is not a RestartAction");
-            let help = "0 (DontRestart), 1 (RestartNoNotify, never fail over) or 2 (RestartNotify, restart and then fail over)";
-            self.reader.report("SYN003", text, written.place, message).help(help);
+        if document.restart_action.0.is_some() {
+            return (self.variant(Key::RestartAction, &document.restart_action, &ACTIONS), false);
         }
+        if kind != ResourceType::SqlServerAgent {
+            return (RestartAction::RestartNotify, false);
+        }
+        let assumed =
+            Key::RestartAction.row().form.stored_number(&assumptions.text(Assumption::SqlAgentRestartAction));
         (
-            known.unwrap_or(RestartAction::RestartNotify),
-            written.is_none() && kind == ResourceType::SqlServerAgent,
+            ACTIONS
+                .into_iter()
+                .find(|action| Some(*action as i64) == assumed)
+                .unwrap_or(RestartAction::RestartNotify),
+            true,
         )
     }
 
-    /// `Some(None)` is "never"; `None` is not stated.
-    fn policy_time(&mut self, field: &Field<Quantity>) -> Option<Option<Millis>> {
-        match field.value() {
-            None => None,
-            Some(value) if *value == INFINITE => Some(None),
-            Some(_) => self.time(field, Unit::Milliseconds, 0..=u64::from(u32::MAX)).map(Some),
-        }
-    }
-
-    /// A time for which 4294967295 is as long as any other number says.
-    fn whole_time(&mut self, field: &Field<Quantity>, default: Millis) -> Millis {
-        self.time(field, Unit::Milliseconds, 0..=u64::from(u32::MAX)).unwrap_or(default)
-    }
-
     fn maintenance_mode(&mut self, document: &ResourceDocument) -> MaintenanceMode {
-        match self.small(&document.maintenance_mode, 0..=3, 0) {
+        match self.small(Key::MaintenanceMode, &document.maintenance_mode) {
             0 => MaintenanceMode::Off,
             1 => MaintenanceMode::HealthIgnored,
             2 => MaintenanceMode::OfflineInside,

@@ -235,6 +235,7 @@ fn setting(
         property: written.property.value.clone(),
         value: written.text.clone(),
         next: next.cloned().unwrap_or_default(),
+        consequence: written.consequence,
     }
 }
 

@@ -5,7 +5,8 @@ use std::ops::RangeInclusive;
 use callboard_sim::model::transfer::{Figure, Transfer};
 
 use super::Lowering;
-use crate::document::values::{Quantity, Unit};
+use crate::document::keys::Key;
+use crate::document::values::Quantity;
 use crate::syntax::field::Field;
 use crate::words::times::scaled;
 
@@ -24,8 +25,8 @@ impl Lowering<'_, '_> {
         let document = &self.survey.document.transfer;
         let size = self.amount(&document.package_size, &BYTES, 1..=1 << 40);
         let speed = self.amount(&document.link_speed, &BITS_PER_SECOND, 1_000..=10_000_000_000_000);
-        let trips = self.number(&document.round_trips, 0..=1_000_000).map(u64::from);
-        let trip = self.time(&document.round_trip_time, Unit::Milliseconds, 0..=3_600_000);
+        let trips = self.stated_count(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
+        let trip = self.stated_duration(Key::RoundTripTime, &document.round_trip_time);
         Transfer {
             package_size: Figure::or_assumed(size, PACKAGE_SIZE),
             link_speed: Figure::or_assumed(speed, LINK_SPEED),

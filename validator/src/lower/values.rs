@@ -6,6 +6,7 @@ use callboard_sim::model::assumptions::{AllowedValues, Assumption, Assumptions, 
 use callboard_sim::model::time::{Millis, Timing};
 
 use super::Lowering;
+use crate::document::keys::Key;
 use crate::document::values::{Flag, Quantity, Spread, Unit};
 use crate::finding::Severity;
 use crate::source::Located;
@@ -17,6 +18,7 @@ impl Lowering<'_, '_> {
     /// A duration in Microsoft's unit; the range counts that unit.
     pub(super) fn time(
         &mut self,
+        key: Key,
         field: &Field<Quantity>,
         unit: Unit,
         range: RangeInclusive<u64>,
@@ -34,7 +36,7 @@ impl Lowering<'_, '_> {
                     unit.name()
                 );
                 let message = match time {
-                    Some(_) => format!("`{}` is outside the range of this property", written.value),
+                    Some(_) => format!("`{}` is outside the range of `{key}`", written.value),
                     None => format!("`{}` is not a duration", written.value),
                 };
                 self.reader.report("SYN003", written.value.to_string(), written.place, message).help(help);
@@ -46,28 +48,28 @@ impl Lowering<'_, '_> {
     /// A regroup timeout, whose key may end in `-in-seconds`.
     pub(super) fn regroup_timeout(
         &mut self,
+        key: Key,
         plain: &Field<Quantity>,
         in_seconds: &Field<Quantity>,
-        range: RangeInclusive<u64>,
-    ) -> Option<Millis> {
-        let Some(written) = plain.located() else { return self.time(in_seconds, Unit::Seconds, range) };
+    ) -> Millis {
+        let Some(written) = plain.located() else { return self.duration(key, in_seconds) };
         if in_seconds.located().is_some() {
             let message = "this timeout is also set with `-in-seconds` at the end of its key".to_owned();
             self.reader
                 .report("SYN003", written.value.to_string(), written.place, message)
                 .help("use one spelling");
         }
-        self.time(plain, Unit::Seconds, range)
+        self.duration(key, plain)
     }
 
     /// A number in a range.
-    pub(super) fn number(&mut self, field: &Field<u32>, range: RangeInclusive<u32>) -> Option<u32> {
+    pub(super) fn number(&mut self, key: Key, field: &Field<u32>, range: RangeInclusive<u32>) -> Option<u32> {
         let written = field.located()?;
         if range.contains(written.value) {
             return Some(*written.value);
         }
         let help = format!("{} to {}", range.start(), range.end());
-        let message = format!("`{}` is outside the range of this property ({help})", written.value);
+        let message = format!("`{}` is outside the range of `{key}` ({help})", written.value);
         self.reader.report("SYN003", written.value.to_string(), written.place, message).help(help);
         None
     }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::is_used;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
 use crate::output::plan::{
@@ -35,9 +35,7 @@ fn changes(plan: &Plan) -> impl Iterator<Item = &Change> {
 impl PlanV1 {
     /// The hashes are empty until it is sealed.
     pub(crate) fn of(plan: &Plan, origin: OriginV1) -> PlanV1 {
-        let cluster = |key| {
-            plan.start.description().get(Kind::Cluster, "")[key].as_str().unwrap_or_default().to_owned()
-        };
+        let cluster = |key| plan.start.description().text("", key).unwrap_or_default().to_owned();
         let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
         PlanV1 {
             schema: "plan/1",
@@ -45,7 +43,7 @@ impl PlanV1 {
             hash: String::new(),
             answer_hash: String::new(),
             title: title(plan, &origin),
-            lineage: LineageV1 { cluster: cluster("name"), id: cluster("id") },
+            lineage: LineageV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: EngineV1 { name: "windows-powershell", at_least: "4.0" },
             gate: reasons::gate(gate, origin.overridden.clone()),
             interruptions: interruptions(plan, &steps),

@@ -12,6 +12,17 @@ use super::addresses::{mask_of, network_of, nodes_of_network};
 use super::services::{ServiceClass, is_instance};
 use super::step::holder_of;
 
+/// The keys of a person's steps that a desired estate takes away by leaving them out.
+const NONE_IF_LEFT_OUT: [Key; 7] = [
+    Key::GroupSets,
+    Key::AffinityRules,
+    Key::ResourceTypes,
+    Key::Locked,
+    Key::MaintenanceMode,
+    Key::GroupStartDelay,
+    Key::NetworkNodes,
+];
+
 pub(super) struct Differences<'a> {
     pub(super) current: &'a LiveCluster,
     pub(super) desired: LiveCluster,
@@ -42,18 +53,12 @@ pub(super) fn tells(cluster: &LiveCluster, setting: &Setting) -> bool {
     cluster.knows(setting)
         && match setting {
             Setting::Owner(role) => {
-                !same_name(role, AVAILABLE_STORAGE)
-                    && !cluster.description().get(Kind::Role, role)["owner-node"].is_null()
+                !same_name(role, AVAILABLE_STORAGE) && cluster.description().states(role, Key::OwnerNode)
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
                 cluster.description().lists_files(volume)
             }
-            Setting::Other {
-                key:
-                    "" | "group-set" | "affinity-rule" | "resource-type" | "locked" | "maintenance-mode"
-                    | "group-start-delay" | "nodes",
-                ..
-            } => true,
+            Setting::Other { .. } if setting.key().is_none_or(|key| NONE_IF_LEFT_OUT.contains(&key)) => true,
             Setting::Other { .. } => !cluster.read(setting).means(&Value::None),
             _ => true,
         }
@@ -97,22 +102,16 @@ impl<'a> Differences<'a> {
     /// Keys that follow from what is done to a cluster, and that an estate may state otherwise.
     fn note_untracked_keys(&mut self) {
         let (old, new) = (self.current.description(), self.desired.description());
-        for (kind, key) in [
-            (Kind::Node, "node-id"),
-            (Kind::Role, "default-owner"),
-            (Kind::Role, "persistent-state"),
-            (Kind::Resource, "persistent-state"),
-        ] {
+        for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
+            let kind = Kind::of(key);
+            let is_state = matches!(key, Key::RolePersistentState | Key::ResourcePersistentState);
             for name in new.names(kind) {
-                let (from, to) = (&old.get(kind, &name)[key], &new.get(kind, &name)[key]);
-                let is_default = from.is_null()
-                    && (key == "node-id" || key == "persistent-state" && (*to == 1 || *to == true));
+                let (from, to) = (old.value(&name, key), new.value(&name, key));
+                let is_default =
+                    from.is_null() && (key == Key::NodeId || is_state && (*to == 1 || *to == true));
                 if self.stays(kind, &name) && !to.is_null() && from != to && !is_default {
-                    let hint = if key == "persistent-state" {
-                        " To stop or start a resource, change its `state`."
-                    } else {
-                        ""
-                    };
+                    let hint =
+                        if is_state { " To stop or start a resource, change its `state`." } else { "" };
                     self.not_included
                         .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}.{hint}"));
                 }
@@ -120,11 +119,18 @@ impl<'a> Differences<'a> {
         }
         for name in new.names(Kind::Node) {
             let recovery = |estate: &Description| -> Vec<String> {
-                estate.get(Kind::Node, &name)["service"]
+                estate
+                    .value(&name, Key::Services)
                     .as_array()
                     .into_iter()
                     .flatten()
-                    .filter_map(|one| Some(format!("{} {}", one["name"], one.get("restart-service-after")?)))
+                    .filter_map(|one| {
+                        Some(format!(
+                            "{} {}",
+                            one[Key::InstalledService],
+                            one.get(Key::RestartServiceAfter.name())?
+                        ))
+                    })
                     .collect()
             };
             if self.stays(Kind::Node, &name) && recovery(old) != recovery(new) {
@@ -174,14 +180,14 @@ impl<'a> Differences<'a> {
                 // These come with the thing.
                 Setting::Other { .. } if !stays => false,
                 Setting::Property(_, property) if !stays => {
-                    !desired.description().get(kind, name)[property.key].is_null()
+                    desired.description().states(name, property.id())
                         || !property.has_default() && to != Value::None
                 }
                 _ if !stays => kind != Kind::Node && !to.means(&Value::None),
-                Setting::Owner(_) if desired.description().get(kind, name)["Placed"] == true => differs,
+                Setting::Owner(_) if desired.description().is_placed(name) => differs,
                 // Which address of a name is online follows from where its role is.
                 Setting::State(_) if is_alternative(desired, name) && is_alternative(current, name) => false,
-                Setting::Property(_, property) if property.key == "network" => {
+                Setting::Property(_, property) if property.id() == Key::Network => {
                     let [old, new] =
                         [current, desired].map(|one| network_of(one, name).map(|name| name.to_lowercase()));
                     old != new
@@ -211,7 +217,7 @@ impl<'a> Differences<'a> {
                     false
                 }
                 Setting::PossibleOwners(_) => self.owners_differ(name, differs) || !current.knows(setting),
-                Setting::Other { key: "nodes", .. } => {
+                Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
                     self.members(current, name) != self.members(desired, name)
                 }
                 Setting::Witness
@@ -247,7 +253,7 @@ impl<'a> Differences<'a> {
 
     /// Without a list, the possible owners follow the nodes.
     fn owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
-        let is_open = self.current.description().get(Kind::Resource, resource)["possible-owners"].is_null();
+        let is_open = !self.current.description().states(resource, Key::PossibleOwners);
         let wanted = self.desired.read(&Setting::PossibleOwners(resource.to_owned())).names();
         if is_open { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
     }

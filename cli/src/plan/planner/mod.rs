@@ -24,7 +24,7 @@ pub(crate) mod workloads;
 
 use std::thread;
 
-use callboard_validator::change::{Description, Kind, LiveCluster, Refusal, Setting};
+use callboard_validator::change::{Description, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
 use self::checks::{Checks, Depth};
@@ -169,6 +169,9 @@ fn in_background<'scope, T: Send + 'scope>(
 
 /// The names or ids of two clusters, if the estates say that they are not the same.
 pub(crate) fn other_cluster<'a>(one: &'a Description, other: &'a Description) -> Option<(&'a str, &'a str)> {
-    let both = |key| one.get(Kind::Cluster, "")[key].as_str().zip(other.get(Kind::Cluster, "")[key].as_str());
-    ["name", "id"].into_iter().filter_map(both).find(|(one, other)| !same_name(one, other))
+    let both = |key| one.text("", key).zip(other.text("", key));
+    [Key::ClusterName, Key::ClusterId]
+        .into_iter()
+        .filter_map(both)
+        .find(|(one, other)| !same_name(one, other))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
@@ -42,7 +42,7 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
         .map(|setting| match setting {
             Setting::Property(_, property)
                 if !property.has_default()
-                    && !export.description().is_unknown(property.of, holder_of(setting).1, property.key) =>
+                    && !export.description().is_unread(holder_of(setting).1, property.id()) =>
             {
                 export.read(setting)
             }
@@ -149,9 +149,9 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                 // "All nodes" says nothing where not all are listed.
                 Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
                     let is_listed = |cluster: &&LiveCluster| {
-                        ["node", "network"]
+                        [Key::Nodes, Key::Networks]
                             .iter()
-                            .all(|all| !cluster.description().is_unknown(Kind::Estate, "", all))
+                            .all(|all| !cluster.description().is_unread("", *all))
                     };
                     let [planned, found] =
                         [point, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
@@ -172,14 +172,13 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                         .any(|name| planned.get(name) != found.get(name))
                 }
                 // Few listings have it, and it has no effect on other roles.
-                Setting::Property(_, property) if property.key == "resiliency-period" => {
+                Setting::Property(_, property) if property.id() == Key::ResiliencyPeriod => {
                     point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)
                 }
                 Setting::Owner(role) => touched.contains(&role.to_lowercase()),
                 Setting::State(_) => point.resource(name).is_ok_and(|id| !point.estate().is_alternative(id)),
-                Setting::Service { .. }
-                | Setting::Folder(..)
-                | Setting::Other { kind: Kind::Estate, key: "share" | "directory", .. } => false,
+                Setting::Service { .. } | Setting::Folder(..) => false,
+                Setting::Other { .. } => !matches!(setting.key(), Some(Key::Shares | Key::Directory)),
                 _ => true,
             }
     };

@@ -6,9 +6,10 @@ use crate::history::record::{Object, RecordKind};
 use crate::model::availability_group::{
     AvailabilityGroup, FailoverKind, Instance, ModeChange, ReplicaLimits,
 };
+use crate::model::effect::Maintained;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
-use crate::model::scenario::{Settable, Setting};
+use crate::model::scenario::Settable;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
@@ -145,15 +146,15 @@ pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change:
 }
 
 /// Owners that an administrator sets hold until SQL Server sets them again (`ag:AG-41`).
-pub(super) fn on_set(cx: &mut StepContext<'_>, setting: &Setting) {
+pub(super) fn on_set(cx: &mut StepContext<'_>, of: Settable, property: Maintained) {
     let estate: &Estate = cx.estate;
-    match (setting.of, setting.property.as_str()) {
-        (Settable::Resource(resource), "possible-owners")
+    match (of, property) {
+        (Settable::Resource(resource), Maintained::PossibleOwners)
             if estate.availability_group(resource).is_some() =>
         {
             cx.world.availability_group_mut(resource).keeps_stated_possible_owners = true;
         }
-        (Settable::Group(role), "preferred-owners") => {
+        (Settable::Group(role), Maintained::PreferredOwners) => {
             if let Some(group) = estate.availability_group_in(role) {
                 let is_stated = !estate.groups[role].preferred_owners.is_empty();
                 cx.world.availability_group_mut(group.resource).keeps_stated_preferred_owners = is_stated;

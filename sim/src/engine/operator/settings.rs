@@ -6,9 +6,9 @@ use crate::engine::resources::health;
 use crate::history::record::RecordKind;
 use crate::model::cluster::Cluster;
 use crate::model::dependency::DependencyExpression;
+use crate::model::effect::{Consequence, Effect, Maintained};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
-use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Settable, Setting};
 use crate::model::verb::Verb;
 use crate::world::ResourceState;
@@ -31,15 +31,17 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
         false => Reason::TakesEffectAtOnce,
     };
     cx.record(member, RecordKind::PropertySet { object, property, value }, reason);
-    restore_remembered(cx, setting);
-    super::replicas::on_set(cx, setting);
     on_changed(cx, before);
-    // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they run, and don't start
-    // it again (github.com/dataplat/dbatools/issues/7885).
-    if let Settable::Resource(resource) = setting.of
-        && setting.property == "service-account"
-        && matches!(after.resources[resource].kind, ResourceKind::SqlServer { .. })
-    {
+    apply_consequence(cx, setting.of, setting.consequence);
+}
+
+/// Does what a change does beside the new value. `set`, `plan` and `serve` all come here.
+pub(crate) fn apply_consequence(cx: &mut StepContext<'_>, of: Settable, consequence: Consequence) {
+    if let Some(property) = consequence.replaces {
+        replace_running_value(cx, of, property);
+        super::replicas::on_set(cx, of, property);
+    }
+    if let (Settable::Resource(resource), Effect::StopsResource) = (of, consequence.effect) {
         super::orders::offline_resource(cx, resource);
     }
 }
@@ -109,15 +111,15 @@ pub(crate) fn voting(cluster: &Cluster) -> impl PartialEq {
 }
 
 /// Orders change these properties in the world alone, so a value that the estate has all along is a change too.
-fn restore_remembered(cx: &mut StepContext<'_>, setting: &Setting) {
-    match (setting.of, setting.property.as_str()) {
-        (Settable::Group(group), "persistent-state") => {
+fn replace_running_value(cx: &mut StepContext<'_>, of: Settable, property: Maintained) {
+    match (of, property) {
+        (Settable::Group(group), Maintained::PersistentState) => {
             cx.world.groups[group].persistent = cx.estate.groups[group].persistent_state;
         }
-        (Settable::Group(group), "default-owner") => {
+        (Settable::Group(group), Maintained::DefaultOwner) => {
             cx.world.groups[group].default_owner = cx.estate.groups[group].default_owner;
         }
-        (Settable::Resource(resource), "persistent-state") => {
+        (Settable::Resource(resource), Maintained::PersistentState) => {
             cx.world.resources[resource].wanted = cx.estate.resources[resource].persistent_state;
         }
         _ => {}

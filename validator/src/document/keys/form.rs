@@ -1,8 +1,11 @@
 //! The kinds of value that keys hold.
 
+use std::net::IpAddr;
+
 use super::TableKind;
 use crate::document::values::{Quantity, Unit};
 use crate::words::keywords::{self, Synonyms, one_of};
+use crate::words::subnets::prefix_length;
 use crate::words::times::parse_time;
 
 /// The number by which Windows says "none", "never" or "as the type". People also write it as -1.
@@ -130,6 +133,17 @@ impl Form {
             Form::NodeId => true,
             _ => false,
         }
+    }
+
+    /// Why Windows does not store a text. An estate may hold it all the same, and a rule reports that.
+    pub(crate) fn malformed(self, text: &str) -> Option<String> {
+        let text = text.trim();
+        let kind = match self.meaning().filter(|_| !text.is_empty())? {
+            Meaning::IpAddress if text.parse::<IpAddr>().is_err() => "an IP address",
+            Meaning::SubnetMask if prefix_length(text).is_none() => "a subnet mask",
+            _ => return None,
+        };
+        Some(format!("`{text}` is not {kind}"))
     }
 
     /// The number that a word of an enumeration stands for.

@@ -9,16 +9,45 @@ mod row;
 mod table;
 
 pub use callboard_sim::model::effect::Effect;
+use callboard_sim::model::effect::{Consequence, Maintained};
 pub(crate) use fields::of;
 pub use form::{Codes, Form, Meaning, NOT_SET};
 pub use listing::{Listing, reading_command};
 pub use row::{ChangedBy, DefaultValue, Row};
 pub use table::{Key, TableKind};
 
+use crate::words::resource_types::ResourceType;
+
+/// The key under which a table lists those of its keys that were not read. It has no row.
+pub const UNKNOWN: &str = "unknown";
+
 impl Key {
     /// The key as an estate writes it.
     pub const fn name(self) -> &'static str {
         self.row().name
+    }
+
+    /// The number that Windows stores for a value that an estate states, or for the fixed default in place of null.
+    pub fn stored_number(self, stated: &serde_json::Value) -> Option<i64> {
+        match stated {
+            serde_json::Value::Null => self.row().default_number().map(i64::from),
+            serde_json::Value::String(text) => self.row().form.stored_number(text),
+            other => self.row().form.stored_number(&other.to_string()),
+        }
+    }
+
+    /// What a new value does to a running cluster. On a resource whose type does not have the key, it does nothing.
+    pub(crate) fn consequence(self, of: ResourceType) -> Consequence {
+        let row = self.row();
+        let replaces = match self {
+            Key::RolePersistentState | Key::ResourcePersistentState => Some(Maintained::PersistentState),
+            Key::DefaultOwner => Some(Maintained::DefaultOwner),
+            Key::PreferredOwners => Some(Maintained::PreferredOwners),
+            Key::PossibleOwners => Some(Maintained::PossibleOwners),
+            _ => None,
+        };
+        let applies = row.types.is_empty() || row.types.contains(&of);
+        Consequence { effect: if applies { row.effect } else { Effect::AtOnce }, replaces }
     }
 
     /// The first key of this name in any table.

@@ -98,7 +98,9 @@ const NO_NEW_FOLDER: &str = "folders cannot change during a simulation";
 const ONLY_INITIAL_STATE: &str =
     "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`";
 const MAY_HOLD_PASSWORD: &str = "it may hold a password";
-const NO_DIRECTORY: &str = "the module has no Active Directory";
+const NOT_IN_MODULE: &str = "the objects of the module are those of a recent release, and do not have it";
+const NO_CMDLETS: &str = "the module has no cmdlets for group sets and affinity rules";
+const NO_DIRECTORY: &str = "the module has no cmdlets for Active Directory";
 
 const fn word(default: &'static str) -> DefaultValue {
     DefaultValue::Word(default)
@@ -169,13 +171,13 @@ keys! {
         ClusterPreferredSite "preferred-site" => common("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
         DiskArbInterval "disk-arb-interval" => manual(Time(Seconds, 1, MAX)).effect(AtOnce).default(3),
         DisablePreferredOwnerRandomization "disable-group-preferred-owner-randomization" => manual(Flag).effect(AtOnce).default(0)
-            .windows("DisableGroupPreferredOwnerRandomization"),
+            .windows("DisableGroupPreferredOwnerRandomization").not_served(NOT_IN_MODULE),
         RegroupOpeningTimeout "clus-svc-regroup-opening-timeout" | "clus-svc-regroup-opening-timeout-in-seconds" =>
-            manual(Time(Seconds, 1, 20)).windows("ClusSvcRegroupOpeningTimeout").effect(AtOnce).default(5),
+            manual(Time(Seconds, 1, 20)).windows("ClusSvcRegroupOpeningTimeout").not_served(NOT_IN_MODULE).effect(AtOnce).default(5),
         RegroupStageTimeout "clus-svc-regroup-stage-timeout" | "clus-svc-regroup-stage-timeout-in-seconds" =>
             manual(Time(Seconds, 2, 30)).windows("ClusSvcRegroupStageTimeout").effect(AtOnce).default(5),
         RegroupPruningTimeout "clus-svc-regroup-pruning-timeout" | "clus-svc-regroup-pruning-timeout-in-seconds" =>
-            manual(Time(Seconds, 1, 30)).windows("ClusSvcRegroupPruningTimeout").effect(AtOnce).default(5),
+            manual(Time(Seconds, 1, 30)).windows("ClusSvcRegroupPruningTimeout").not_served(NOT_IN_MODULE).effect(AtOnce).default(5),
     }
 
     Quorum ["quorum"] in L::Quorum {
@@ -232,7 +234,7 @@ keys! {
         ResiliencyPeriod "resiliency-period" => common("ResiliencyPeriod", ANY_SECONDS).not_set("the cluster's").silent_default(NOT_SET).since(Ws2016),
         AntiAffinityClassNames "anti-affinity-class-names" => common("AntiAffinityClassNames", Set(M::Name)).default_is(Empty).stands_for_listing(),
         RolePreferredSite "preferred-site" => common("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
-        GroupStartDelay "group-start-delay" => manual(Time(Milliseconds, 0, 1_800_000)).windows("GroupStartDelay").effect(AtOnce)
+        GroupStartDelay "group-start-delay" => manual(Time(Milliseconds, 0, 1_800_000)).windows("GroupStartDelay").not_served(NOT_IN_MODULE).effect(AtOnce)
             .silent_default(0).since(Ws2012R2),
     }
 
@@ -297,7 +299,7 @@ keys! {
         FileSystem "file-system" => manual(WORD).of(DISK).windows("FileSystem").read_by(L::Volumes),
         Volumes "volumes" => manual(Set(M::Volume)).of(DISK).read_by(L::Volumes).not_for_set("the volumes of a disk cannot change during a simulation"),
         DbFailover "db-failover" => manual(Flag).of(GROUP).effect(AtOnce).default(0),
-        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => manual(COUNT).of(GROUP).default(0),
+        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => manual(Number(0, 8)).of(GROUP).default(0),
         Databases "databases" => manual(Set(M::Name)).of(GROUP),
         DiskFiles "file" => command(Table(T::File)).of(DISK).read_by(L::Ssis).not_for_set("use `file-edit`"),
         DiskFolders "folder" => command(Table(T::Folder)).of(DISK).read_by(L::Ssis).not_for_set(NO_NEW_FOLDER),
@@ -356,19 +358,19 @@ keys! {
 
     GroupSet ["group-set"] in L::GroupSets {
         GroupSetName "name" => plain(Text(M::Name)),
-        GroupSetRoles "groups" => plain(Set(Role)).windows("GroupNames"),
-        GroupSetProviders "depends-on" => plain(Set(M::Name)).windows("ProviderNames"),
-        StartupSetting "startup-setting" => plain(Word(&[&["Delay", "1"], &["Online", "2"]])).windows("StartupDelayTrigger").default_is(word("Delay")),
-        StartupCount "startup-count" => plain(COUNT).windows("StartupCount").not_set("all").silent_default(NOT_SET),
-        StartupDelay "startup-delay" => plain(ANY_SECONDS).windows("StartupDelay").default(20).omitted_at(NOT_SET),
+        GroupSetRoles "groups" => plain(Set(Role)).windows("GroupNames").not_served(NO_CMDLETS),
+        GroupSetProviders "depends-on" => plain(Set(M::Name)).windows("ProviderNames").not_served(NO_CMDLETS),
+        StartupSetting "startup-setting" => plain(Word(&[&["Delay", "1"], &["Online", "2"]])).windows("StartupDelayTrigger").not_served(NO_CMDLETS).default_is(word("Delay")),
+        StartupCount "startup-count" => plain(COUNT).windows("StartupCount").not_served(NO_CMDLETS).not_set("all").silent_default(NOT_SET),
+        StartupDelay "startup-delay" => plain(ANY_SECONDS).windows("StartupDelay").not_served(NO_CMDLETS).default(20).omitted_at(NOT_SET),
     }
 
     AffinityRule ["affinity-rule"] in L::AffinityRules {
         AffinityRuleName "name" => plain(Text(M::Name)),
         AffinityRuleType "type" => plain(Word(&[&["SameFaultDomain", "1"], &["SameNode", "2"], &["DifferentFaultDomain", "3"], &["DifferentNode", "4"]]))
-            .windows("RuleType"),
-        AffinityRuleRoles "groups" => plain(Set(Role)).windows("Groups"),
-        AffinityRuleEnabled "enabled" => plain(Flag).windows("Enabled").default(1),
+            .windows("RuleType").not_served(NO_CMDLETS),
+        AffinityRuleRoles "groups" => plain(Set(Role)).windows("Groups").not_served(NO_CMDLETS),
+        AffinityRuleEnabled "enabled" => plain(Flag).windows("Enabled").not_served(NO_CMDLETS).default(1),
     }
 
     Replica ["replica"] {

@@ -1,10 +1,13 @@
 //! `set`: which property of what gets which value.
 
+use callboard_sim::model::effect::Consequence;
+
 use super::{LineReader, Step};
-use crate::document::keys::{Key, TableKind};
+use crate::document::keys::{Key, TableKind, UNKNOWN};
+use crate::document::spelling::respell_value;
 use crate::reader::names::unknown_name;
 use crate::source::Located;
-use crate::survey::same_name;
+use crate::survey::{ResourceType, folded, same_name};
 use crate::syntax::tree::{Node, Tree};
 
 /// A property that gets another value.
@@ -18,6 +21,8 @@ pub struct Setting {
     pub value: Tree,
     /// The value as the file writes it.
     pub text: String,
+    /// What the change does beside giving the key its value.
+    pub consequence: Consequence,
 }
 
 /// What has properties; things are named by their index in the survey.
@@ -45,13 +50,38 @@ impl Settable {
 /// Why `set` refuses a key, whichever thing it is set on.
 fn refusal_of(name: &str) -> Option<&'static str> {
     let mut keys = TableKind::ALL.iter().filter_map(|table| table.key(name));
-    if name == "unknown" { Some("set the key itself") } else { keys.find_map(|key| key.row().not_for_set) }
+    if name == UNKNOWN { Some("set the key itself") } else { keys.find_map(|key| key.row().not_for_set) }
 }
 
 impl Setting {
     /// The key that it sets, if the thing has one of that name.
     pub fn key(&self) -> Option<Key> {
         self.of.key(&self.property.value)
+    }
+
+    /// Whether it gives a key of a resource the value that an estate has for it already.
+    pub(crate) fn keeps_value_of(&self, estate: &Tree) -> bool {
+        let (Some(key), Settable::Resource(resource)) = (self.key(), self.of) else { return false };
+        let stored = |value: &Tree| {
+            let mut value = value.clone();
+            respell_value(key.row(), &mut value);
+            let text = match value.node {
+                Node::String(text) => folded(&text),
+                Node::Integer(number) => number.to_string(),
+                Node::Boolean(yes) => yes.to_string(),
+                _ => return None,
+            };
+            let number = key.row().form.stored_number(&text).filter(|_| key.row().form.is_number());
+            Some(number.map_or(text, |number| number.to_string()))
+        };
+        let Some(Node::Array(resources)) = estate.get(Key::Resources.name()).map(|all| &all.node) else {
+            return false;
+        };
+        let old = match resources.get(resource).and_then(|table| table.get(key.name())) {
+            Some(stated) => stored(stated),
+            None => key.row().default_number().map(|number| number.to_string()),
+        };
+        old.is_some() && old == stored(&self.value)
     }
 
     /// Puts the value where an estate states it.
@@ -92,7 +122,18 @@ impl LineReader<'_, '_> {
         }
         let source = &self.reader.sources.get(value.place.source).text;
         let text = source.get(value.place.span()).unwrap_or_default().to_owned();
-        Some(Step::Set(Setting { of: of?, property, value: value.into(), text }))
+        let (of, value) = (of?, Tree::from(value));
+        let key = of.key(&property.value);
+        if let Some(why) = key.zip(value.text()).and_then(|(key, text)| key.row().form.malformed(text)) {
+            self.wrong(value.place, why).help("Windows would reject it");
+            return None;
+        }
+        let resource_type = match of {
+            Settable::Resource(resource) => self.survey.resources[resource].kind,
+            _ => ResourceType::Other,
+        };
+        let consequence = key.map(|key| key.consequence(resource_type)).unwrap_or_default();
+        Some(Step::Set(Setting { of, property, value, text, consequence }))
     }
 
     fn settable(&mut self, target: Located<&String>) -> Option<Settable> {

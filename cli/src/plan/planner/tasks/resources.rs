@@ -330,8 +330,8 @@ fn possible_owners(all: &Differences<'_>, name: &str) -> Vec<Task> {
             .into_iter()
             .collect();
     }
-    let is_limited = all.stays(Kind::Resource, name)
-        && !all.current.description().get(Kind::Resource, name)["possible-owners"].is_null();
+    let is_limited =
+        all.stays(Kind::Resource, name) && all.current.description().states(name, Key::PossibleOwners);
     let lacking: Vec<String> = visited.into_iter().filter(|node| is_limited && !has(&wide, node)).collect();
     let last = wanted.or((!lacking.is_empty()).then(|| wide.clone()));
     let last = last.map(|nodes| {
