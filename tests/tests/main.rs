@@ -4,6 +4,7 @@
 mod answers;
 mod artefacts;
 mod assumption_laws;
+mod availability_answers;
 mod availability_groups;
 mod bad_input;
 mod change_script;

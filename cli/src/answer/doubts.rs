@@ -89,16 +89,22 @@ pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &As
     answer
         .unknown
         .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
-    answer.to_do.push(
-        "Make each possible owner able to run the role, or remove the others from its possible owners."
-            .to_owned(),
-    );
+    answer
+        .to_do
+        .push(match chance.roles.iter().any(|one| obstacles::availability_group(estate, *one).is_some()) {
+        true => "Make each possible owner able to run the role.".to_owned(),
+        false => {
+            "Make each possible owner able to run the role, or remove the others from its possible owners."
+                .to_owned()
+        }
+    });
 }
 
 /// Adds what the simulation can't show. Returns the clauses that are effects of the run.
 pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) -> Vec<String> {
     let estate = of.estate();
     let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
+    let mut unplaced = Vec::new();
     for missing in &of.assessment.effects.missing_evidence {
         match *missing {
             MissingEvidence::Unfinished => {
@@ -130,6 +136,7 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
             MissingEvidence::NewError => {
                 clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned())
             }
+            MissingEvidence::Replicas(one) => unplaced.push(role(estate, estate.resources[one].group)),
             MissingEvidence::Resources(one) => restarted.push(role(estate, one)),
             MissingEvidence::Registration(name) => unregistered.push(resource(estate, name)),
             MissingEvidence::Suspect(one, on) => {
@@ -149,6 +156,14 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
             "{} must start again; without {} resources it is unknown whether and when",
             list(restarted, "and"),
             agree(count, "its", "their")
+        ));
+    }
+    if let count @ 1.. = unplaced.len() {
+        clauses.push(format!(
+            "it is unknown whether {} {} can go to another node: the estate states no replicas. \
+             What follows assumes that every node has a synchronized replica with automatic failover",
+            agree(count, "role", "roles"),
+            list(unplaced, "and")
         ));
     }
     if !unregistered.is_empty() {

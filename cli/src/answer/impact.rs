@@ -12,10 +12,12 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
-use callboard_sim::verdict::{Assessment, ClusterStop, Effects, MissingEvidence};
+use callboard_sim::verdict::availability::GroupCause;
+use callboard_sim::verdict::{Assessment, ClusterStop, Effects, MissingEvidence, OfflineCause};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
+use super::availability::{data_loss, notes, upgrade};
 use super::wording::{self, node, resource, role};
 use super::{actions, doubts, membership, obstacles, risks, standing, timeline};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1};
@@ -48,6 +50,16 @@ impl Simulated<'_> {
         self.before.working_members().difference(self.run.last.working_members())
     }
 
+    /// The nodes, if the steps are only their loss at one moment. With replicas that ends unlike their loss in turn.
+    fn lost_at_once(&self) -> Option<NodeSet> {
+        let lost = self.steps.iter().map(|(at, action)| match action {
+            Action::NodePowerOff(node) if *at == self.steps[0].0 => Some(*node),
+            _ => None,
+        });
+        lost.collect::<Option<NodeSet>>()
+            .filter(|nodes| nodes.len() > 1 && !self.estate().replicas.is_empty())
+    }
+
     /// Whether somebody brings something online after the first step.
     pub(super) fn is_helped(&self) -> bool {
         self.steps
@@ -72,7 +84,9 @@ impl Simulated<'_> {
         let before_effects = draft.effects.len() + usize::from(lead.is_some());
         draft.effects.extend(lead);
         doubts::add_chance(&mut draft.answer, estate, assessment);
+        draft.effects.extend(data_loss::losses(estate, &self.run.last, run));
         draft.add_lost_roles();
+        draft.effects.extend(data_loss::awaited(estate, &self.run.last, run));
         draft.add_wrong_configurations();
         draft.add_failed_orders();
         draft.add_lost_access();
@@ -81,14 +95,17 @@ impl Simulated<'_> {
         if draft.effects.len() == before_effects && run.cluster_stop.is_none() && run.requests.is_empty() {
             draft.effects.push("no role is interrupted".to_owned());
         }
+        draft.add_data_kept();
         draft.add_cluster_name();
         draft.add_failed_attempts();
         draft.add_overloads();
         draft.add_requests();
         draft.add_risks();
+        draft.add_upgrade();
         membership::add_overlaps(self, &mut draft.answer);
         membership::add_unknown_checks(self, &mut draft.answer);
         draft.add_new_addresses();
+        notes::add(&mut draft.answer, estate, run);
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
@@ -199,12 +216,15 @@ impl Draft<'_> {
             ));
         }
         let (estate, gone) = (self.of.estate(), self.of.lost_nodes());
-        let mut reasons: Vec<(String, String)> = (self.run.lost.iter().take(MAX_LISTED))
-            .filter_map(|lost| Some(obstacles::of_role(estate, lost.impact.role, lost.cause.as_ref()?, gone)))
-            .collect();
-        reasons.dedup();
-        for (why, to_do) in reasons {
-            self.effects.push(format!("reason: {why}"));
+        for lost in self.run.lost.iter().take(MAX_LISTED) {
+            let Some(cause) = &lost.cause else { continue };
+            let (why, to_do) = obstacles::of_role(estate, lost.impact.role, cause, gone);
+            let reason = format!("reason: {why}");
+            // The advice for an availability group names the quorum.
+            let is_told = matches!(cause, OfflineCause::AvailabilityGroup(outage) if outage.cause == GroupCause::NoQuorum);
+            if !is_told && self.effects.last() != Some(&reason) {
+                self.effects.push(reason);
+            }
             self.answer.to_do.push(to_do);
         }
     }
@@ -291,6 +311,23 @@ impl Draft<'_> {
         self.effects.push(effect);
     }
 
+    fn add_data_kept(&mut self) {
+        let Some(kept) = data_loss::none(self.of.estate(), self.run) else { return };
+        match self.effects.last_mut().filter(|_| self.run.availability.upgrade.is_some()) {
+            Some(last) => *last += &format!(". {kept}"),
+            None => self.effects.push(kept),
+        }
+    }
+
+    /// The steps of an upgrade that fails are no advice.
+    fn add_upgrade(&mut self) {
+        if let Some(upgrade) =
+            self.run.availability.upgrade.as_ref().filter(|_| self.run.failed_orders.is_empty())
+        {
+            upgrade::add_steps(&mut self.answer, self.of.estate(), upgrade);
+        }
+    }
+
     fn add_cluster_name(&mut self) {
         let Some(own) = self.run.offline_cluster_name.map(|one| resource(self.of.estate(), one)) else {
             return;
@@ -350,12 +387,18 @@ impl Draft<'_> {
         // The unlucky case of a random choice belongs to the effects before it.
         let at = 1 + usize::from(self.of.assessment.chance.as_ref().is_some_and(|one| one.worse.is_some()));
         let at = at.min(self.answer.sentences.len());
-        self.answer.sentences.splice(at..at, risks::sentences(estate, found, until));
+        let of_upgrade =
+            self.run.availability.upgrade.as_ref().map(|one| upgrade::other_risks(estate, one, found));
+        self.answer
+            .sentences
+            .splice(at..at, risks::sentences(estate, of_upgrade.as_ref().unwrap_or(found), until));
     }
 
     /// Source: Microsoft, "Configure a listener for an Always On availability group".
     fn add_new_addresses(&mut self) {
-        let moved = &self.run.readdressed;
+        let is_listener =
+            |name: &_| self.run.availability.listeners.iter().any(|one| one.last.listener.resource == *name);
+        let moved: Vec<_> = self.run.readdressed.iter().copied().filter(|name| !is_listener(name)).collect();
         let is_unregistered =
             self.run.missing_evidence.iter().any(|one| matches!(one, MissingEvidence::Registration(_)));
         if !moved.is_empty() && !is_unregistered {
@@ -447,7 +490,8 @@ impl Draft<'_> {
             .collect();
         if self.of.steps.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
             self.answer.unknown.push(format!(
-                "how long updates take; here a restart takes {}",
+                "how long updates{} take; here a restart takes {}",
+                if estate.replicas.is_empty() { "" } else { " and catching up" },
                 duration(estate.cluster.node_boot.nominal())
             ));
         }
@@ -459,11 +503,18 @@ impl Draft<'_> {
     fn finish(self) -> AnswerV1 {
         let Draft { of, mut answer, effects, .. } = self;
         // A request changes nothing, and its answer says what was asked.
-        let steps = actions::paired(&of.steps);
+        let supporting =
+            of.assessment.effects.availability.upgrade.iter().flat_map(|one| &one.supporting_steps);
+        let is_asked = |(at, action): &(SimTime, &Action)| {
+            supporting.clone().all(|step| (step.at, &step.action) != (*at, *action))
+        };
+        let steps = actions::paired(&of.steps.iter().copied().filter(is_asked).collect::<Vec<_>>());
         let causes: Vec<&Action> =
             steps.iter().filter(|action| !matches!(action, Action::Client { .. })).collect();
         let condition = if causes.is_empty() {
             "As the cluster is set up".to_owned()
+        } else if let Some(lost) = of.lost_at_once() {
+            format!("If {} lose power", wording::nodes(of.estate(), lost))
         } else {
             format!("If {}", actions::sequence(of.estate(), &causes))
         };

@@ -1,9 +1,12 @@
 //! Sentences for a role that stays offline and for an order that fails, with what a person has to do.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeSet};
+use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
+use callboard_sim::model::object::Object;
 use callboard_sim::verdict::{FailedOrder, Failure, OfflineCause, OrderCause, OrderFailure};
+use callboard_sim::world::reason::Reason;
 
+use super::availability::recovery;
 use super::wording::{node, nodes, resource, role};
 use crate::text::phrases::{agree, duration, list};
 
@@ -14,6 +17,11 @@ pub(super) fn failure(estate: &Estate, failure: &Failure) -> String {
         node(estate, failure.node),
         failure.reason
     )
+}
+
+/// The availability group in a role. SQL Server sets its owners, so no advice may be to change them.
+pub(super) fn availability_group(estate: &Estate, role: GroupId) -> Option<ResourceId> {
+    estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
 /// A failed order as a clause, and what to do.
@@ -39,7 +47,22 @@ pub(super) fn of_order(estate: &Estate, order: &FailedOrder) -> (String, Option<
         (OrderFailure::DoesNotJoin(one), _) => format!("{} does not join the cluster", node(estate, one)),
     };
     let Some(cause) = &order.cause else { return (what, None) };
+    if let OrderCause::Replicas(refusal) = cause {
+        return recovery::of_order(estate, order.failure, refusal, &what);
+    }
+    let group = match order.failure {
+        OrderFailure::Refused(_, Object::Group(one)) | OrderFailure::DrainFailed(one) => {
+            availability_group(estate, one)
+        }
+        _ => None,
+    };
     let to_do = match (cause, order.failure) {
+        (OrderCause::NotAPossibleOwner(..), _)
+        | (OrderCause::Recorded(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
+            if group.is_some() =>
+        {
+            group.map(|group| recovery::fail_over_instead(estate, group))
+        }
         (OrderCause::NotAPossibleOwner(to, _), _) => Some(format!(
             "Choose another node, or prepare {} and make it a possible owner.",
             node(estate, *to)
@@ -80,6 +103,7 @@ fn order_cause(estate: &Estate, cause: &OrderCause) -> String {
             "enforced anti-affinity keeps it apart from a role on each other node".to_owned()
         }
         OrderCause::Failure(failed) => failure(estate, failed),
+        OrderCause::Replicas(_) => "no replica can take the role".to_owned(),
         OrderCause::State(because) => because.text.clone(),
     }
 }
@@ -95,9 +119,7 @@ pub(super) fn of_role(estate: &Estate, id: GroupId, cause: &OfflineCause, gone: 
         ),
         OfflineCause::NoPossibleOwner(owners) => {
             let (count, owners) = (owners.len() as usize, nodes(estate, *owners));
-            let members = &estate.groups[id].resources;
-            // SQL Server overwrites the possible owners of an availability group.
-            let to_do = if members.iter().any(|one| estate.resources[*one].is_availability_group()) {
+            let to_do = if availability_group(estate, id).is_some() {
                 format!(
                     "Bring {owners} back, or force a failover of {name} in SQL Server, which can lose data. \
                      To prevent this, give it a synchronous replica with automatic failover."
@@ -151,6 +173,13 @@ pub(super) fn of_role(estate: &Estate, id: GroupId, cause: &OfflineCause, gone: 
                 duration(*period)
             ),
             format!("Bring {name} online. For a failover drill, raise its FailoverThreshold first."),
+        ),
+        OfflineCause::AvailabilityGroup(outage) => {
+            (recovery::reason(estate, outage), recovery::to_do(estate, outage))
+        }
+        OfflineCause::Failed { failure: failed, .. } if failed.reason == Reason::InstanceDoesNotRun => (
+            failure(estate, failed),
+            format!("Start SQL Server on {}, then bring {name} online.", node(estate, failed.node)),
         ),
         OfflineCause::Failed { failure: failed, resources } => (
             failure(estate, failed),

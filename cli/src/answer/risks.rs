@@ -74,7 +74,11 @@ fn cost(estate: &Estate, risks: &[&Risk]) -> String {
     let costs = [(offline, "stay offline"), (wrong, "come back with the wrong configuration")]
         .into_iter()
         .filter(|(names, _)| !names.is_empty());
-    list(costs.map(|(names, cost)| format!("{} {would} {cost}", list(names, "and"))), "and")
+    let mut costs: Vec<String> =
+        costs.map(|(names, cost)| format!("{} {would} {cost}", list(names, "and"))).collect();
+    let loses_data = risks.iter().any(|risk| !risk.data_loss.is_subset(&risk.offline));
+    costs.extend(loses_data.then(|| "going on could lose data".to_owned()));
+    list(costs, "and")
 }
 
 /// One risk, for programs.
@@ -84,5 +88,6 @@ pub(super) fn data(estate: &Estate, risk: &Risk) -> RiskV1 {
         while_away: risk.away.iter().map(|node| estate.cluster.nodes[node].name.clone()).collect(),
         offline: risk.offline.iter().map(|role| estate.groups[*role].name.clone()).collect(),
         wrong: risk.wrong.iter().map(|service| estate.resources[*service].name.clone()).collect(),
+        data_loss: risk.data_loss.iter().map(|role| estate.groups[*role].name.clone()).collect(),
     }
 }

@@ -8,9 +8,11 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::ssis::Gap;
 use callboard_sim::telling::object_name;
+use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE;
 use callboard_sim::verdict::{Influence, Unread};
 use callboard_validator::keys::reading_command;
 
+use super::availability::READ_REPLICAS;
 use super::wording::{node, resource};
 use crate::output::answer::AnswerV1;
 use crate::text::phrases::{list, name};
@@ -36,8 +38,11 @@ pub(crate) fn add(answer: &mut AnswerV1, estate: &Estate, facts: &[Unread]) {
             .push(owner(estate, fact));
     }
     answer.unknown.extend(by_key.into_iter().map(|((_, key, command), of)| {
-        let to_do =
-            command.map_or("state it in the estate".to_owned(), |it| format!("import the output of: {it}"));
+        let to_do = match command {
+            _ if key == SYNCHRONIZATION_STATE => READ_REPLICAS.to_owned(),
+            Some(command) => format!("import the output of: {command}"),
+            None => "state it in the estate".to_owned(),
+        };
         format!("`{key}` of {}; {to_do}", list(of, "and"))
     }));
 }

@@ -68,6 +68,8 @@ enum Concern {
     Offline,
     /// A wrong configuration comes online.
     Wrong,
+    /// A forced failover can have lost committed data.
+    DataLoss,
     /// One more failure would cost a role, or worse.
     AtRisk,
     /// The result depends on a missing fact or a random choice.
@@ -134,6 +136,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.fail_on.iter().any(|concern| match concern {
             Concern::Offline => concerns.offline,
             Concern::Wrong => concerns.wrong,
+            Concern::DataLoss => concerns.data_loss,
             Concern::AtRisk => concerns.at_risk,
             Concern::Unknown => concerns.unknown,
         })

@@ -4,6 +4,7 @@ use callboard_sim::verdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::availability::{DataLossV1, ListenerV1};
 use super::reasons::ReasonV1;
 
 /// The answer to a question.
@@ -22,6 +23,12 @@ pub struct AnswerV1 {
     /// The roles that are interrupted, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub roles: Vec<RoleV1>,
+    /// The availability groups that fail over or wait for a failover, with the data that each can lose.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub data_loss: Vec<DataLossV1>,
+    /// The listeners whose addresses change, with what their clients notice.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub listeners: Vec<ListenerV1>,
     /// The failures that would cost a role meanwhile, and would not have before.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub risks: Vec<RiskV1>,
@@ -50,7 +57,8 @@ pub enum Verdict {
     YesIf,
     /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster was stable.
     Unknown,
-    /// Clients can't use what they could use before, a wrong configuration comes online, or the cluster refuses.
+    /// Clients can't use what they could use before, a wrong configuration comes online, committed data can be lost, or
+    /// the cluster refuses.
     No,
 }
 
@@ -103,6 +111,9 @@ pub struct RiskV1 {
     pub offline: Vec<String>,
     /// The services that would come back with a wrong configuration.
     pub wrong: Vec<String>,
+    /// The roles whose availability groups could go on only with a possible loss of committed data.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub data_loss: Vec<String>,
 }
 
 /// Rows of words for people.

@@ -2,6 +2,7 @@
 
 pub mod answer;
 pub(crate) mod apply;
+pub mod availability;
 pub mod comparison;
 pub mod diff;
 mod due;

@@ -31,6 +31,9 @@ pub struct ReasonV1 {
     /// The client or network that it is about.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub object: Option<String>,
+    /// The number of the error with which SQL Server refuses an order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sql_error: Option<u16>,
 }
 
 /// The kind of a reason.
@@ -41,6 +44,8 @@ pub enum ReasonKind {
     ClusterStops,
     /// The cluster runs, and can't be reached by its name.
     ClusterNameOffline,
+    /// A forced failover has happened that can have lost committed data.
+    DataLoss,
     /// A role is offline at the end.
     RoleOffline,
     /// A service comes online with a wrong configuration.
@@ -63,7 +68,15 @@ pub enum ReasonKind {
 
 impl ReasonV1 {
     pub(crate) fn new(kind: ReasonKind, detail: impl Into<Option<&'static str>>) -> ReasonV1 {
-        ReasonV1 { kind, detail: detail.into(), role: None, resource: None, node: None, object: None }
+        ReasonV1 {
+            kind,
+            detail: detail.into(),
+            role: None,
+            resource: None,
+            node: None,
+            object: None,
+            sql_error: None,
+        }
     }
 
     pub(crate) fn about(mut self, estate: &Estate, object: Object) -> ReasonV1 {
@@ -95,6 +108,9 @@ impl ReasonV1 {
             Some(ClusterStop::Lasting) => add(ClusterStops, Some("lasting"), &[]),
             Some(ClusterStop::Until(_)) => add(ClusterStops, Some("temporary"), &[]),
             None => {}
+        }
+        for loss in effects.availability.losses() {
+            add(DataLoss, Some(loss.loss.name()), &[resource(loss.availability_group), node(loss.to)]);
         }
         for lost in &effects.lost {
             add(RoleOffline, lost.cause.as_ref().map(cause_name), &[role(lost.impact.role)]);
@@ -133,6 +149,8 @@ impl ReasonV1 {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
+        let orders = all.iter_mut().filter(|reason| reason.kind == OrderFailed);
+        orders.zip(&effects.failed_orders).for_each(|(reason, order)| reason.sql_error = order.sql_error());
         all
     }
 }
@@ -160,6 +178,7 @@ fn cause_name(cause: &OfflineCause) -> &'static str {
         OfflineCause::FailoverThreshold { .. } => "failover-threshold",
         OfflineCause::Failed { .. } => "resource-failed",
         OfflineCause::StoppedBySetting(..) => "stopped-by-setting",
+        OfflineCause::AvailabilityGroup(outage) => outage.name(),
         OfflineCause::State(_) => "other",
     }
 }
@@ -188,6 +207,7 @@ fn missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
         MissingEvidence::Registration(name) => ("dns-registration", vec![resource(name)]),
         MissingEvidence::SettingNotSimulated(of) => ("setting-not-simulated", vec![of]),
         MissingEvidence::NewError => ("new-error", vec![]),
+        MissingEvidence::Replicas(group) => ("replicas", vec![resource(group)]),
         MissingEvidence::Suspect(one, on) => ("finding", vec![role(one), node(on)]),
     }
 }

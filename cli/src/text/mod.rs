@@ -6,6 +6,7 @@ pub(crate) mod powershell;
 mod printable;
 pub mod prose;
 mod quoted;
+pub(crate) mod tsql;
 
 pub(crate) use fingerprint::{fingerprint, sha256};
 pub(crate) use printable::{begins_command, is_hidden, plural, without_commands};

@@ -16,6 +16,8 @@ pub struct Risk {
     pub offline: BTreeSet<GroupId>,
     /// The SSIS services that would come back with a wrong configuration.
     pub wrong: BTreeSet<ResourceId>,
+    /// The roles whose availability groups could go on only with a possible loss of committed data.
+    pub data_loss: BTreeSet<GroupId>,
     /// Whether the whole cluster would stop.
     pub stops_cluster: bool,
     /// Whether it is still so at the end of the run.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Verdict;
+use super::availability::{SYNCHRONIZATION_STATE, unknown_facts};
 use super::effects::{Effects, Harm, MissingEvidence, Observed};
 use super::outcomes::{self, Outcomes};
 use super::trial::{Trial, with_script};
@@ -78,7 +79,9 @@ pub struct Concerns {
     pub offline: bool,
     /// A wrong configuration comes online.
     pub wrong: bool,
-    /// One of those two, or it takes only one more failure or bad luck.
+    /// A failover has happened that can have lost committed data.
+    pub data_loss: bool,
+    /// One of those three, or it takes only one more failure or bad luck.
     pub at_risk: bool,
     /// A missing fact or a random choice decides something.
     pub unknown: bool,
@@ -159,13 +162,20 @@ impl Assessment {
         Concerns {
             offline,
             wrong,
+            data_loss: self.effects.loses_data(),
             at_risk: offline
                 || wrong
+                || self.effects.loses_data()
                 || self.chance.is_some()
                 || !self.effects.aftermath.risks.is_empty()
-                || missing
-                    .iter()
-                    .any(|one| matches!(one, MissingEvidence::Suspect(..) | MissingEvidence::NewError)),
+                || missing.iter().any(|one| {
+                    matches!(
+                        one,
+                        MissingEvidence::Suspect(..)
+                            | MissingEvidence::NewError
+                            | MissingEvidence::Replicas(_)
+                    )
+                }),
             unknown: self.verdict == Verdict::Unknown || !missing.is_empty(),
         }
     }
@@ -319,7 +329,7 @@ impl<'a> Comparison<'a> {
 
     fn try_variants(&mut self, chain: &Chain) {
         let estate = &chain.scenario.estate;
-        if estate.unknown.is_empty() {
+        if unknown_facts(estate).is_empty() {
             return;
         }
         let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
@@ -334,7 +344,12 @@ impl<'a> Comparison<'a> {
                 targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
             }
         };
+        let waits =
+            self.shown.effects.availability.upgrade.as_ref().is_some_and(|one| one.waits_for_synchronization);
         for variant in variants(estate, singled_out, targets) {
+            if waits && variant.facts[0].key == SYNCHRONIZATION_STATE {
+                continue;
+            }
             // A wider variant adds nothing to a narrower one of the same key that decides already.
             let is_of_nodes = matches!(variant.facts[0].of, Object::Node(_));
             if is_of_nodes
@@ -390,7 +405,8 @@ impl<'a> Comparison<'a> {
         let may_be_yes = shown.ends_well() && self.chance.is_none() && self.risks.is_empty();
         if may_be_yes && !self.unread.values().any(|influence| *influence == Influence::Verdict) {
             trials.iter().for_each(|other| self.add_risks(other, &mut chain.scenario));
-            let roles = self.risks.iter().flat_map(|risk| risk.offline.iter().copied()).collect();
+            let roles =
+                self.risks.iter().flat_map(|risk| risk.offline.union(&risk.data_loss).copied()).collect();
             if !self.risks.is_empty() {
                 self.note(variant.facts_of(&chain.scenario.estate, &roles), Influence::Risk);
             }
@@ -464,7 +480,7 @@ impl<'a> Comparison<'a> {
 /// The roles that are harmed in only one of two runs.
 fn differing_roles<'a>(one: &'a Trial, other: &'a Trial) -> impl Iterator<Item = GroupId> + 'a {
     one.harms.symmetric_difference(&other.harms).filter_map(|harm| match harm {
-        Harm::Role(role) => Some(*role),
+        Harm::Role(role) | Harm::Data(role) => Some(*role),
         _ => None,
     })
 }

@@ -1,5 +1,6 @@
 //! The reason why a role is offline at the end of a run.
 
+use super::availability::GroupOutage;
 use super::effects::Observed;
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, Because};
@@ -60,12 +61,17 @@ pub enum OfflineCause {
     },
     /// Setting this property stops the resource.
     StoppedBySetting(ResourceId, String),
+    /// The replicas of its availability group explain it.
+    AvailabilityGroup(GroupOutage),
     /// Any other reason, as the final state shows it.
     State(Option<Because>),
 }
 
 pub(super) fn of_role(run: &Observed<'_>, impact: &RoleImpact) -> OfflineCause {
     let (estate, world, role) = (run.estate(), run.last(), impact.role);
+    if let Some(outage) = GroupOutage::of(run, role) {
+        return OfflineCause::AvailabilityGroup(outage);
+    }
     if world.working_members().is_empty() {
         return OfflineCause::NoQuorum;
     }
@@ -148,7 +154,7 @@ fn failed_resources(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
 }
 
 /// The threshold that refused the latest attempt to fail the role over.
-fn refused_failover(run: &Observed<'_>, role: GroupId) -> Option<u32> {
+pub(super) fn refused_failover(run: &Observed<'_>, role: GroupId) -> Option<u32> {
     run.trace().iter().rev().find_map(|record| match record.what {
         RecordKind::FailoverRefused { group, limit, .. } if group == role => Some(Some(limit)),
         RecordKind::GroupMoved { group, .. } if group == role => Some(None),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::availability::AvailabilityEffects;
 use super::causes::{self, Failure, OfflineCause};
 use super::orders::{self, FailedOrder, OrderFailure};
 use crate::chain::ChainOutcome;
@@ -88,6 +89,8 @@ pub struct Effects {
     pub readdressed: BTreeSet<ResourceId>,
     /// The roles that wait for their failback window.
     pub pending_failbacks: Vec<GroupId>,
+    /// Data loss, and what else concerns availability groups.
+    pub availability: AvailabilityEffects,
     /// The parts of the result that the simulation can't show.
     pub missing_evidence: Vec<MissingEvidence>,
     /// Wrong configurations, overloads, broken promises and risks.
@@ -137,6 +140,8 @@ pub enum MissingEvidence {
     SettingNotSimulated(Object),
     /// A changed setting leaves the cluster with an error that a rule finds, whether or not this run shows its harm.
     NewError,
+    /// This availability group changes its node, and the estate does not show where it may go.
+    Replicas(ResourceId),
 }
 
 /// A victim of a run. Runs are compared by their sets of these.
@@ -144,14 +149,21 @@ pub enum MissingEvidence {
 pub(super) enum Harm {
     Cluster,
     Role(GroupId),
+    /// The committed data of the availability group in a role.
+    Data(GroupId),
     Client(ClientId),
     /// A failed order that concerns no single role.
     Order,
 }
 
 impl Effects {
-    /// `suspects` are the roles that may not work on another node, whatever the simulation shows.
-    pub(super) fn of(run: &Observed<'_>, aftermath: Aftermath, suspects: &[GroupId]) -> Effects {
+    /// `states` are the states before the steps. `suspects` are the roles that may not work on another node, whatever the simulation shows.
+    pub(super) fn of(
+        run: &Observed<'_>,
+        aftermath: Aftermath,
+        states: &[World],
+        suspects: &[GroupId],
+    ) -> Effects {
         let mut roles = impact::roles(run.estate(), &run.played.run);
         roles.retain(|impact| impact.offline.is_none() || !is_idle(run, impact));
         let lost = |impact: &RoleImpact| LostRole {
@@ -166,7 +178,7 @@ impl Effects {
             lost: roles.iter().filter(|impact| impact.offline.is_none()).map(lost).collect(),
             cluster_stop: cluster_stop(run),
             offline_cluster_name: offline_cluster_name(run),
-            failed_orders: orders::failed(run),
+            failed_orders: orders::failed(run, states),
             failed_attempts: failed_attempts(run, &roles),
             lost_access: Vec::new(),
             requests: requests(run),
@@ -177,6 +189,7 @@ impl Effects {
                 .filter(|one| has_new_address(run, *one))
                 .collect(),
             pending_failbacks: pending_failbacks(run),
+            availability: AvailabilityEffects::of(run),
             missing_evidence: Vec::new(),
             roles,
             aftermath,
@@ -200,6 +213,11 @@ impl Effects {
         !self.aftermath.wrong_starts.is_empty()
     }
 
+    /// Whether a failover has happened that can have lost committed data.
+    pub fn loses_data(&self) -> bool {
+        self.availability.losses().next().is_some()
+    }
+
     /// The harm to one role alone.
     pub fn of_role(&self, estate: &Estate, role: GroupId) -> Effects {
         let is_own = |resource: ResourceId| estate.resources[resource].group == role;
@@ -213,7 +231,9 @@ impl Effects {
             .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
             MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) => of == role,
-            MissingEvidence::Configuration(of, _) | MissingEvidence::Registration(of) => is_own(of),
+            MissingEvidence::Configuration(of, _)
+            | MissingEvidence::Registration(of)
+            | MissingEvidence::Replicas(of) => is_own(of),
             _ => false,
         }));
         own
@@ -227,6 +247,8 @@ impl Effects {
         harms.extend((self.cluster_stop == Some(ClusterStop::Lasting)).then_some(Harm::Cluster));
         harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
         harms.extend(self.failed_orders.iter().map(|order| victim(estate, order)));
+        let losses = self.availability.losses();
+        harms.extend(losses.map(|one| Harm::Data(estate.resources[one.availability_group].group)));
         harms.extend(refusals.map(|answer| Harm::Client(answer.client)));
         harms
     }
@@ -284,6 +306,7 @@ impl Effects {
             }
             _ => None,
         }));
+        all.extend(self.availability.unplaced.iter().copied().map(MissingEvidence::Replicas));
         all.extend(run.is_unfinished().then_some(MissingEvidence::Unfinished));
         let mut distinct = Vec::new();
         for one in all {

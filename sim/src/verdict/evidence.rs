@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use super::availability::unknown_facts;
 use super::unread::{Influence, Unread};
 use super::variants::{Variant, is_unread, is_varied, variants};
 use crate::impact::is_used;
@@ -86,11 +87,11 @@ impl SweepEvidence {
             }
             open_promises.extend(broken);
         }
-        let listed = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
+        let listed = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
         let mut unread: Vec<Unread> = listed
             .map(|fact| Unread {
-                fact: *fact,
-                influence: if deciding.contains(fact) { Influence::Verdict } else { Influence::Detail },
+                fact,
+                influence: if deciding.contains(&fact) { Influence::Verdict } else { Influence::Detail },
             })
             .collect();
         unread.sort_by_key(|one| one.influence);
@@ -119,8 +120,8 @@ pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
             Influence::Detail
         }
     };
-    let facts = estate.unknown.iter().filter(|fact| fact.concerns_clustering());
-    let mut all: Vec<Unread> = facts.map(|fact| Unread { fact: *fact, influence: influence(fact) }).collect();
+    let facts = unknown_facts(estate).into_iter().filter(UnknownFact::concerns_clustering);
+    let mut all: Vec<Unread> = facts.map(|fact| Unread { fact, influence: influence(&fact) }).collect();
     all.sort_by_key(|one| one.influence);
     all
 }

@@ -5,6 +5,7 @@
 //! sentence.
 
 mod assessment;
+pub mod availability;
 mod causes;
 mod effects;
 mod evidence;
@@ -33,6 +34,6 @@ pub enum Verdict {
     YesIf,
     /// A random choice or a missing fact decides, or something that matters is not simulated.
     Unknown,
-    /// In every outcome clients lose something, a wrong configuration comes online, or an order fails.
+    /// In every outcome clients lose something, a wrong configuration comes online, committed data can be lost, or an order fails.
     No,
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::availability::with_data_at_risk;
 use super::outcomes::{self, Outcomes};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{play_line_at, step_into};
@@ -36,6 +37,8 @@ struct Cost {
     outcomes: usize,
     offline: BTreeMap<ResourceId, usize>,
     wrong: BTreeMap<ResourceId, usize>,
+    /// The availability groups that could go on only with a loss of data.
+    data: BTreeMap<ResourceId, usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
@@ -81,9 +84,19 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
                 .filter(|one| before.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
             let wrong = now.beyond(&earlier, |cost| &cost.wrong).collect();
+            let at_risk = now.beyond(&earlier, |cost| &cost.data);
+            let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
             add(
                 risks,
-                Risk { fault, away, offline, wrong, stops_cluster: now.stops_cluster, lasts: from_end == 0 },
+                Risk {
+                    fault,
+                    away,
+                    offline,
+                    wrong,
+                    data_loss,
+                    stops_cluster: now.stops_cluster,
+                    lasts: from_end == 0,
+                },
             );
         }
     }
@@ -96,8 +109,9 @@ fn add(risks: &mut Vec<Risk>, risk: Risk) {
         Some(known) => {
             known.offline.extend(risk.offline);
             known.wrong.extend(risk.wrong);
+            known.data_loss.extend(risk.data_loss);
         }
-        None if risk.offline.is_empty() && risk.wrong.is_empty() => {}
+        None if risk.offline.is_empty() && risk.wrong.is_empty() && risk.data_loss.is_empty() => {}
         None => risks.push(risk),
     }
 }
@@ -176,5 +190,6 @@ fn add_outcome(cost: &mut Cost, scenario: &Scenario, state: &World, choices: &mu
     };
     estate.resources.ids().filter(is_lost).for_each(|one| *cost.offline.entry(one).or_default() += 1);
     wrong(&after).difference(&wrong(state)).for_each(|one| *cost.wrong.entry(*one).or_default() += 1);
+    with_data_at_risk(estate, &after).filter(is_lost).for_each(|one| *cost.data.entry(one).or_default() += 1);
     cost.stops_cluster |= after.working_members().is_empty();
 }

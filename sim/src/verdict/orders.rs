@@ -1,5 +1,6 @@
 //! Orders that the cluster refuses, or accepts without reaching what was asked.
 
+use super::availability::{Refusal, cause_of_order, missed_target};
 use super::causes::{Failure, last_failure, paused};
 use super::effects::Observed;
 use crate::decisions::placement::{self, possible_owners};
@@ -12,8 +13,8 @@ use crate::model::object::Object;
 use crate::model::scenario::ScriptStep;
 use crate::model::time::SimTime;
 use crate::model::verb::{Action, Verb};
-use crate::world::MoveCause;
 use crate::world::reason::Reason;
+use crate::world::{MoveCause, World};
 
 /// An order that does not have the effect that was asked for.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,6 +23,16 @@ pub struct FailedOrder {
     pub failure: OrderFailure,
     /// The reason, where the run shows one.
     pub cause: Option<OrderCause>,
+}
+
+impl FailedOrder {
+    /// The number of the error with which SQL Server refuses it.
+    pub fn sql_error(&self) -> Option<u16> {
+        match &self.cause {
+            Some(OrderCause::Replicas(refusal)) => refusal.reason?.sql_error(),
+            _ => None,
+        }
+    }
 }
 
 /// The way in which an order fails.
@@ -56,25 +67,28 @@ pub enum OrderCause {
     AntiAffinity,
     /// A resource fails.
     Failure(Failure),
+    /// The replicas of an availability group explain it.
+    Replicas(Refusal),
     /// Any other reason, as the final state shows it.
     State(Because),
 }
 
-pub(super) fn failed(run: &Observed<'_>) -> Vec<FailedOrder> {
+/// `states` are the states before the steps.
+pub(super) fn failed(run: &Observed<'_>, states: &[World]) -> Vec<FailedOrder> {
     let mut all = Vec::new();
-    for order in run.trace().iter().filter_map(|record| recorded(run, record)) {
+    for order in run.trace().iter().filter_map(|record| recorded(run, states, record)) {
         if !all.contains(&order) {
             all.push(order);
         }
     }
     if all.is_empty() && !run.is_unfinished() {
-        all.extend(run.steps().iter().filter_map(|step| without_effect(run, step)));
+        all.extend(run.steps().iter().filter_map(|step| without_effect(run, states, step)));
         all.dedup();
     }
     all
 }
 
-fn recorded(run: &Observed<'_>, record: &Record) -> Option<FailedOrder> {
+fn recorded(run: &Observed<'_>, states: &[World], record: &Record) -> Option<FailedOrder> {
     let (failure, cause) = match record.what {
         RecordKind::Refused { verb, object } => {
             let asked = run.steps().iter().filter(|step| step.at == record.at);
@@ -87,7 +101,9 @@ fn recorded(run: &Observed<'_>, record: &Record) -> Option<FailedOrder> {
         RecordKind::MoveNotCompleted { group, to } => (OrderFailure::NotOnlineOn(group, to), None),
         _ => return None,
     };
-    Some(FailedOrder { failure, cause: cause.or(Some(OrderCause::Recorded(record.reason))) })
+    let of_replicas =
+        cause_of_order(run, states, (failure, record.at), Some(record.reason)).map(OrderCause::Replicas);
+    Some(FailedOrder { failure, cause: of_replicas.or(cause).or(Some(OrderCause::Recorded(record.reason))) })
 }
 
 fn not_a_possible_owner(run: &Observed<'_>, action: &Action) -> Option<OrderCause> {
@@ -111,7 +127,7 @@ fn no_candidate(run: &Observed<'_>, role: GroupId) -> Option<OrderCause> {
 }
 
 /// An order that the cluster accepts, and that has not had its effect when the next step begins.
-fn without_effect(run: &Observed<'_>, step: &ScriptStep) -> Option<FailedOrder> {
+fn without_effect(run: &Observed<'_>, states: &[World], step: &ScriptStep) -> Option<FailedOrder> {
     let (estate, world) = (run.estate(), run.last());
     let next = run.steps().iter().map(|later| later.at).find(|at| *at > step.at);
     let is_down = |one: &ResourceId| !world.serving(estate, *one);
@@ -119,6 +135,10 @@ fn without_effect(run: &Observed<'_>, step: &ScriptStep) -> Option<FailedOrder> 
         Action::Move { group, to } => (
             OrderFailure::DoesNotStay(group, left_again(run, group, to, step.at, next)?),
             Subject::Group(group),
+        ),
+        Action::Failover { availability_group, to, .. } => (
+            missed_target(run, (availability_group, to), step.at, next.is_none())?,
+            Subject::Group(estate.resources[availability_group].group),
         ),
         // A later step may undo any other order on purpose.
         _ if next.is_some() => return None,
@@ -137,7 +157,10 @@ fn without_effect(run: &Observed<'_>, step: &ScriptStep) -> Option<FailedOrder> 
         Subject::Group(role) => last_failure(run, role, next).map(OrderCause::Failure),
         _ => None,
     };
-    let cause = failed.or_else(|| why::of(estate, world, subject).into_iter().next().map(OrderCause::State));
+    let of_replicas = cause_of_order(run, states, (failure, step.at), None).map(OrderCause::Replicas);
+    let cause = of_replicas
+        .or(failed)
+        .or_else(|| why::of(estate, world, subject).into_iter().next().map(OrderCause::State));
     Some(FailedOrder { failure, cause })
 }
 

@@ -61,7 +61,7 @@ impl Trial {
             if waits {
                 aftermath.wait(scenario, &played.run);
             }
-            (Effects::of(&Observed { scenario, played }, aftermath, suspects), states)
+            (Effects::of(&Observed { scenario, played }, aftermath, &states, suspects), states)
         });
         let mut assumptions = AssumptionSet::default();
         played.run.assumptions.iter().for_each(|one| assumptions.insert(*one));

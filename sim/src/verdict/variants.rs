@@ -6,9 +6,11 @@
 
 use std::collections::BTreeSet;
 
+use super::availability::{SYNCHRONIZATION_STATE, unknown_facts};
 use crate::decisions::placement::possible_owners;
 use crate::engine::start::is_out_of_place;
 use crate::impact;
+use crate::model::availability_group::SynchronizationState;
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::dependency::{DependencyExpression, DependencyPart};
 use crate::model::estate::Estate;
@@ -42,6 +44,8 @@ enum Value {
     VetoesMoves,
     NoRestarts,
     WitnessOffline,
+    /// The replicas of an availability group whose state was not read have not caught up.
+    NotSynchronized,
     OwnedBy(NodeId),
     Prefers(NodeId),
     NoFailovers,
@@ -63,7 +67,7 @@ enum Value {
 /// takes it for granted.
 pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet) -> Vec<Variant> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
-    for fact in &estate.unknown {
+    for fact in &unknown_facts(estate) {
         let is_alike = |other: &UnknownFact| {
             other.key == fact.key && std::mem::discriminant(&other.of) == std::mem::discriminant(&fact.of)
         };
@@ -107,6 +111,7 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Value> {
         }
         (Object::Resource(_), "network") => vec![nowhere_else],
         (Object::Resource(_), "depends-on") => vec![Value::DependsOnAll],
+        (Object::Resource(_), SYNCHRONIZATION_STATE) => vec![Value::NotSynchronized],
         (Object::Resource(_), "locked") => vec![Value::Locked],
         (Object::Resource(_), "vetoes-moves") => vec![Value::VetoesMoves],
         (Object::Resource(_), "restart-threshold") => vec![Value::NoRestarts],
@@ -153,9 +158,9 @@ fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>>
 impl Variant {
     /// Gives the facts their value, as far as this estate lacks them.
     pub(super) fn apply(&self, estate: &mut Estate) {
-        let unread: BTreeSet<&UnknownFact> = estate.unknown.iter().collect();
+        let unread: BTreeSet<UnknownFact> = unknown_facts(estate).into_iter().collect();
         let objects: Vec<Object> =
-            self.facts.iter().filter(|fact| unread.contains(fact)).map(|fact| fact.of).collect();
+            self.facts.iter().filter(|fact| unread.contains(*fact)).map(|fact| fact.of).collect();
         for object in objects {
             match object {
                 Object::Resource(resource) => self.value.set_of_resource(estate, resource),
@@ -222,6 +227,13 @@ impl Value {
             Value::VetoesMoves => resource.vetoes_moves = true,
             Value::NoRestarts => resource.restart_threshold = 0,
             Value::WitnessOffline => (resource.starts_online, resource.persistent_state) = (false, false),
+            Value::NotSynchronized => {
+                let unread = estate
+                    .replicas
+                    .iter_mut()
+                    .filter(|one| one.availability_group == id && one.state_is_unknown);
+                unread.for_each(|one| one.synchronization_state = SynchronizationState::Synchronizing);
+            }
             Value::DependsOnAll => depend_on_all(estate, id),
             _ => {}
         }

@@ -1,0 +1,286 @@
+//! Sentences for an availability group that stays down and for an order to it that fails, with what a person has to do.
+
+use callboard_sim::decisions::availability::recovery::RecoveryAction;
+use callboard_sim::model::availability_group::SystemPermission;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
+use callboard_sim::model::verb::Verb;
+use callboard_sim::verdict::OrderFailure;
+use callboard_sim::verdict::availability::{GroupCause, GroupOutage, Obstacle, Refusal, UnfitReplica};
+use callboard_sim::world::reason::Reason;
+
+use super::group;
+use crate::answer::wording::{node, nodes};
+use crate::text::phrases::{duration, list};
+use crate::text::tsql;
+
+/// An obstacle as a clause.
+fn obstacle(estate: &Estate, obstacle: Obstacle, on: NodeId) -> String {
+    let on = node(estate, on);
+    match obstacle {
+        Obstacle::SystemLacksPermissions => format!("NT AUTHORITY\\SYSTEM lacks permissions on {on} (41131)"),
+        Obstacle::NoListenerAddress => format!("the listener has no address for the subnet of {on} (19456)"),
+        Obstacle::NodePaused => format!("{on} is paused"),
+        Obstacle::NotAPossibleOwner => format!("the possible owners were set by hand, and lack {on}"),
+        Obstacle::ManualFailover => format!("{on} has manual failover"),
+        Obstacle::ManualPrimary => "the primary has manual failover".to_owned(),
+        Obstacle::NotSynchronized => format!("{on} is not synchronized"),
+        Obstacle::Suspended => format!("data movement to {on} is suspended"),
+        Obstacle::InstanceStopped => format!("SQL Server does not run on {on}"),
+        Obstacle::InstanceHangs => format!("SQL Server does not respond on {on}"),
+        Obstacle::NotInCluster => format!("{on} is out of the cluster"),
+        Obstacle::NodeDown => format!("{on} is down"),
+        Obstacle::AsynchronousPrimary => "the primary is asynchronous".to_owned(),
+        Obstacle::Asynchronous => format!("{on} is asynchronous"),
+    }
+}
+
+fn obstacles(estate: &Estate, unfit: &[UnfitReplica]) -> String {
+    let mut clauses: Vec<String> = unfit.iter().map(|one| obstacle(estate, one.obstacle, one.node)).collect();
+    clauses.dedup();
+    list(clauses, "and")
+}
+
+/// The reason why a group stays down, as a clause.
+pub(in crate::answer) fn reason(estate: &Estate, outage: &GroupOutage) -> String {
+    let name = group(estate, outage.availability_group);
+    let primary = || match outage.primary_obstacle {
+        Some(one) => obstacle(estate, one, outage.primary),
+        None => format!("{name} has failed"),
+    };
+    match &outage.cause {
+        GroupCause::NoQuorum => "the cluster has no quorum".to_owned(),
+        GroupCause::ForcedQuorum => {
+            format!("quorum was forced, so only a forced failover brings {name} online (41125)")
+        }
+        GroupCause::TooFewSecondaries { required, unfit } => format!(
+            "the cluster shows {name} as Online, but nothing can be committed (988): \
+             REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}{}{}",
+            if unfit.is_empty() { "" } else { ", and " },
+            obstacles(estate, unfit)
+        ),
+        GroupCause::FailoverThreshold { limit, period } => format!(
+            "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
+            primary(),
+            duration(*period)
+        ),
+        GroupCause::NoTarget(unfit) if unfit.is_empty() => {
+            format!("{}, and there is no other replica", primary())
+        }
+        GroupCause::NoTarget(unfit) => {
+            format!("{}, and no replica takes over: {}", primary(), obstacles(estate, unfit))
+        }
+    }
+}
+
+/// What a person does for a group that stays down.
+pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String {
+    let (resource, name) = (outage.availability_group, &estate.resources[outage.availability_group].name);
+    if let GroupCause::TooFewSecondaries { unfit, .. } = &outage.cause {
+        let repair =
+            unfit.iter().min().map_or("Reconnect the secondaries".to_owned(), |one| remedy(estate, one));
+        let primary = node(estate, outage.primary);
+        return format!(
+            "{repair}. Or give up that protection, and run on {primary}: {}",
+            tsql::require_no_secondary(name)
+        );
+    }
+    let nearest = match &outage.cause {
+        GroupCause::NoTarget(unfit) => unfit.first(),
+        _ => None,
+    };
+    let is_lossless = outage.recovery.is_some_and(|(recovery, _)| !recovery.can_lose_data);
+    match nearest {
+        _ if outage.primary_obstacle == Some(Obstacle::NodePaused)
+            && outage.cause != GroupCause::ForcedQuorum =>
+        {
+            return format!(
+                "Resume {}, and bring {} online there.",
+                node(estate, outage.primary),
+                group(estate, resource)
+            );
+        }
+        Some(one) if one.obstacle == Obstacle::SystemLacksPermissions && !is_lossless => {
+            return format!("{}; {}", remedy(estate, one), tsql::failover(name));
+        }
+        Some(one) if one.obstacle == Obstacle::NodePaused && outage.primary_obstacle.is_some() => {
+            return format!("{}, and run there: {}", remedy(estate, one), tsql::failover(name));
+        }
+        _ => {}
+    }
+    let restore = restore(estate, outage, is_lossless);
+    let Some((recovery, on)) = outage.recovery else {
+        return match restore {
+            Some(restore) => {
+                let is_stale =
+                    |one: &&UnfitReplica| one.obstacle.is_absence() && !outage.absent.contains(one);
+                let otherwise = nearest.filter(is_stale).map(|one| {
+                    format!(
+                        " If you can't, {} and force a failover there, which can lose data.",
+                        lower(&remedy(estate, one))
+                    )
+                });
+                format!("{restore}: that loses nothing.{}", otherwise.unwrap_or_default())
+            }
+            None => format!("Repair a replica of {}, then bring the role online.", group(estate, resource)),
+        };
+    };
+    let on = node(estate, on);
+    let go_on = |run: &str| match recovery.action {
+        RecoveryAction::StartRole => format!("Bring {} online.", group(estate, resource)),
+        RecoveryAction::PlannedFailover => format!("{run} on {on}: {}", tsql::failover(name)),
+        RecoveryAction::ForcedFailover if recovery.forces_quorum => {
+            format!("force quorum on {on} and run there: {}", tsql::forced_failover(name))
+        }
+        RecoveryAction::ForcedFailover => format!("{run} on {on}: {}", tsql::forced_failover(name)),
+    };
+    match restore.filter(|_| recovery.can_lose_data || recovery.forces_quorum) {
+        Some(restore) => format!("{restore}: that loses nothing. If you can't, {}", go_on("run")),
+        None => go_on("Run"),
+    }
+}
+
+/// The repair after which a group comes back with all its data.
+fn restore(estate: &Estate, outage: &GroupOutage, can_go_on_without_loss: bool) -> Option<String> {
+    let Some(first) = outage.absent.first().filter(|_| !can_go_on_without_loss) else {
+        let is_stopped = outage.cause == GroupCause::NoQuorum;
+        return is_stopped.then(|| "Bring the lost nodes, network or witness back".to_owned());
+    };
+    let alike: NodeSet =
+        outage.absent.iter().filter(|one| one.obstacle == first.obstacle).map(|one| one.node).collect();
+    let any = list(alike.iter().map(|one| node(estate, one)), "or");
+    let then = if outage.cause == GroupCause::ForcedQuorum { " and force the failover there" } else { "" };
+    Some(bring_back(first.obstacle, &any) + then)
+}
+
+/// One of this module's sentences, to go on within another.
+fn lower(sentence: &str) -> String {
+    let (first, rest) = sentence.split_at(1);
+    first.to_lowercase() + rest
+}
+
+fn bring_back(absence: Obstacle, nodes: &str) -> String {
+    match absence {
+        Obstacle::InstanceStopped => format!("Start SQL Server on {nodes}"),
+        Obstacle::InstanceHangs => format!("Restart SQL Server on {nodes}"),
+        _ => format!("Bring {nodes} back"),
+    }
+}
+
+/// What removes an obstacle, as a sentence without its period.
+pub(super) fn remedy(estate: &Estate, unfit: &UnfitReplica) -> String {
+    let (on, replica) = (node(estate, unfit.node), &estate.replicas[unfit.replica]);
+    match unfit.obstacle {
+        Obstacle::SystemLacksPermissions => {
+            let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
+            let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
+            format!("Run on {on}: {}", tsql::grant_to_system(missing.into_iter()))
+        }
+        Obstacle::NoListenerAddress => format!("Give the listener an address in the subnet of {on}"),
+        Obstacle::NodePaused => format!("Resume {on}"),
+        Obstacle::NotAPossibleOwner | Obstacle::ManualFailover | Obstacle::ManualPrimary => {
+            format!("Run on {on}: {}", tsql::failover(&estate.resources[replica.availability_group].name))
+        }
+        Obstacle::NotSynchronized => format!("Wait until {on} is synchronized"),
+        Obstacle::Suspended => format!("Resume data movement to {on}, and wait until it is synchronized"),
+        Obstacle::AsynchronousPrimary => {
+            format!("Make the primary synchronous, and wait until {on} is synchronized")
+        }
+        Obstacle::Asynchronous => format!("Make {on} synchronous, and wait until it is synchronized"),
+        Obstacle::InstanceStopped | Obstacle::InstanceHangs | Obstacle::NotInCluster | Obstacle::NodeDown => {
+            bring_back(unfit.obstacle, &on)
+        }
+    }
+}
+
+/// A failed order as a clause, and what to do. `what` is the clause for the same failure of any role.
+pub(in crate::answer) fn of_order(
+    estate: &Estate,
+    failure: OrderFailure,
+    refusal: &Refusal,
+    what: &str,
+) -> (String, Option<String>) {
+    let name = group(estate, refusal.availability_group);
+    let why = match (refusal.reason, refusal.unfit.as_slice(), refusal.target) {
+        (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
+        | (Some(reason), [], _) => reason.to_string(),
+        (None, [], Some(target)) => format!("{name} has no replica on {}", node(estate, target)),
+        (_, [UnfitReplica { obstacle: Obstacle::Asynchronous, node: on, .. }], _) => {
+            format!("{} is asynchronous, so it is never synchronized", node(estate, *on))
+        }
+        (_, unfit, _) => obstacles(estate, unfit),
+    };
+    let clause = match refusal.reason.map(Reason::sql_error) {
+        Some(Some(number)) => {
+            format!("SQL Server refuses ({number}): {}", why.replace(&format!(" ({number})"), ""))
+        }
+        Some(None) => format!("SQL Server refuses: {why}"),
+        None => format!("{what}, because {why}"),
+    };
+    let stays = refusal.primary.filter(|_| matches!(failure, OrderFailure::Refused(Verb::Failover, _)));
+    let stays = stays.map(|on| format!(". Role {name} stays online on {}", node(estate, on)));
+    (clause + &stays.unwrap_or_default(), way_forward(estate, failure, refusal))
+}
+
+fn way_forward(estate: &Estate, failure: OrderFailure, refusal: &Refusal) -> Option<String> {
+    let name = &estate.resources[refusal.availability_group].name;
+    let is_by_cluster =
+        matches!(failure, OrderFailure::DrainFailed(_) | OrderFailure::Refused(Verb::Move, _));
+    match (refusal.reason, refusal.alternative) {
+        (Some(Reason::AutomaticNeedsSynchronous), _) => {
+            return Some("Make a replica synchronous before it gets automatic failover, and manual before it becomes asynchronous.".to_owned());
+        }
+        (Some(Reason::TooManyReplicasInMode), _) => {
+            return Some("First take another replica out of that mode.".to_owned());
+        }
+        (Some(Reason::QuorumWasForced), _) => {
+            return Some(format!("Run on the replica that is to go on: {}", tsql::forced_failover(name)));
+        }
+        (Some(Reason::AlreadyPrimary | Reason::Locked), _) => return None,
+        _ if matches!(failure, OrderFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,
+        (None, Some(ready)) if is_by_cluster && refusal.target.is_none_or(|target| target == ready) => {
+            let first = if matches!(failure, OrderFailure::DrainFailed(_)) { "First fail" } else { "Fail" };
+            return Some(format!(
+                "{first} over in SQL Server. Run on {}: {}",
+                node(estate, ready),
+                tsql::failover(name)
+            ));
+        }
+        _ => {}
+    }
+    let alternative = refusal.alternative.filter(|ready| Some(*ready) != refusal.target);
+    let instead = alternative.map(|ready| {
+        format!("Fail over to {}{}.", node(estate, ready), if is_by_cluster { " in SQL Server" } else { "" })
+    });
+    let remedy = refusal.unfit.first().map(|unfit| {
+        let is_statement = unfit.obstacle == Obstacle::SystemLacksPermissions
+            || (Obstacle::NotAPossibleOwner..=Obstacle::ManualPrimary).contains(&unfit.obstacle);
+        remedy(estate, unfit) + if is_statement { "" } else { "." }
+    });
+    match (instead, remedy) {
+        (Some(instead), Some(remedy)) => Some(format!("{instead} Or {}", lower(&remedy))),
+        (instead, remedy) => instead.or(remedy),
+    }
+}
+
+/// The advice for a move or drain that the cluster refuses to a group without stated replicas.
+pub(in crate::answer) fn fail_over_instead(estate: &Estate, resource: ResourceId) -> String {
+    format!(
+        "SQL Server decides where {} may go. To move it, run on a synchronized secondary: {}",
+        group(estate, resource),
+        tsql::failover(&estate.resources[resource].name)
+    )
+}
+
+/// The advice after a forced failover has suspended replicas.
+pub(super) fn resume(estate: &Estate, resource: ResourceId, suspended: NodeSet, diverged: NodeSet) -> String {
+    let known = estate.availability_group(resource).and_then(|group| group.databases.as_ref()?.first());
+    let statement = tsql::resume(known.map_or("NAME", String::as_str));
+    let save = match diverged.is_empty() {
+        true => "Resume".to_owned(),
+        false => {
+            format!("Copy out what only {} has: resuming rolls it back. Then resume", nodes(estate, diverged))
+        }
+    };
+    format!("{save} each database on {}, as in: {statement}", nodes(estate, suspended))
+}

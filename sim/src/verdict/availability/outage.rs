@@ -1,0 +1,128 @@
+//! The reason why an availability group with replicas is down at the end of a run, and the ways to bring it back.
+
+use super::obstacles::{self, Mover, Obstacle, UnfitReplica};
+use crate::decisions::availability::GroupView;
+use crate::decisions::availability::recovery::Recovery;
+use crate::model::ids::{GroupId, NodeId, ResourceId};
+use crate::model::time::Millis;
+use crate::verdict::causes::refused_failover;
+use crate::verdict::effects::Observed;
+use crate::world::ResourceState;
+
+/// An availability group that clients can't use at the end of a run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct GroupOutage {
+    /// Its resource.
+    pub availability_group: ResourceId,
+    /// The reason.
+    pub cause: GroupCause,
+    /// The node of its last primary.
+    pub primary: NodeId,
+    /// What keeps that primary from going on, if anything does.
+    pub primary_obstacle: Option<Obstacle>,
+    /// The replicas that have every committed transaction and are out of reach. The return of any of them loses nothing.
+    pub absent: Vec<UnfitReplica>,
+    /// The way to go on with the instances that run, and the node to do it on.
+    pub recovery: Option<(Recovery, NodeId)>,
+}
+
+/// The reason why an availability group stays down.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum GroupCause {
+    /// The cluster has stopped (`ag:AG-60`).
+    NoQuorum,
+    /// Quorum was forced, and no forced failover has followed (`ag:AG-62`).
+    ForcedQuorum,
+    /// It is Online, and too few secondaries are synchronized for a commit (`ag:AG-09`).
+    TooFewSecondaries {
+        /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`.
+        required: u8,
+        /// The secondaries that confirm no commit.
+        unfit: Vec<UnfitReplica>,
+    },
+    /// A partner is ready, but the role has reached its failover threshold (`ag:AG-32`).
+    FailoverThreshold {
+        /// `FailoverThreshold`.
+        limit: u32,
+        /// `FailoverPeriod`.
+        period: Millis,
+    },
+    /// No secondary can take over (`ag:AG-13`). The one that is nearest to it comes first.
+    NoTarget(Vec<UnfitReplica>),
+}
+
+impl GroupOutage {
+    /// `None` if the role has no group with replicas, or is offline for a reason that any role can have.
+    pub(in crate::verdict) fn of(run: &Observed<'_>, role: GroupId) -> Option<GroupOutage> {
+        let (estate, world) = (run.estate(), run.last());
+        let group =
+            estate.availability_group_in(role).filter(|group| !world.serving(estate, group.resource))?;
+        let view = GroupView { estate, world, group };
+        let primary_obstacle = obstacles::of(view, view.primary(), Mover::Cluster).map(|one| one.obstacle);
+        let cause = cause(run, view, role, primary_obstacle)?;
+        let complete = std::iter::once(view.primary())
+            .chain(view.secondaries())
+            .filter(|one| view.has_all_commits(*one));
+        let is_absent = |one: &UnfitReplica| {
+            one.obstacle.is_absence()
+                && (one.obstacle != Obstacle::NotInCluster || cause != GroupCause::NoQuorum)
+        };
+        Some(GroupOutage {
+            availability_group: group.resource,
+            primary: view.node_of(view.primary()),
+            primary_obstacle,
+            absent: complete
+                .filter_map(|one| obstacles::of(view, one, Mover::SqlServer))
+                .filter(is_absent)
+                .collect(),
+            recovery: view.recovery().map(|recovery| (recovery, view.node_of(recovery.replica))),
+            cause,
+        })
+    }
+
+    /// The name of its cause in answers.
+    pub fn name(&self) -> &'static str {
+        match &self.cause {
+            GroupCause::NoQuorum => "no-quorum",
+            GroupCause::ForcedQuorum => "forced-quorum",
+            GroupCause::TooFewSecondaries { .. } => "too-few-secondaries",
+            GroupCause::FailoverThreshold { .. } => "failover-threshold",
+            GroupCause::NoTarget(unfit) => unfit.first().map_or("no-secondary", |one| one.obstacle.name()),
+        }
+    }
+}
+
+fn cause(
+    run: &Observed<'_>,
+    view: GroupView<'_>,
+    role: GroupId,
+    primary: Option<Obstacle>,
+) -> Option<GroupCause> {
+    let (world, resource) = (view.world, view.group.resource);
+    if world.working_members().is_empty() {
+        return Some(GroupCause::NoQuorum);
+    }
+    if world.availability_group(resource).needs_forced_failover {
+        return Some(GroupCause::ForcedQuorum);
+    }
+    if view.has_active_primary() && view.blocks_commits() {
+        let is_unfit = |one: &UnfitReplica| one.obstacle >= Obstacle::NotSynchronized;
+        let unfit =
+            view.secondaries().filter_map(|one| obstacles::of(view, one, Mover::SqlServer)).filter(is_unfit);
+        let required = view.group.required_synchronized_secondaries;
+        return Some(GroupCause::TooFewSecondaries { required, unfit: unfit.collect() });
+    }
+    let state = &world.resources[resource];
+    let is_elsewhere = view.owner() != view.node_of(view.primary());
+    let has_failed = primary.is_some() || is_elsewhere || state.state == ResourceState::Failed;
+    if state.state == ResourceState::Online || !state.wanted || !has_failed {
+        return None;
+    }
+    match obstacles::of_all_secondaries(view, Mover::Cluster) {
+        Some(unfit) => Some(GroupCause::NoTarget(unfit)),
+        None => refused_failover(run, role).map(|limit| GroupCause::FailoverThreshold {
+            limit,
+            period: view.estate.groups[role].failover_period,
+        }),
+    }
+}
