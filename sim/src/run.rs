@@ -195,8 +195,10 @@ impl<'a> Playing<'a> {
 }
 
 /// What decides whether resources serve, as it was: copies share it with the world.
-struct Seen {
+#[derive(Debug, Clone)]
+pub(crate) struct Seen {
     estate: EstateId,
+    links_are_whole: bool,
     nodes: Shared<NodeId, NodeWorld>,
     networks: Shared<NetworkId, NetworkWorld>,
     groups: Shared<GroupId, GroupWorld>,
@@ -205,9 +207,10 @@ struct Seen {
 }
 
 impl Seen {
-    fn of(world: &World) -> Seen {
+    pub(crate) fn of(world: &World) -> Seen {
         Seen {
             estate: world.estate,
+            links_are_whole: world.links.whole(),
             nodes: world.nodes.clone(),
             networks: world.networks.clone(),
             groups: world.groups.clone(),
@@ -215,17 +218,36 @@ impl Seen {
             resources: world.resources.clone(),
         }
     }
+
+    /// The same as [`Seen::of`], at the cost of what has changed.
+    pub(crate) fn update(&mut self, world: &World) {
+        (self.estate, self.links_are_whole) = (world.estate, world.links.whole());
+        self.nodes.clone_from(&world.nodes);
+        self.networks.clone_from(&world.networks);
+        self.groups.clone_from(&world.groups);
+        self.services.clone_from(&world.services);
+        self.resources.clone_from(&world.resources);
+    }
 }
 
 /// The resources that may serve in one world and not in the other, ascending.
-fn may_differ(estate: &Estate, world: &World, before: &Seen) -> Vec<ResourceId> {
+pub(crate) fn may_differ(estate: &Estate, world: &World, before: &Seen) -> Vec<ResourceId> {
     let around = world.estate == before.estate
-        && world.nodes.is_same(&before.nodes)
-        && world.networks.is_same(&before.networks);
+        && world.links.whole() == before.links_are_whole
+        && world.networks == before.networks;
     if !around {
         return world.resources.ids().collect();
     }
-    let groups = world.groups.changed_since(&before.groups);
+    let condition = |node: &NodeWorld| (node.machine, node.cluster, node.cut_off);
+    let nodes = world.nodes.changed_since(&before.nodes);
+    let nodes: NodeSet =
+        nodes.filter(|node| condition(&world.nodes[*node]) != condition(&before.nodes[*node])).collect();
+    let on_nodes = if nodes.is_empty() { Vec::new() } else { world.groups_of(nodes) };
+    let groups = world
+        .groups
+        .changed_since(&before.groups)
+        .filter(|group| world.groups[*group] != before.groups[*group]);
+    let groups = groups.chain(on_nodes);
     let services = world.services.changed_since(&before.services);
     let by = services.filter_map(|service| world.services[service].or(before.services[service])?.by);
     let mut resources: Vec<ResourceId> = world.resources.changed_since(&before.resources).collect();
@@ -255,11 +277,7 @@ impl ServiceLog {
 
     fn observe(&mut self, scenario: &Scenario, world: &World) {
         let estate = scenario.in_force(world.estate);
-        let resources = may_differ(estate, world, &self.seen);
-        if resources.is_empty() {
-            return;
-        }
-        for resource in resources {
+        for resource in may_differ(estate, world, &self.seen) {
             let serves = world.serving(estate, resource);
             match (self.serving[resource], serves) {
                 (true, false) => self.interrupted[resource] = Some(world.now),
@@ -268,7 +286,7 @@ impl ServiceLog {
             }
             self.serving[resource] = serves;
         }
-        self.seen = Seen::of(world);
+        self.seen.update(world);
     }
 
     fn close(&mut self, resource: ResourceId, to: Option<SimTime>) {

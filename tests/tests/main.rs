@@ -75,6 +75,7 @@ mod settings;
 mod severities;
 mod sick_clusters;
 mod side_by_side;
+mod sites;
 mod stated_states;
 mod suggestions;
 mod sweep;

@@ -6,13 +6,13 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
-use callboard_sim::choices::Site;
+use callboard_sim::choices::{Nominal, Site};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::{Id, NodeId};
 use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
 use callboard_sim::model::time::SimTime;
-use callboard_sim::run::run;
+use callboard_sim::run::{observe, run};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::coupling::Coupling;
 use callboard_sim::sweep::side_by_side::each_outcome;
@@ -103,7 +103,14 @@ fn coupled_estate(kind: usize, genes: &[u8]) -> String {
 fn results(scenario: &Scenario, found: &Exploration) -> (Vec<Option<usize>>, Vec<String>) {
     let promises = 0..scenario.estate.promises.len();
     let broken = promises.map(|promise| found.breach_of(promise).map(|broken| broken.path.links.len()));
-    (broken.collect(), found.weak_points.iter().map(|point| format!("{point:?}")).collect())
+    (
+        broken.collect(),
+        found
+            .weak_points
+            .iter()
+            .map(|point| format!("{:?}", (point.fault, point.resource, point.outage, point.wrong)))
+            .collect(),
+    )
 }
 
 /// Compares a sweep with plain enumeration, and returns whether it needed fewer runs.
@@ -232,4 +239,28 @@ fn the_idle_paths_that_are_left_out_cost_nothing() {
         named.collect()
     };
     assert_eq!(costs(&fewer), costs(&all));
+}
+
+/// With many roles, only the resources that may have changed are looked at after each step.
+#[test]
+fn the_outages_of_many_roles_are_those_of_looking_at_every_resource() {
+    let estate = crowded(3, 40, "");
+    let vocabulary =
+        vocabulary::with_interruptions(&estate, &[FaultClass::Nodes, FaultClass::Networks]).unwrap();
+    let settings = Settings { textbook: true, fold: false, ..Settings::default() };
+    let found = explore(&vocabulary, &settings, &AtomicBool::new(false));
+    for (fault, step) in (0..).zip(&vocabulary.script) {
+        let script = vec![ScriptStep { at: SimTime(60_000), action: step.action.clone() }];
+        let scenario = Scenario { script, horizon: SimTime(800_000), ..Scenario::of_nothing(estate.clone()) };
+        let mut worlds = Vec::new();
+        observe(&scenario, &mut Nominal, |world| worlds.push(world.clone()));
+        for disk in estate.resources.ids() {
+            let mut rest = worlds.iter().skip_while(|world| world.serving(&estate, disk));
+            let outage = rest.next().map(|lost| {
+                rest.find(|world| world.serving(&estate, disk)).map(|back| back.now.since(lost.now))
+            });
+            let point = found.weak_points.iter().find(|point| (point.fault, point.resource) == (fault, disk));
+            assert_eq!(point.map(|point| point.outage), outage, "{:?}", step.action);
+        }
+    }
 }

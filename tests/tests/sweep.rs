@@ -300,7 +300,8 @@ fn the_page_names_every_class_of_faults_with_its_verbs() {
     for class in FaultClass::ALL {
         let row = row(class).unwrap_or_else(|| panic!("{}", class.name()));
         let faults = vocabulary::scenario(report.estate.as_deref().unwrap(), &[class]).unwrap();
-        assert!(!faults.script.is_empty(), "{}", class.name());
+        // K2 has no sites.
+        assert_eq!(faults.script.is_empty(), class == FaultClass::Sites, "{}", class.name());
         for step in faults.script {
             assert!(row.contains(&format!("`{}`", step.action.verb().info().name)), "{row}");
             assert_eq!(FaultClass::of(&step.action), Some(class));

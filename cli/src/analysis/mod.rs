@@ -7,3 +7,4 @@ pub mod lessons;
 pub mod outcome;
 pub(crate) mod sampling;
 pub(crate) mod sweep;
+pub(crate) mod sweep_rows;

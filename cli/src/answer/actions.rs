@@ -17,6 +17,13 @@ pub(super) fn phrase(estate: &Estate, action: &Action) -> String {
     let resource = |resource: &_| wording::resource(estate, *resource);
     match action {
         Action::NodePowerOff(of) => format!("{} loses power", node(of)),
+        Action::SiteLoss(site) => {
+            let site = &estate.cluster.sites[*site];
+            let witness = (site.has_witness == Some(true)).then(|| "the witness".to_owned());
+            let parts: Vec<String> = site.nodes.iter().map(|of| node(&of)).chain(witness).collect();
+            let together = if parts.len() > 1 { " together" } else { "" };
+            format!("site {} loses power ({}{together})", name(&site.name), list(parts, "and"))
+        }
         Action::NodeStop { node: of, how: StopKind::ClusterService } => {
             format!("you stop the Cluster service on {}", node(of))
         }
@@ -108,6 +115,17 @@ pub(super) fn paired(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
         });
     }
     actions
+}
+
+/// Whether several nodes lose power together or in turn, as the end of a condition. Quorum can depend on it.
+pub(super) fn timing_of_losses(steps: &[(SimTime, &Action)]) -> &'static str {
+    let are_losses =
+        steps.len() > 1 && steps.iter().all(|(_, action)| matches!(action, Action::NodePowerOff(_)));
+    match are_losses {
+        true if steps.windows(2).all(|pair| pair[0].0 == pair[1].0) => " at the same moment",
+        true if steps.windows(2).all(|pair| pair[0].0 < pair[1].0) => ", one after the other",
+        _ => "",
+    }
 }
 
 /// Several in a row. A drain, a restart and a resume of one node are a patch.

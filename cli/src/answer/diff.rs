@@ -1,122 +1,59 @@
 //! The answer of `diff`: what got better, and what got worse.
 
-use std::collections::BTreeMap;
-
 use callboard_sim::model::time::Millis;
 
 use super::wording::{simulated_from, states, yes_or_no};
-use crate::analysis::difference::estates::NOTHING;
+use crate::analysis::difference::comparison::Item;
+use crate::analysis::difference::summary::{ChangeRow, Condition, Direction, Summary};
 use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::diff::{ChangeV1, DiffV1, DifferenceV1, SettingV1};
+use crate::output::diff::{DiffV1, SettingV1};
 use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 
 const MOST_ROWS: usize = 14;
 const MOST_SETTINGS: usize = 5;
 
-/// What differs, the most important first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
-    Stops,
-    LosesAccess,
-    Starts,
-    GainsAccess,
-    Longer,
-    Shorter,
-    Other,
-}
-
-impl Kind {
-    fn word(self) -> &'static str {
-        match self {
-            Kind::Stops | Kind::LosesAccess | Kind::Longer => "worse",
-            Kind::Starts | Kind::GainsAccess | Kind::Shorter => "better",
-            Kind::Other => "differs",
-        }
-    }
-}
-
-/// One thing that differs.
-struct Change<'a> {
-    kind: Kind,
-    object: &'a str,
-    a: String,
-    b: String,
-    /// By how many milliseconds.
-    by: u64,
-}
-
-/// `is_service` tells the resources that people ask about from the disks and addresses that go with them.
-pub(crate) fn of(diff: &DiffV1, is_service: &dyn Fn(&str) -> bool) -> AnswerV1 {
-    let mut cases: BTreeMap<&str, usize> = BTreeMap::new();
-    // For each thing and kind of change: the most telling case, and the number of all.
-    let mut things: BTreeMap<(Kind, &str), (Change<'_>, &str, usize)> = BTreeMap::new();
-    for difference in &diff.differences {
-        let changes = changes(difference, is_service);
-        for word in ["better", "worse"]
-            .into_iter()
-            .filter(|word| changes.iter().any(|change| change.kind.word() == *word))
-        {
-            *cases.entry(word).or_default() += difference.when.len();
-        }
-        let when = difference.when.iter().max_by_key(|when| weight(when)).map_or("", String::as_str);
-        for change in changes {
-            let key = (change.kind, change.object);
-            let mut thing = (change, when, difference.when.len());
-            if let Some(known) = things.remove(&key) {
-                thing.2 += known.2;
-                if (known.0.by, weight(known.1)) >= (thing.0.by, weight(when)) {
-                    thing = (known.0, known.1, thing.2);
-                }
-            }
-            things.insert(key, thing);
-        }
-    }
+pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
     let all = plural(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
     let (a, b) = (&diff.a, &diff.b);
-    let mut answer = AnswerV1::new(match (cases.get("better"), cases.get("worse")) {
-        (None, None) if diff.differences.is_empty() && !diff.settings.is_empty() => {
+    let mut answer = AnswerV1::new(match (summary.better, summary.worse) {
+        (0, 0) if diff.differences.is_empty() && !diff.settings.is_empty() => {
             format!("{b} has other settings than {a}, and the same results in {all}.")
         }
-        (None, None) if diff.differences.is_empty() => format!("No difference between {a} and {b} in {all}."),
-        (None, None) => format!(
+        (0, 0) if diff.differences.is_empty() => format!("No difference between {a} and {b} in {all}."),
+        (0, 0) => format!(
             "{b} is neither better nor worse than {a}; details differ in {} of {all}.",
             diff.compared - diff.same
         ),
-        (Some(better), None) => format!("{b} is better than {a} in {better} of {all}, and worse in none."),
-        (None, Some(worse)) => format!("{b} is worse than {a} in {worse} of {all}, and better in none."),
-        (Some(better), Some(worse)) => {
+        (better, 0) => format!("{b} is better than {a} in {better} of {all}, and worse in none."),
+        (0, worse) => format!("{b} is worse than {a} in {worse} of {all}, and better in none."),
+        (better, worse) => {
             format!(
                 "{b} is partly better and partly worse than {a}: of {all}, {better} show a gain and {worse} a loss."
             )
         }
     });
-    for (file, only) in
-        [(a, &diff.only_in_a), (b, &diff.only_in_b)].into_iter().filter(|(_, only)| !only.is_empty())
-    {
-        let (named, faults): (Vec<&String>, Vec<&String>) = only
-            .iter()
-            .partition(|one| ["resource ", "client ", "run "].iter().any(|kind| one.starts_with(kind)));
-        let named = named
-            .iter()
-            .filter_map(|one| one.split_once(' '))
-            .map(|(kind, called)| format!("{kind} {}", name(called)));
+    if !diff.incomplete.is_empty() {
+        answer.sentences.push(format!(
+            "INCOMPLETE: not every random outcome was tried for {}.",
+            plural(diff.incomplete.len(), "fault")
+        ));
+    }
+    for (file, only) in [a, b].into_iter().zip(&summary.unmatched).filter(|(_, only)| !only.is_empty()) {
+        let (faults, named): (Vec<_>, Vec<_>) = only.iter().partition(|(item, _)| *item == Item::Fault);
+        let named = named.iter().map(|(item, called)| format!("{}{}", item.prefix(), name(called)));
         answer.sentences.push(format!(
             "Only in {file}, so not compared: {}.",
             list(named.chain((!faults.is_empty()).then(|| plural(faults.len(), "fault"))), "and")
         ));
     }
     answer.sentences.extend(settings(&diff.settings));
-    let row = |(change, when, count): (Change<'_>, &str, usize)| {
-        let more = if count > 1 { format!(", and {} more", count - 1) } else { String::new() };
-        vec![change.kind.word().to_owned(), name(change.object), change.a, change.b, cut(when, 60) + &more]
-    };
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
-        things.into_values().map(row).collect(),
+        summary.rows.iter().map(row).collect(),
         MOST_ROWS,
     );
-    if cases.contains_key("worse") {
+    if summary.worse > 0 {
         answer.to_do.push("Check the rows marked worse before you make this change.".to_owned());
     }
     answer.basis = simulated_from("both files");
@@ -146,73 +83,21 @@ pub(crate) fn setting(SettingV1 { object, key, a, b }: &SettingV1, most: usize) 
     }
 }
 
-/// A day without faults says most, then the loss of a node.
-fn weight(when: &str) -> (bool, bool) {
-    (when == NOTHING, when.starts_with("node-power-off"))
-}
-
-fn changes<'a>(difference: &'a DifferenceV1, is_service: &dyn Fn(&str) -> bool) -> Vec<Change<'a>> {
-    let state = |text: &str| {
-        if text.contains("(wrong configuration") { "wrong configuration".to_owned() } else { states(text) }
+fn row(row: &ChangeRow) -> Vec<String> {
+    let direction = match row.direction() {
+        Direction::Worse => "worse",
+        Direction::Better => "better",
+        Direction::Neither => "differs",
     };
-    let of_state = |kind, change: &'a ChangeV1| Change {
-        kind,
-        object: &change.object,
-        a: state(&change.a),
-        b: state(&change.b),
-        by: 0,
-    };
-    let lists = [
-        (Kind::Stops, &difference.stops_working),
-        (Kind::Starts, &difference.starts_working),
-        (Kind::Other, &difference.changes),
-    ];
-    let mut all: Vec<Change<'a>> = lists
-        .into_iter()
-        .flat_map(|(kind, list)| list.iter().map(move |change| of_state(kind, change)))
-        .collect();
-    let length = |ms: Option<u64>| match ms {
-        None => "stays offline".to_owned(),
-        Some(0) => "no outage".to_owned(),
-        Some(ms) => format!("offline {}", duration(Millis(ms))),
-    };
-    for outage in &difference.outages {
-        let [a, b] = [outage.a_ms, outage.b_ms].map(|ms| ms.unwrap_or(u64::MAX));
-        if !difference
-            .stops_working
-            .iter()
-            .chain(&difference.starts_working)
-            .any(|told| told.object == outage.object)
-        {
-            all.push(Change {
-                kind: if a < b { Kind::Longer } else { Kind::Shorter },
-                object: &outage.object,
-                a: length(outage.a_ms),
-                b: length(outage.b_ms),
-                by: a.abs_diff(b),
-            });
-        }
-    }
-    let of_services: Vec<Kind> =
-        all.iter().filter(|change| is_service(change.object)).map(|change| change.kind).collect();
-    all.retain(|change| {
-        is_service(change.object)
-            || of_services.is_empty()
-            || change.kind == Kind::Stops && !of_services.contains(&Kind::Stops)
+    let [a, b] = row.conditions.each_ref().map(|condition| match condition {
+        Condition::State(text) => states(text),
+        Condition::WrongConfiguration => "wrong configuration".to_owned(),
+        Condition::Outage(None) => "stays offline".to_owned(),
+        Condition::Outage(Some(Millis::ZERO)) => "no outage".to_owned(),
+        Condition::Outage(Some(length)) => format!("offline {}", duration(*length)),
+        Condition::Access(verdict) => yes_or_no(verdict),
     });
-    all.extend(difference.clients.iter().map(|client| {
-        let kind = match (client.a.as_str(), client.b.as_str()) {
-            ("allowed", _) => Kind::LosesAccess,
-            (_, "allowed") => Kind::GainsAccess,
-            _ => Kind::Other,
-        };
-        Change {
-            kind,
-            object: &client.object,
-            a: format!("access: {}", yes_or_no(&client.a)),
-            b: yes_or_no(&client.b),
-            by: 0,
-        }
-    }));
-    all
+    let a = if matches!(row.conditions[0], Condition::Access(_)) { format!("access: {a}") } else { a };
+    let more = if row.cases > 1 { format!(", and {} more", row.cases - 1) } else { String::new() };
+    vec![direction.to_owned(), name(&row.object), a, b, cut(&row.when, 60) + &more]
 }

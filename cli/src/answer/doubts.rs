@@ -112,6 +112,7 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
                     .unknown
                     .push("how it ends; the cluster is still changing when the simulation stops".to_owned());
             }
+            MissingEvidence::ShareSite => answer.unknown.push(unknown::SHARE_SITE.to_owned()),
             MissingEvidence::TooManyOutcomes => answer.unknown.push(
                 "whether every combination of random choices ends well; there are too many to try".to_owned(),
             ),

@@ -516,7 +516,7 @@ impl Draft<'_> {
         } else if let Some(lost) = of.lost_at_once() {
             format!("If {} lose power", wording::nodes(of.estate(), lost))
         } else {
-            format!("If {}", actions::sequence(of.estate(), &causes))
+            format!("If {}{}", actions::sequence(of.estate(), &causes), actions::timing_of_losses(&of.steps))
         };
         let first =
             format!("{condition}, {}.", effects.first().map_or("no role is interrupted", String::as_str));

@@ -1,14 +1,7 @@
 //! The answer of `sweep`: which single faults hurt most, and which promises are broken.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ResourceId};
-use callboard_sim::model::object::Object;
-use callboard_sim::model::time::Millis;
-use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
 
 use callboard_validator::written;
@@ -16,6 +9,7 @@ use callboard_validator::written;
 use super::actions::{phrase, sequence};
 use super::wording::{self, role};
 use crate::analysis::sweep::SweepResult;
+use crate::analysis::sweep_rows::{Harm, Row, SingleFaults};
 use crate::output::answer::{AnswerV1, TableV1};
 use crate::output::sweep::SweepV1;
 use crate::text::phrases::{agree, argument, duration, list};
@@ -23,29 +17,11 @@ use crate::text::plural;
 
 const MOST_ROWS: usize = 12;
 
-/// What a fault does to some roles, the worst first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Cost {
-    Wrong,
-    Offline,
-    Outage(Reverse<Millis>),
-}
-
-/// The worst that one fault does.
-struct Hit<'a> {
-    fault: &'a Action,
-    alike: usize,
-    cost: Cost,
-    roles: BTreeSet<GroupId>,
-    /// The one service that is hit, where the database of its role goes on.
-    only: Option<ResourceId>,
-}
-
 pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
     let estate = &swept.vocabulary.estate;
-    let hits = hits(swept);
+    let hits = SingleFaults::of(swept);
     let mut answer = AnswerV1::new(headline(swept, &hits));
-    if let count @ 1.. = count(&hits, Cost::Wrong) {
+    if let count @ 1.. = hits.count(Harm::WrongConfiguration) {
         answer
             .sentences
             .push(format!("After {} SSIS is online with the wrong configuration.", plural(count, "fault")));
@@ -68,12 +44,18 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
             }
         });
     }
-    answer.table = TableV1::of(&["IF", "ROLES", "RESULT"], rows(swept, &hits), MOST_ROWS);
-    if let Some(worst) = hits.first().filter(|hit| !matches!(hit.cost, Cost::Outage(_))) {
+    answer.unknown.extend(swept.share_site.decides.then(|| super::unknown::SHARE_SITE.to_owned()));
+    let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
+    answer.table = TableV1::of(
+        &["IF", "ROLES", "RESULT"],
+        hits.rows.iter().map(|one| row(estate, one, all_roles)).collect(),
+        MOST_ROWS,
+    );
+    if let Some(worst) = hits.first_lasting() {
         answer.to_do.push(format!(
-            "Start with the first row: callboard what-if {} {}",
+            "Start with the first fault that needs a person: callboard what-if {} {}",
             argument(&swept.path),
-            written::words(estate, worst.fault)
+            written::words(estate, worst)
                 .into_iter()
                 .map(|(key, value)| argument(&if ["do", "target"].contains(&key) {
                     value
@@ -89,54 +71,10 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
     answer
 }
 
-fn hits(swept: &SweepResult) -> Vec<Hit<'_>> {
-    let estate = &swept.vocabulary.estate;
-
-    let mut by_fault: BTreeMap<(u16, Cost), Hit<'_>> = BTreeMap::new();
-    let any_outage = Cost::Outage(Reverse(Millis::ZERO));
-    for point in swept.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
-        let wrong = point.wrong.map(|_| Cost::Wrong);
-        for cost in
-            wrong.into_iter().chain([point.outage.map_or(Cost::Offline, |time| Cost::Outage(Reverse(time)))])
-        {
-            let kind = if matches!(cost, Cost::Outage(_)) { any_outage } else { cost };
-            let fault = &swept.vocabulary.script[usize::from(point.fault)].action;
-            let hit = by_fault.entry((point.fault, kind)).or_insert(Hit {
-                fault,
-                alike: point.alike,
-                cost,
-                roles: BTreeSet::new(),
-                only: Some(point.resource).filter(|one| is_beside_a_database(estate, *one)),
-            });
-            hit.cost = hit.cost.min(cost);
-            hit.only = hit.only.filter(|one| *one == point.resource);
-            hit.roles.insert(estate.resources[point.resource].group);
-        }
-    }
-    let mut hits: Vec<Hit<'_>> = by_fault.into_values().collect();
-    // A cluster is there to survive the loss of a node: where it doesn't, that matters more than a damaged disk.
-    hits.sort_by_key(|hit| {
-        (hit.cost, !matches!(hit.fault, Action::NodePowerOff(_)), Reverse(hit.roles.len()))
-    });
-    hits
-}
-
-fn is_beside_a_database(estate: &Estate, service: ResourceId) -> bool {
-    let services = impact::services(estate, estate.resources[service].group);
-    services.iter().any(|other| *other != service && estate.resources[*other].is_database())
-}
-
-fn count(hits: &[Hit<'_>], cost: Cost) -> usize {
-    hits.iter().filter(|hit| hit.cost == cost).map(|hit| hit.alike).sum()
-}
-
-fn headline(swept: &SweepResult, hits: &[Hit<'_>]) -> String {
+fn headline(swept: &SweepResult, hits: &SingleFaults<'_>) -> String {
     let faults = plural(swept.vocabulary.script.len() + swept.idle_paths, "single fault");
-    let offline = count(hits, Cost::Offline);
-    let longest = hits.iter().find_map(|hit| match hit.cost {
-        Cost::Outage(Reverse(time)) => Some(duration(time)),
-        _ => None,
-    });
+    let offline = hits.count(Harm::UntilRepaired);
+    let longest = hits.longest_outage().map(duration);
     match (offline, longest) {
         (0, None) => format!("0 of {faults} would interrupt a role."),
         (0, Some(longest)) => {
@@ -149,43 +87,32 @@ fn headline(swept: &SweepResult, hits: &[Hit<'_>]) -> String {
     }
 }
 
-/// Nobody expects an outage from a short interruption of a node that runs none of the roles: it gets a row of its own.
-fn hits_a_bystander(estate: &Estate, hit: &Hit<'_>) -> bool {
-    matches!((hit.fault, hit.fault.target().0), (Action::Interruption { .. }, Object::Node(node)) if hit.roles.iter().all(|role| estate.groups[*role].owner_node != node))
-}
-
-/// Faults with the same result share a row.
-fn rows<'a>(swept: &SweepResult, hits: &'a [Hit<'_>]) -> Vec<Vec<String>> {
-    let estate = &swept.vocabulary.estate;
-    let mut faults: BTreeMap<_, usize> = BTreeMap::new();
-    for hit in hits {
-        *faults.entry((hit.cost, &hit.roles, hit.only, hits_a_bystander(estate, hit))).or_default() +=
-            hit.alike;
-    }
-    let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
-    let row = |hit: &'a Hit<'_>| {
-        let &Hit { fault, cost, ref roles, only, .. } = hit;
-        let others = match faults.remove(&(cost, roles, only, hits_a_bystander(estate, hit)))? - 1 {
-            0 => String::new(),
-            more => format!(", or {}", plural(more, "other fault")),
-        };
-        let roles = match roles.len() {
-            count @ 3.. if count == all_roles => format!("all {count}"),
-            _ => list(roles.iter().map(|one| role(estate, *one)), "and"),
-        };
-        let roles = only
-            .map_or_else(|| roles.clone(), |one| format!("{} in {roles}", wording::resource(estate, one)));
-        let result = match cost {
-            Cost::Wrong => "online, wrong configuration".to_owned(),
-            Cost::Offline => "offline until repaired".to_owned(),
-            Cost::Outage(Reverse(time)) if hit.roles.len() > 1 => {
-                format!("offline for up to {}", duration(time))
-            }
-            Cost::Outage(Reverse(time)) => format!("offline for {}", duration(time)),
-        };
-        Some(vec![phrase(estate, fault) + &others, roles, result])
+fn row(estate: &Estate, row: &Row<'_>, all_roles: usize) -> Vec<String> {
+    let others = match row.faults - 1 {
+        0 => String::new(),
+        more => format!(", or {}", plural(more, "other fault")),
     };
-    hits.iter().filter_map(row).collect()
+    let roles = match (row.roles_at_once, row.roles.len()) {
+        (Some(1), count) => format!("one of {count}"),
+        (Some(most), count) => format!("up to {most} of {count}"),
+        (None, count @ 3..) if count == all_roles => format!("all {count}"),
+        (None, _) => list(row.roles.iter().map(|one| role(estate, *one)), "and"),
+    };
+    let roles = match row.only {
+        Some(one) => format!("{} in {roles}", wording::resource(estate, one)),
+        None => roles,
+    };
+    let up_to = if row.roles.len() > 1 || row.roles_at_once.is_some() { "up to " } else { "" };
+    let length = format!("{up_to}{}", duration(row.longest));
+    let result = match row.harm {
+        Harm::WrongConfiguration => "online, wrong configuration".to_owned(),
+        Harm::UntilRepaired if row.only_helpers => "database online; helper down until repaired".to_owned(),
+        _ if row.only_helpers => format!("database online; helper down for {length}"),
+        Harm::UntilRepaired => "offline until repaired".to_owned(),
+        Harm::UntilRetry => format!("offline for {length}, until a retry"),
+        Harm::Outage => format!("offline for {length}"),
+    };
+    vec![phrase(estate, row.fault) + &others, roles, result]
 }
 
 fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {

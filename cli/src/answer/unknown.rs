@@ -17,6 +17,9 @@ use super::wording::{node, resource};
 use crate::output::answer::AnswerV1;
 use crate::text::phrases::{list, name};
 
+pub(super) const SHARE_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster loses its vote too; \
+state `share-path` of the witness, and `site` in a `[[share]]` with that `path`";
+
 pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> String {
     let to_do = match gap {
         Gap::File(file) => {

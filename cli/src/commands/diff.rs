@@ -19,6 +19,7 @@ use callboard_validator::source::input::FileFormat;
 use callboard_validator::{check, settings};
 
 use super::{cannot_simulate, what_if};
+use crate::analysis::difference::summary::Summary;
 use crate::analysis::difference::{EndState, estates, runs};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -85,9 +86,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
+    let summary = Summary::of(&comparison, &|name| services.contains(name));
     let result =
         DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
-    let mut answer = answer::diff::of(&result, &|name| services.contains(name));
+    let mut answer = answer::diff::of(&result, &summary);
     for (path, estate) in with_unread.iter().rev() {
         answer::doubts::qualify_comparison(&mut answer, path, estate);
     }

@@ -14,7 +14,7 @@ use clap::ValueEnum;
 use super::playable;
 use crate::analysis::counter_example;
 use crate::analysis::findings::suspect_roles;
-use crate::analysis::sweep::{SweepResult, under_assumptions};
+use crate::analysis::sweep::{ShareSite, SweepResult, under_assumptions};
 use crate::answer;
 use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::disk::{STANDARD_INPUT, name_of, write};
@@ -83,8 +83,8 @@ struct FaultClassOption(FaultClass);
 
 impl ValueEnum for FaultClassOption {
     fn value_variants<'a>() -> &'a [Self] {
-        const ALL: [FaultClassOption; 9] = {
-            let mut all = [FaultClassOption(FaultClass::Nodes); 9];
+        const ALL: [FaultClassOption; FaultClass::ALL.len()] = {
+            let mut all = [FaultClassOption(FaultClass::Nodes); FaultClass::ALL.len()];
             let mut index = 0;
             while index < all.len() {
                 all[index] = FaultClassOption(FaultClass::ALL[index]);
@@ -142,7 +142,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         inputs::clean(files.iter().map(PathBuf::as_path), io)?;
         write::can_write(file, args.force).map_err(|why| Error::Unwritable { name: name_of(file), why })?;
     }
-    let classes = classes(args);
+    let classes = classes(args, &estate);
     let settings = settings(args, &estate);
     let (vocabulary, idle_paths) = vocabulary(&estate, &classes, &settings, &path)?;
     io.stop_when_interrupted();
@@ -168,12 +168,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(_) => counter_example::save_all(&files, &scenarios, args.force),
         None => Ok(()),
     };
+    let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
     let swept = SweepResult {
         path,
         classes,
         settings,
         vocabulary,
         idle_paths,
+        share_site,
         found,
         evidence,
         examples,
@@ -204,8 +206,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 
-fn classes(args: &Args) -> Vec<FaultClass> {
-    let all = FaultClass::ALL.into_iter();
+fn classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
+    let all = FaultClass::ALL
+        .into_iter()
+        .filter(|class| *class != FaultClass::Sites || !estate.cluster.sites.is_empty());
     all.filter(|class| args.only.is_empty() || args.only.contains(&FaultClassOption(*class))).collect()
 }
 

@@ -28,6 +28,9 @@ pub struct DiffV1 {
     pub only_in_b: Vec<String>,
     /// What differs; cases that differ in the same way stand together.
     pub differences: Vec<DifferenceV1>,
+    /// The faults of which not every random outcome was tried.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub incomplete: Vec<String>,
     /// The settings that two estates state differently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub settings: Vec<SettingV1>,
@@ -105,6 +108,7 @@ impl DiffV1 {
             only_in_a: found.only_in_a,
             only_in_b: found.only_in_b,
             differences: differences.map(|(when, difference)| DifferenceV1::of(when, difference)).collect(),
+            incomplete: found.incomplete,
             settings: Vec::new(),
         }
     }
@@ -114,7 +118,7 @@ impl DifferenceV1 {
     /// A difference with what it follows.
     pub fn of(when: Vec<String>, difference: Difference) -> Self {
         let changes = |changes: Vec<Change>| {
-            let told = changes.into_iter().map(|Change { object, a, b }| ChangeV1 { object, a, b });
+            let told = changes.into_iter().map(|Change { object, a, b, .. }| ChangeV1 { object, a, b });
             told.collect()
         };
         let outages = difference.outages.into_iter();

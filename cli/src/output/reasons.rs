@@ -199,6 +199,7 @@ fn failed_order(order: &FailedOrder) -> (&'static str, Vec<Object>) {
 fn missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
     match *missing {
         MissingEvidence::Unfinished => ("unfinished", vec![]),
+        MissingEvidence::ShareSite => ("share-site", vec![]),
         MissingEvidence::TooManyOutcomes => ("too-many-outcomes", vec![]),
         MissingEvidence::Configuration(service, _) => ("configuration", vec![resource(service)]),
         MissingEvidence::Request(client) => ("request", vec![Object::Client(client)]),

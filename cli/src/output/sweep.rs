@@ -110,6 +110,8 @@ pub struct PointV1 {
     pub resource: String,
     /// The longest interruption; null when it does not recover.
     pub outage_ms: Option<u64>,
+    /// Where `outage_ms` is null: the interruption until a later retry brings it back; null if none does.
+    pub until_retry_ms: Option<u64>,
     /// The configuration it then works with, green and wrong: `wrong-file`, `wrong-values`, `defaults` or `default-file`.
     pub wrong: Option<&'static str>,
     /// How many interchangeable faults this one stands for, itself included.
@@ -193,7 +195,10 @@ fn not_visited(swept: &SweepResult) -> Vec<String> {
 
 /// Up to how many faults a promise was tried; none where no fault that it covers is in the vocabulary.
 fn tried(swept: &SweepResult, promise: &Promise) -> usize {
-    let covered = !promise.after.only_losses || swept.classes.contains(&FaultClass::Nodes);
+    let covered = swept.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
+        Some(FaultClass::Sites) => promise.after.site_loss,
+        class => promise.after.covers(1, class == Some(FaultClass::Nodes)),
+    });
     let most = promise.after.most.unwrap_or(swept.settings.faults);
     if covered { most.min(swept.settings.faults) } else { 0 }
 }
@@ -208,6 +213,7 @@ fn promise(swept: &SweepResult, index: usize) -> PromiseV1 {
         held: match broken {
             Some(_) => Some(false),
             None if swept.evidence.open_promises.contains(&index) => None,
+            None if swept.share_site.promises.contains(&index) => None,
             None => whole.then_some(true),
         },
         tried,
@@ -255,6 +261,7 @@ fn points(swept: &SweepResult) -> Vec<PointV1> {
             fault: written::line(estate, action),
             resource: estate.resources[point.resource].name.clone(),
             outage_ms: point.outage.map(|outage| outage.0),
+            until_retry_ms: point.until_retry.map(|outage| outage.0),
             wrong: point.wrong.map(Effective::name),
             alike: point.alike,
             rules: FaultClass::rules(action).to_vec(),

@@ -83,7 +83,7 @@ fn verdict(promise: &PromiseV1) -> String {
     match (promise.held, promise.tried) {
         (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),
-        (None, 0) => "not tried (no loss of a node among the faults)".to_owned(),
+        (None, 0) => "not tried (it covers none of these faults)".to_owned(),
         (None, tried) => format!("not broken by what was tried, up to {}:", plural(tried, "fault")),
     }
 }
@@ -132,8 +132,11 @@ fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn cost(point: &PointV1) -> String {
-    let outage =
-        point.outage_ms.map_or("offline until repaired".to_owned(), |outage| duration(Millis(outage)));
+    let outage = match (point.outage_ms, point.until_retry_ms) {
+        (Some(outage), _) => duration(Millis(outage)),
+        (None, Some(outage)) => format!("{}, until a retry", duration(Millis(outage))),
+        (None, None) => "offline until repaired".to_owned(),
+    };
     match point.wrong {
         Some(wrong) => format!("online, wrong configuration: {wrong}"),
         None => outage,

@@ -97,6 +97,8 @@ pub struct Faults {
     pub only_losses: bool,
     /// When the last one happens.
     pub last: SimTime,
+    /// Whether one of them is the loss of a site.
+    pub site_loss: bool,
 }
 
 impl Faults {
@@ -104,13 +106,22 @@ impl Faults {
     pub fn of(scenario: &Scenario) -> Faults {
         let classes =
             scenario.script.iter().filter_map(|step| Some((step.at, FaultClass::of(&step.action)?)));
-        let mut faults = Faults { count: 0, only_losses: true, last: SimTime::START };
+        let mut faults = Faults { count: 0, only_losses: true, last: SimTime::START, site_loss: false };
         for (at, class) in classes {
             faults.count += 1;
             faults.only_losses &= class == FaultClass::Nodes;
+            faults.site_loss |= class == FaultClass::Sites;
             faults.last = faults.last.max(at);
         }
         faults
+    }
+
+    /// Whether a promise is about these faults.
+    pub fn are_covered_by(self, promise: &Promise) -> bool {
+        match self.site_loss {
+            true => promise.after.site_loss && self.count == 1,
+            false => promise.after.covers(self.count, self.only_losses),
+        }
     }
 }
 
@@ -134,8 +145,7 @@ impl<'a> PromiseWatch<'a> {
     /// Those of the estate's promises that cover the faults of a scenario.
     pub(crate) fn of(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
         let faults = Faults::of(scenario);
-        let covers =
-            |(_, promise): &(usize, &Promise)| promise.after.covers(faults.count, faults.only_losses);
+        let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by(promise);
         let promises = scenario.estate.promises.iter().enumerate().filter(covers);
         promises
             .map(|(position, promise)| {

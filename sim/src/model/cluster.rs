@@ -2,7 +2,7 @@
 
 use super::capacity::Units;
 use super::client::Access;
-use super::ids::{IdVec, NetworkId, NodeId, NodeSet, ResourceId};
+use super::ids::{IdVec, NetworkId, NodeId, NodeSet, ResourceId, SiteId};
 use super::network::{Network, NetworkRole, Route};
 use super::registry::Values;
 use super::time::{Millis, Timing};
@@ -66,6 +66,8 @@ pub struct Cluster {
     pub witness: Option<Witness>,
     /// The share of a file share witness, if its path is stated.
     pub witness_share: Option<WitnessShare>,
+    /// The sites that nodes are in, by name.
+    pub sites: IdVec<SiteId, FaultDomain>,
     /// `wsfc:W-Q-02` "disk only": nodes have no votes.
     pub disk_only: bool,
     /// From power-on to a running Cluster service.
@@ -168,6 +170,17 @@ pub enum ShareHost {
     Resource(ResourceId),
     /// The machine that owns the witness at the time: `localhost`, or a cluster name that has no resource in the estate.
     WitnessOwner,
+}
+
+/// A site: everything in it can lose power at one moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FaultDomain {
+    /// Its name.
+    pub name: String,
+    /// Its nodes.
+    pub nodes: NodeSet,
+    /// Whether the file server with the witness share stands there; `None` if the estate doesn't say where that is.
+    pub has_witness: Option<bool>,
 }
 
 /// Kinds of witness (`wsfc:W-Q-02`).

@@ -23,11 +23,13 @@ pub enum FaultClass {
     Witness,
     /// No DNS server, or no domain controller, answers.
     Directory,
+    /// A site loses power.
+    Sites,
 }
 
 impl FaultClass {
     /// Every class.
-    pub const ALL: [FaultClass; 9] = [
+    pub const ALL: [FaultClass; 10] = [
         FaultClass::Nodes,
         FaultClass::Resources,
         FaultClass::Services,
@@ -37,6 +39,7 @@ impl FaultClass {
         FaultClass::Networks,
         FaultClass::Witness,
         FaultClass::Directory,
+        FaultClass::Sites,
     ];
 
     /// Its name in options and reports.
@@ -51,6 +54,7 @@ impl FaultClass {
             FaultClass::Networks => "networks",
             FaultClass::Witness => "witness",
             FaultClass::Directory => "directory",
+            FaultClass::Sites => "sites",
         }
     }
 

@@ -33,6 +33,8 @@ macro_rules! ids {
 ids! {
     /// A cluster node; ascending in NodeID order (`wsfc:W-NODE-16`).
     NodeId
+    /// A site.
+    SiteId
     /// A cluster network.
     NetworkId
     /// A group (clustered role).

@@ -41,17 +41,20 @@ pub struct After {
     pub only_losses: bool,
     /// The most of them; `None` is as many as are simulated.
     pub most: Option<usize>,
+    /// Whether it is about the loss of one site and nothing else. No other promise covers that.
+    pub site_loss: bool,
 }
 
 impl After {
     /// Every value.
-    pub const ALL: [After; 6] = [
-        After { word: "any-one-loss", only_losses: true, most: Some(1) },
-        After { word: "any-two-losses", only_losses: true, most: Some(2) },
-        After { word: "any-losses", only_losses: true, most: None },
-        After { word: "any-one-fault", only_losses: false, most: Some(1) },
-        After { word: "any-two-faults", only_losses: false, most: Some(2) },
-        After { word: "any-faults", only_losses: false, most: None },
+    pub const ALL: [After; 7] = [
+        After { word: "any-one-loss", only_losses: true, most: Some(1), site_loss: false },
+        After { word: "any-two-losses", only_losses: true, most: Some(2), site_loss: false },
+        After { word: "any-losses", only_losses: true, most: None, site_loss: false },
+        After { word: "any-one-fault", only_losses: false, most: Some(1), site_loss: false },
+        After { word: "any-two-faults", only_losses: false, most: Some(2), site_loss: false },
+        After { word: "any-faults", only_losses: false, most: None, site_loss: false },
+        After { word: "site-loss", only_losses: false, most: Some(1), site_loss: true },
     ];
 
     /// The value of that name.
@@ -59,9 +62,12 @@ impl After {
         Self::ALL.into_iter().find(|after| after.word == word)
     }
 
-    /// Whether a promise covers this many faults. It never covers zero.
+    /// Whether a promise covers this many faults, of which none is the loss of a site. It never covers zero.
     pub fn covers(self, faults: usize, only_losses: bool) -> bool {
-        faults > 0 && self.most.is_none_or(|most| faults <= most) && (only_losses || !self.only_losses)
+        !self.site_loss
+            && faults > 0
+            && self.most.is_none_or(|most| faults <= most)
+            && (only_losses || !self.only_losses)
     }
 }
 

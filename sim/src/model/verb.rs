@@ -32,6 +32,8 @@ pub enum TargetKind {
     Anything,
     /// A file's path.
     Path,
+    /// A site.
+    Site,
 }
 
 /// What is known about a verb.
@@ -146,6 +148,9 @@ verbs! {
         "fails an availability group over in SQL Server, to the replica on `to` or the first synchronized one; `allow-data-loss` forces it";
     ServiceStart "service-start" Service [], ["node"],
         "starts a service that has stopped (Start-Service); for an availability group, its instances of SQL Server";
+    SiteLoss "site-loss" Site [], [],
+        "the nodes of a site lose power at the same moment, and so does a witness share that stands there",
+        Sites ["wsfc:W-HB-02"];
 }
 
 impl Verb {
@@ -250,6 +255,7 @@ pub enum Action {
         change: ModeChange,
     },
     ServiceStart(ServiceTarget),
+    SiteLoss(SiteId),
 }
 
 /// A property of a running cluster gets another value: another estate comes into force.
@@ -439,7 +445,9 @@ impl Action {
             Action::NetworkCut(ref reach) | Action::OneWayCut(ref reach) | Action::NetworkHeal(ref reach) => {
                 (reach.object(), None)
             }
-            Action::Clock { .. } | Action::WitnessLoss | Action::WitnessReturn => (Object::Cluster, None),
+            Action::Clock { .. } | Action::WitnessLoss | Action::WitnessReturn | Action::SiteLoss(_) => {
+                (Object::Cluster, None)
+            }
             Action::ServiceKill(service) | Action::PackageRun { service, .. } => (service.object(), None),
             Action::Fault(fault) | Action::FaultEnds(fault) => fault.target(),
             Action::OnlineResource(resource) | Action::OfflineResource(resource) => {
@@ -468,6 +476,7 @@ impl Action {
     pub fn verb(&self) -> Verb {
         match self {
             Action::NodePowerOff(_) => Verb::NodePowerOff,
+            Action::SiteLoss(_) => Verb::SiteLoss,
             Action::NodeStop { .. } => Verb::NodeStop,
             Action::NodeStart { .. } => Verb::NodeStart,
             Action::NodeReboot(_) => Verb::NodeReboot,

@@ -6,6 +6,7 @@
 
 pub mod estimate;
 mod failure_schedule;
+mod gauge;
 pub mod histogram;
 mod length;
 mod log;

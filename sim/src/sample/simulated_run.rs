@@ -11,6 +11,7 @@ use crate::engine::step::step_into;
 use crate::history::record::{Detail, Record, Step};
 use crate::model::time::{Millis, SimTime};
 use crate::sample::failure_schedule::FailureSchedule;
+use crate::sample::gauge::Gauge;
 use crate::sample::log::Log;
 use crate::sample::memo::form::{self, Open};
 use crate::sample::memo::history::History;
@@ -66,6 +67,7 @@ impl<'a> RunSimulator<'a> {
 
     /// One run, by the seed of all of them and its number among them.
     pub fn simulate(&mut self, seed: u64, number: u64) -> LifeTally {
+        self.memo.take_if(|memo| memo.is_useless());
         let mut life = self.begin(seed, number, &NEVER);
         while life.go_on(&mut self.memo, &mut self.told) {}
         life.end(self.study.scenario.horizon).0
@@ -73,6 +75,7 @@ impl<'a> RunSimulator<'a> {
 
     /// Adds one run to a sum, unless `stop` is set before it ends. Its memory doesn't grow with its outages.
     pub fn add_unless_stopped(&mut self, seed: u64, number: u64, sum: &mut Tally, stop: &'a AtomicBool) {
+        self.memo.take_if(|memo| memo.is_useless());
         let mut life = self.begin(seed, number, stop);
         let mut with_earlier: Option<Tally> = None;
         while life.go_on(&mut self.memo, &mut self.told) {
@@ -160,6 +163,7 @@ pub(super) struct SimulatedRun<'a> {
     history: History,
     recorder: Option<Recorder>,
     pub(super) log: Log,
+    gauge: Gauge<'a>,
     work: Work<'a>,
     /// The last moment at which anything happened.
     pub(super) now: SimTime,
@@ -191,6 +195,7 @@ impl<'a> SimulatedRun<'a> {
             history: History::default(),
             recorder: None,
             log: Log::begin(level),
+            gauge: Gauge::of(study),
             work: Work::default(),
             now: SimTime::START,
             steps: 0,
@@ -251,7 +256,7 @@ impl<'a> SimulatedRun<'a> {
                     recorder.see_change(world.now, change);
                 }
             }
-            let level = self.study.watch.level(estate, world);
+            let level = self.gauge.level(estate, world);
             if self.log.see(world.now, level)
                 && let Some(recorder) = &mut self.recorder
             {

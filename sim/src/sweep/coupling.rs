@@ -10,9 +10,12 @@
 
 use std::collections::BTreeMap;
 
+use crate::model::availability_group::Instance;
 use crate::model::client::NameTarget;
+use crate::model::cluster::ShareHost;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Fault, Scenario};
 use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
 use crate::model::storage::{StoreKind, Volume};
@@ -29,7 +32,7 @@ pub struct Coupling {
 impl Coupling {
     /// The coupling that the settings of an estate cause.
     pub fn of(estate: &Estate) -> Coupling {
-        Coupling::from_links(estate, links(estate), estate.core_group())
+        Coupling::from_links(estate, links(estate), quorum_roles(estate))
     }
 
     /// The coupling in the run of a scenario: with every setting that its script changes, and every DLL that it makes hang.
@@ -37,7 +40,14 @@ impl Coupling {
         let estate = &scenario.estate;
         let links = std::iter::once(estate).chain(&scenario.later).flat_map(links).collect();
         let hung = scenario.script.iter().filter_map(|step| role_with_hung_monitor(estate, &step.action));
-        Coupling::from_links(estate, links, estate.core_group().into_iter().chain(hung))
+        Coupling::from_links(estate, links, quorum_roles(estate).chain(hung))
+    }
+
+    /// The coupling after one more action, which changes no setting.
+    pub fn after(&self, estate: &Estate, action: &Action) -> Coupling {
+        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.first[role]);
+        let first = self.first.iter().map(|first| first.filter(|first| Some(*first) != hung));
+        Coupling { first: first.collect(), sizes: self.sizes.clone() }
     }
 
     /// Whether a random outcome of one of two roles can change what happens to the other.
@@ -78,6 +88,15 @@ impl Coupling {
     }
 }
 
+/// The roles on which the votes depend: the core group, and the role that serves the witness share.
+fn quorum_roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
+    let share_host = match estate.cluster.share_host() {
+        Some(ShareHost::Resource(server)) => Some(estate.resources[server].group),
+        Some(ShareHost::Node(_) | ShareHost::WitnessOwner) | None => None,
+    };
+    estate.core_group().into_iter().chain(share_host)
+}
+
 /// The root of a role in a union-find forest.
 fn root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> GroupId {
     while parents[role] != role {
@@ -111,10 +130,21 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
     let start_order = estate.group_sets.iter().flat_map(|set| {
         set.providers.iter().map(|provider| [&set.groups[..], &estate.group_sets[*provider].groups].concat())
     });
+    let hosted_replicas = estate.replicas.iter().filter_map(|replica| match replica.instance {
+        Instance::Clustered(instance) => Some(vec![role(replica.availability_group), role(instance)]),
+        Instance::StandAlone(_) => None,
+    });
+    let identifiers = estate.resources.pairs().flat_map(|(id, resource)| {
+        let first_users =
+            resource.shared_identifiers.iter().filter_map(|identifier| identifier.users.first());
+        first_users.map(move |first| vec![role(*first), role(id)])
+    });
     let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
     let ssis = ssis_resources(estate).into_iter().chain(client_resources(estate)).map(role).collect();
     (sharing(classes).chain(sharing(services)).chain(sharing(registry_values)))
         .chain(start_order)
+        .chain(hosted_replicas)
+        .chain(identifiers)
         .chain(affinity)
         .chain([ssis])
         .collect()
@@ -128,7 +158,11 @@ fn sharing<T: Ord>(uses: impl Iterator<Item = (T, GroupId)>) -> impl Iterator<It
 }
 
 fn services_of(estate: &Estate, resource: ResourceId) -> impl Iterator<Item = ServiceId> {
-    estate.cluster.nodes.ids().filter_map(move |node| estate.service_of(resource, node))
+    let installed = match &estate.resources[resource].kind {
+        ResourceKind::GenericService { installed, .. } => installed.as_slice(),
+        _ => &[],
+    };
+    installed.iter().flatten().copied()
 }
 
 fn disk(volume: Volume) -> Option<ResourceId> {

@@ -16,6 +16,7 @@ use super::{Mode, Sweep};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::GroupId;
+use crate::model::scenario::Action;
 use crate::model::time::SimTime;
 use crate::world::World;
 
@@ -107,7 +108,10 @@ pub(super) fn inject_fault(
 ) -> Option<Outcome> {
     let striking =
         FaultInjection { sweep, place, fault, visited, only_losses: only_losses(sweep, place, fault) };
-    let is_last = place.faults + 1 == sweep.settings.faults;
+    if striking.is_site_loss() && place.faults > 0 {
+        return None;
+    }
+    let is_last = striking.is_site_loss() || place.faults + 1 == sweep.settings.faults;
     // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
     let side_by_side = sweep.settings.side_by_side;
     let mut courses = 0;
@@ -176,13 +180,15 @@ impl<'a> FaultInjection<'a> {
         let mut courses = 0;
         // The faults after this one have chances too.
         let most_work = found.work + place.allowance.chance.saturating_sub(found.work) / 3;
+        // Independent roles need a run for each node. However many faults there are, each single one gets those.
+        let least_runs = if side_by_side && place.faults == 0 { 2 * place.world.nodes.len() } else { 1 };
         let mut distinct_points = found.weak_points.len();
         while let Some(choices) = next.take() {
             if sweep.is_stopped() {
                 return Tried::Some(Vec::new());
             }
-            let is_spent =
-                courses > 0 && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
+            let is_spent = courses >= least_runs
+                && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
             if courses == sweep.settings.most_states || is_spent {
                 return Tried::Some(outcomes.coupled_roles(&course.choices));
             }
@@ -258,7 +264,7 @@ impl<'a> FaultInjection<'a> {
         }
         if let Some(watch) = observed.watch.as_mut().filter(|_| observed.rested.is_none()) {
             watch.observe(estate, &course.world);
-            found.work += 2 * self.sweep.watched.len() as u64;
+            found.work += watch.work();
         }
         if seen.is_some_and(|seen| self.is_known(course, observed, seen, &mut found.work)) {
             found
@@ -284,9 +290,18 @@ impl<'a> FaultInjection<'a> {
     fn promises(&self) -> impl Iterator<Item = usize> {
         let covers = |promise: &usize| {
             let stated = &self.sweep.scenario.estate.promises[*promise];
-            self.sweep.open[*promise] && stated.after.covers(self.place.faults + 1, self.only_losses)
+            self.sweep.open[*promise]
+                && match self.is_site_loss() {
+                    true => stated.after.site_loss,
+                    false => stated.after.covers(self.place.faults + 1, self.only_losses),
+                }
         };
         (0..self.sweep.open.len()).filter(covers)
+    }
+
+    /// The loss of a site is tried only by itself, not in a sequence.
+    fn is_site_loss(&self) -> bool {
+        matches!(self.sweep.scenario.script[usize::from(self.fault)].action, Action::SiteLoss(_))
     }
 
     fn link(&self, course: &Course<'_>, stage: Stage) -> Link {
@@ -299,7 +314,7 @@ impl<'a> FaultInjection<'a> {
             Stage::Rest => self.sweep.settings.mode != Mode::Stormy,
             Stage::Struck | Stage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
         };
-        if !wanted || self.place.faults + 1 >= self.sweep.settings.faults {
+        if !wanted || self.is_site_loss() || self.place.faults + 1 >= self.sweep.settings.faults {
             return;
         }
         if found.memory > self.place.allowance.memory {

@@ -122,6 +122,12 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
             .collect(),
         FaultClass::Networks => networks(estate),
         FaultClass::Witness => estate.cluster.witness.iter().map(|_| Action::WitnessLoss).collect(),
+        FaultClass::Sites => {
+            // Nobody expects a cluster to survive the loss of its only site.
+            let sites =
+                estate.cluster.sites.pairs().filter(|(_, site)| site.nodes != estate.cluster.all_nodes());
+            sites.map(|(site, _)| Action::SiteLoss(site)).collect()
+        }
         FaultClass::Directory => [Fault::DnsLoss, Fault::AdLoss].map(Action::Fault).into(),
     }
 }

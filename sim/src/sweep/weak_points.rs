@@ -1,11 +1,13 @@
 //! Points of failure: what each single fault costs, in time, for ever, or in being right.
 
 use super::course::Course;
+use super::exhaustive::Exhaustive;
 use crate::decisions::ssis::{self, Effective};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
+use crate::run::{Seen, may_differ};
 use crate::world::World;
 
 /// The worst that one fault does to one resource.
@@ -17,6 +19,8 @@ pub struct WeakPoint {
     pub resource: ResourceId,
     /// The longest interruption; `None` when it is not back once everything is at rest.
     pub outage: Option<Millis>,
+    /// Where it is not back at rest: the interruption until a timer of the cluster, such as a retry, brings it back.
+    pub until_retry: Option<Millis>,
     /// How many interchangeable faults this one stands for, itself included.
     pub alike: usize,
     /// The configuration it then works with, Online, when that is not the intended one and was before.
@@ -33,7 +37,10 @@ impl WeakPoint {
     /// The worse of two findings about the same.
     pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
         let outage = self.outage.zip(other.outage).map(|(one, other)| one.max(other));
-        WeakPoint { outage, wrong: self.wrong.max(other.wrong), ..self }
+        let whole = |point: &WeakPoint| point.outage.or(point.until_retry);
+        let until_retry =
+            whole(&self).zip(whole(&other)).map(|(one, other)| one.max(other)).filter(|_| outage.is_none());
+        WeakPoint { outage, until_retry, wrong: self.wrong.max(other.wrong), ..self }
     }
 }
 
@@ -71,7 +78,12 @@ pub fn watched(estate: &Estate) -> Vec<ResourceId> {
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
     state: Vec<Watched>,
+    /// Where many are watched: the last world, and the position of each resource among the watched.
+    changes: Option<(Seen, IdVec<ResourceId, Option<u16>>)>,
 }
+
+/// Up to so many watched resources, it is cheaper to look at all than to find those that have changed.
+const MAX_SCANNED: usize = 32;
 
 #[derive(Debug, Clone, Copy)]
 struct Watched {
@@ -79,6 +91,20 @@ struct Watched {
     served: bool,
     since: Option<SimTime>,
     longest: Millis,
+}
+
+impl Watched {
+    fn observe(&mut self, now: SimTime, serves: bool) {
+        match (self.since, serves) {
+            (None, false) if self.served => self.since = Some(now),
+            (Some(since), true) => {
+                self.longest = self.longest.max(now.since(since));
+                self.since = None;
+            }
+            _ => {}
+        }
+        self.served |= serves;
+    }
 }
 
 impl<'a> OutageWatch<'a> {
@@ -90,23 +116,33 @@ impl<'a> OutageWatch<'a> {
             since: None,
             longest: Millis::ZERO,
         };
-        OutageWatch { resources, state: resources.iter().map(state).collect() }
+        let changes = (resources.len() > MAX_SCANNED).then(|| {
+            let mut positions = IdVec::from_vec(vec![None; estate.resources.len()]);
+            (0..).zip(resources).for_each(|(position, resource)| positions[*resource] = Some(position));
+            (Seen::of(world), positions)
+        });
+        OutageWatch { resources, state: resources.iter().map(state).collect(), changes }
     }
 
     /// A moment has passed.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
-        for (resource, state) in self.resources.iter().zip(&mut self.state) {
-            let serves = world.serving(estate, *resource);
-            match (state.since, serves) {
-                (None, false) if state.served => state.since = Some(world.now),
-                (Some(since), true) => {
-                    state.longest = state.longest.max(world.now.since(since));
-                    state.since = None;
-                }
-                _ => {}
+        let Some((seen, positions)) = &mut self.changes else {
+            for (resource, state) in self.resources.iter().zip(&mut self.state) {
+                state.observe(world.now, world.serving(estate, *resource));
             }
-            state.served |= serves;
+            return;
+        };
+        for resource in may_differ(estate, world, seen) {
+            if let Some(position) = positions[resource] {
+                self.state[usize::from(position)].observe(world.now, world.serving(estate, resource));
+            }
         }
+        seen.update(world);
+    }
+
+    /// The work of one observation, in the unit of `limits.rs`.
+    pub(super) fn work(&self) -> u64 {
+        (2 * self.resources.len().min(MAX_SCANNED) + self.resources.len() / MAX_SCANNED * 8) as u64
     }
 
     /// Everything is at rest: what the fault cost.
@@ -115,9 +151,33 @@ impl<'a> OutageWatch<'a> {
             let effective = ssis::effective(estate, &course.world, *resource);
             let wrong = effective.filter(|effective| state.was_right && effective.is_wrong());
             let outage = if state.since.is_some() { None } else { Some(state.longest) };
-            WeakPoint { fault, resource: *resource, outage, alike, wrong }
+            WeakPoint { fault, resource: *resource, outage, until_retry: None, alike, wrong }
         });
-        told.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect()
+        let mut points: Vec<WeakPoint> =
+            told.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
+        if points.iter().any(|point| point.outage.is_none()) && !course.world.queue.is_empty() {
+            let later = self.after_timers(estate, course);
+            for point in points.iter_mut().filter(|point| point.outage.is_none()) {
+                let position = later.resources.iter().position(|resource| *resource == point.resource);
+                let state = later.state[position.expect("a point is about a watched resource")];
+                point.until_retry = state.since.is_none().then_some(state.longest);
+            }
+        }
+        points
+    }
+
+    /// The watch once each timer that is pending at rest has fired, with typical outcomes.
+    fn after_timers(&self, estate: &Estate, course: &Course<'_>) -> Self {
+        let (mut watch, mut course) = (self.clone(), course.clone());
+        (course.choices, course.timeline) = (Exhaustive::given(true, &[]), None);
+        let last = course.world.queue.find(|_| true).last().map(|(due, _)| *due);
+        while course.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !course.is_at_rest() {
+            if course.next_moment().is_err() {
+                return self.clone();
+            }
+            watch.observe(estate, &course.world);
+        }
+        watch
     }
 
     /// The outages that are over. A run that joins an earlier one shares its future, not these.
@@ -128,6 +188,7 @@ impl<'a> OutageWatch<'a> {
             fault,
             resource: *resource,
             outage: Some(state.longest),
+            until_retry: None,
             alike,
             wrong: None,
         })

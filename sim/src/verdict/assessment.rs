@@ -19,6 +19,7 @@ use crate::model::object::Object;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
+use crate::model::verb::Action;
 use crate::run::Run;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
@@ -105,6 +106,7 @@ impl Assessment {
         if !played.run.given_up {
             comparison.try_outcomes(chain);
             comparison.try_variants(chain);
+            comparison.try_share_site(chain);
         }
         let script = chain.script(&played.starts);
         let listed = with_script(&mut chain.scenario, script, |scenario| {
@@ -365,6 +367,26 @@ impl<'a> Comparison<'a> {
                 .for_each(|one| variant.apply(one));
             self.try_variant(&variant, varied);
         }
+    }
+
+    /// Simulates the loss of a site again, with a witness share of unknown site in it.
+    fn try_share_site(&mut self, chain: &Chain) {
+        let sites = &chain.scenario.estate.cluster.sites;
+        let may_have_share =
+            |action: &Action| matches!(action, Action::SiteLoss(site) if sites[*site].has_witness.is_none());
+        if !chain.scenario.script.iter().any(|step| may_have_share(&step.action)) {
+            return;
+        }
+        let mut varied = chain.clone();
+        for estate in std::iter::once(&mut varied.scenario.estate).chain(&mut varied.scenario.later) {
+            estate.cluster.sites.iter_mut().for_each(|site| site.has_witness = Some(true));
+        }
+        let (shown, mut is_worse) = (self.shown, false);
+        Outcomes::of(&varied.scenario, true).for_each(self.max_runs(), |choices| {
+            is_worse |=
+                self.simulate(&mut varied, choices).is_some_and(|other| !other.harms.is_subset(&shown.harms));
+        });
+        self.missing_evidence.extend(is_worse.then_some(MissingEvidence::ShareSite));
     }
 
     fn try_variant(&mut self, variant: &Variant, mut chain: Chain) {

@@ -124,6 +124,8 @@ pub enum MissingEvidence {
     Unfinished,
     /// The random choices have more outcomes than were tried.
     TooManyOutcomes,
+    /// The estate does not say where the witness share stands, and the run ends worse if that is in the lost site.
+    ShareSite,
     /// The estate does not show which configuration an SSIS service reads.
     Configuration(ResourceId, Gap),
     /// The estate does not show whether this client is served.

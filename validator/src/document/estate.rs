@@ -719,6 +719,6 @@ pub struct PromiseDocument {
     pub is: Field<String>,
     /// How soon after the last fault. Default: once the cluster is stable.
     pub within: Field<Quantity>,
-    /// After what: "any-one-loss", "any-two-losses" or "any-losses" of nodes; "any-one-fault", "any-two-faults" or "any-faults".
+    /// After what: "any-one-loss", "any-two-losses" or "any-losses" of nodes; "any-one-fault", "any-two-faults" or "any-faults"; "site-loss".
     pub after: Field<String>,
 }

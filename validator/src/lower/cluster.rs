@@ -3,8 +3,8 @@
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::cluster::{
-    Cluster, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness, WitnessKind,
-    WitnessShare,
+    Cluster, FaultDomain, HangRecoveryAction, Heartbeat, Node, ResiliencyLevel, ShareHost, Witness,
+    WitnessKind, WitnessShare,
 };
 use callboard_sim::model::ids::*;
 use callboard_sim::model::network::{Network, NetworkRole};
@@ -108,6 +108,7 @@ impl Lowering<'_, '_> {
             lower_quorum_priority_node: self.lower_quorum_priority_node(),
             witness,
             witness_share: self.witness_share(),
+            sites: self.sites(witness),
             disk_only,
             node_boot: boot.unwrap_or(NODE_BOOT),
             enforced_anti_affinity: self
@@ -244,6 +245,21 @@ impl Lowering<'_, '_> {
                 ShareServer::Cluster | ShareServer::Localhost => ShareHost::WitnessOwner,
             });
         Some(WitnessShare { path: canonical(path), host })
+    }
+
+    fn sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
+        let survey = self.survey;
+        let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
+            && self.witness_share().is_none_or(|share| share.host.is_none());
+        let site = |name: &str| FaultDomain {
+            name: name.to_owned(),
+            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.ids.nodes[node]).collect(),
+            has_witness: match is_on_a_file_server {
+                true => survey.witness_site().map(|site| same_name(site, name)),
+                false => Some(false),
+            },
+        };
+        survey.sites().into_iter().map(site).collect()
     }
 
     /// The type and the witness say the same (`wsfc:W-Q-02`), and the release has such a witness.

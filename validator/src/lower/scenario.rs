@@ -136,6 +136,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         |name: &str| lowered.storage.known_package(name).expect("every package of the script is interned");
     match step {
         Step::NodePowerOff(node) => Action::NodePowerOff(ids.nodes[*node]),
+        Step::SiteLoss(site) => Action::SiteLoss(SiteId::from_index(*site)),
         Step::NodeStop { node, how } => Action::NodeStop { node: ids.nodes[*node], how: *how },
         Step::NodeStart { node, how } => Action::NodeStart { node: ids.nodes[*node], how: *how },
         Step::NodeReboot(node) => Action::NodeReboot(ids.nodes[*node]),

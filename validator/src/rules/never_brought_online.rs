@@ -82,6 +82,7 @@ fn is_fault(step: &Step) -> bool {
     matches!(
         step,
         Step::NodePowerOff(_)
+            | Step::SiteLoss(_)
             | Step::NodeStop { .. }
             | Step::NodeStart { .. }
             | Step::NodeReboot(_)

@@ -10,7 +10,7 @@ use callboard_sim::world::{Partition, Votes};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rehearsed, Rule, VotesAtStart};
 use crate::source::Place;
-use crate::survey::{Survey, same_name};
+use crate::survey::same_name;
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU007",
@@ -157,7 +157,7 @@ impl<'a> AtRisk<'a> {
     /// The sites; the subnets where no site is stated.
     fn parts(&self, rehearsed: &Rehearsed<'_>) -> Vec<FaultDomain> {
         let survey = rehearsed.survey;
-        let witness_site = witness_site(survey);
+        let witness_site = survey.witness_site();
         let mut parts: Vec<FaultDomain> = Vec::new();
         for node in self.view.iter() {
             let Some(index) = survey.node(&self.estate.cluster.nodes[node].name) else { continue };
@@ -187,11 +187,4 @@ struct FaultDomain {
     members: NodeSet,
     /// Whether the share that holds the witness is there too.
     has_witness: bool,
-}
-
-/// The site of the share that holds the witness, where the estate states it.
-fn witness_site(survey: &Survey) -> Option<&str> {
-    let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
-    let path = survey.document.resource[witness].value.share_path.text()?;
-    survey.share_of(path)?.site.text()
 }

@@ -21,6 +21,7 @@ pub mod rights;
 pub mod script;
 pub mod server_names;
 pub mod services;
+mod sites;
 pub mod ssis;
 pub mod stores;
 pub(crate) mod unknown;

@@ -31,6 +31,8 @@ pub struct Change {
     pub a: String,
     /// In the second.
     pub b: String,
+    /// Whether it has a wrong configuration, in the first and in the second.
+    pub is_wrong: [bool; 2],
 }
 
 /// A resource whose outages last longer or shorter.
@@ -56,7 +58,12 @@ impl Difference {
         };
         let is_alternative = |name: &String| a.alternatives.contains(name) || b.alternatives.contains(name);
         for ([name, _], (a, b)) in common(&a.resources, &b.resources).filter(|(_, (a, b))| !is_same(a, b)) {
-            let change = Change { object: name.clone(), a: a.text(), b: b.text() };
+            let change = Change {
+                object: name.clone(),
+                a: a.text(),
+                b: b.text(),
+                is_wrong: [a.is_wrong(), b.is_wrong()],
+            };
             match (a.works(), b.works()) {
                 _ if is_alternative(name) => difference.changes.push(change),
                 (false, true) => difference.starts.push(change),
@@ -65,7 +72,12 @@ impl Difference {
             }
         }
         for ([name, _], (a, b)) in common(&a.clients, &b.clients).filter(|(_, (a, b))| a != b) {
-            difference.clients.push(Change { object: name.clone(), a: a.clone(), b: b.clone() });
+            difference.clients.push(Change {
+                object: name.clone(),
+                a: a.clone(),
+                b: b.clone(),
+                is_wrong: [false; 2],
+            });
         }
         difference.outages = outages(a, b);
         difference.outages.retain(|outage| !is_alternative(&outage.object));

@@ -1,6 +1,6 @@
 //! What a whole comparison finds: differences, with everything after which they are the same.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::EndState;
 use super::compare::{Difference, alone};
@@ -20,6 +20,34 @@ pub struct Comparison {
     pub only_in_a: Vec<String>,
     /// What only the second has.
     pub only_in_b: Vec<String>,
+    /// The same by kind and name, of the first and of the second.
+    pub unmatched: [Vec<(Item, String)>; 2],
+    /// The faults that are losses of a node or a site.
+    pub losses: BTreeSet<String>,
+    /// The faults of which not every random outcome was tried.
+    pub incomplete: Vec<String>,
+}
+
+/// A kind of thing that both sides can have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants are kinds of things")]
+pub enum Item {
+    Fault,
+    Run,
+    Resource,
+    Client,
+}
+
+impl Item {
+    /// The word that stands before the name of one, with its space.
+    pub(crate) fn prefix(self) -> &'static str {
+        match self {
+            Item::Fault => "",
+            Item::Run => "run ",
+            Item::Resource => "resource ",
+            Item::Client => "client ",
+        }
+    }
 }
 
 impl Comparison {
@@ -40,9 +68,14 @@ impl Comparison {
     }
 
     /// Adds the names that only one side has.
-    pub(super) fn add_unmatched<V>(&mut self, kind: &str, a: &BTreeMap<String, V>, b: &BTreeMap<String, V>) {
+    pub(super) fn add_unmatched<V>(&mut self, item: Item, a: &BTreeMap<String, V>, b: &BTreeMap<String, V>) {
         let (only_a, only_b) = alone(a, b);
-        self.only_in_a.extend(only_a.into_iter().map(|name| format!("{kind}{name}")));
-        self.only_in_b.extend(only_b.into_iter().map(|name| format!("{kind}{name}")));
+        let [of_a, of_b] = &mut self.unmatched;
+        for (names, texts, items) in
+            [(only_a, &mut self.only_in_a, of_a), (only_b, &mut self.only_in_b, of_b)]
+        {
+            texts.extend(names.iter().map(|name| format!("{}{name}", item.prefix())));
+            items.extend(names.iter().map(|name| (item, (*name).to_owned())));
+        }
     }
 }

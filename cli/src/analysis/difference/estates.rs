@@ -2,21 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
+use callboard_sim::chain::Chain;
 use callboard_sim::choices::Nominal;
-use callboard_sim::clients;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
-use callboard_sim::model::scenario::{Action, Request, RequestAction, Scenario, ScriptStep, StoreName};
-use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::run::Run;
-use callboard_sim::ssis::{self, Effective};
-use callboard_sim::sweep::vocabulary::{self, TooMany};
+use callboard_sim::model::scenario::Action;
+use callboard_sim::sweep::vocabulary::{self, IdlePaths, MOST_FAULTS, TooMany};
 use callboard_validator::written;
 
+use super::EndState;
 use super::compare::common;
-use super::comparison::Comparison;
-use super::{EndState, Resource};
+use super::comparison::{Comparison, Item};
+use super::outcomes::{self, Differing, Pair};
 
 // Earlier name.
 #[deprecated(note = "renamed to `after`")]
@@ -29,23 +26,36 @@ pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
 
 /// The same, without the resources of these names.
 pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Result<Comparison, TooMany> {
-    let (faults_a, faults_b) = (faults(&a)?, faults(&b)?);
-    let (mut a, mut b) = (idle(a), idle(b));
-    let mut comparison = Comparison::of("estates");
-    let mut undisturbed = None;
-    for ([when, _], (fault, other)) in common(&faults_a, &faults_b) {
-        let mut ends = (after(&mut a, fault.as_ref()), after(&mut b, other.as_ref()));
-        for name in left_out {
-            ends.0.resources.remove(name);
-            ends.1.resources.remove(name);
-        }
-        comparison.compare(when, &ends.0, &ends.1);
-        undisturbed = undisturbed.or_else(|| fault.is_none().then_some(ends));
+    let (faults_a, faults_b) = (all_faults(&a), all_faults(&b));
+    let (idle_a, idle_b) = (IdlePaths::of(&a), IdlePaths::of(&b));
+    let is_redundant = |idle: &IdlePaths, fault: &Option<Action>| {
+        fault.as_ref().is_some_and(|fault| idle.is_redundant(fault))
+    };
+    let count = faults_a.values().filter(|fault| !is_redundant(&idle_a, fault)).count();
+    if count > MOST_FAULTS {
+        return Err(TooMany(count));
     }
-    let (of_a, of_b) = undisturbed.expect("nothing can happen to any estate");
-    comparison.add_unmatched("", &faults_a, &faults_b);
-    comparison.add_unmatched("resource ", &of_a.resources, &of_b.resources);
-    comparison.add_unmatched("client ", &of_a.clients, &of_b.clients);
+    let mut pair = Pair::new(a, b, left_out);
+    let mut comparison = Comparison::of("estates");
+    let undisturbed = pair.after([None, None]);
+    for ([when, _], (fault, other)) in common(&faults_a, &faults_b) {
+        let disturbed = (!is_redundant(&idle_a, fault) || !is_redundant(&idle_b, other))
+            .then(|| pair.after([fault.as_ref(), other.as_ref()]));
+        let Differing { ends: [of_a, of_b], is_complete } = disturbed.as_ref().unwrap_or(&undisturbed);
+        comparison.compare(when, of_a, of_b);
+        comparison.incomplete.extend((!is_complete).then(|| when.clone()));
+        if matches!(fault, Some(Action::NodePowerOff(_) | Action::SiteLoss(_))) {
+            comparison.losses.insert(when.clone());
+        }
+    }
+    let [of_a, of_b] = pair.chains().map(|chain| {
+        let mut end = after(chain, None);
+        end.resources.retain(|name, _| !left_out.contains(name));
+        end
+    });
+    comparison.add_unmatched(Item::Fault, &faults_a, &faults_b);
+    comparison.add_unmatched(Item::Resource, &of_a.resources, &of_b.resources);
+    comparison.add_unmatched(Item::Client, &of_a.clients, &of_b.clients);
     if common(&of_a.resources, &of_b.resources).next().is_none() && left_out.is_empty() {
         comparison.compared = 0;
     }
@@ -55,59 +65,25 @@ pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Resu
 /// The fault that is none: nothing happens.
 pub const NOTHING: &str = "nothing happens";
 
-/// How long the cluster has to come to rest after a fault.
-const PATIENCE: Millis = Millis::hours(24);
-
 /// The faults of an estate by what is asked for; none stands for nothing.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMany> {
-    let faults = vocabulary::faults(estate, &FaultClass::ALL)?;
+    let faults = all_faults(estate);
+    if faults.len() > MOST_FAULTS + 1 { Err(TooMany(faults.len() - 1)) } else { Ok(faults) }
+}
+
+fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
+    let faults = vocabulary::lasting(estate, &FaultClass::ALL);
     let faults = faults.into_iter().map(|fault| (written::line(estate, &fault), Some(fault)));
-    Ok([(NOTHING.to_owned(), None)].into_iter().chain(faults).collect())
+    [(NOTHING.to_owned(), None)].into_iter().chain(faults).collect()
 }
 
 /// An estate to which nothing happens, to be given one fault after the other.
 pub fn idle(estate: Estate) -> Chain {
-    let scenario = Scenario { horizon: SimTime::START + PATIENCE, ..Scenario::of_nothing(estate) };
-    Chain { scenario, turns: Vec::new(), ends: Ends::AtRest }
+    outcomes::idle(estate)
 }
 
 /// How an estate ends after a fault, when everything takes its typical time.
 pub fn after(chain: &mut Chain, fault: Option<&Action>) -> EndState {
-    let at = SimTime::START;
-    chain.scenario.script =
-        fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
-    chain.turns = fault.iter().map(|_| Turn { start: Start::At(at), lines: vec![0] }).collect();
-    let played = chain::play(chain, &mut Nominal).expect("a single turn is overtaken by no other");
-    of_run(&chain.scenario.estate, &played.run)
-}
-
-fn of_run(estate: &Estate, run: &Run) -> EndState {
-    let world = &run.last;
-    let resources = estate.resources.pairs().map(|(id, resource)| {
-        let at_rest = Resource {
-            state: world.resources[id].state.name().to_owned(),
-            node: estate.cluster.nodes[world.owner_of(estate, id)].name.clone(),
-            effective: ssis::effective(estate, world, id).map(Effective::name).map(str::to_owned),
-        };
-        (resource.name.clone(), at_rest)
-    });
-    let alternatives = estate
-        .resources
-        .pairs()
-        .filter(|(id, _)| estate.is_alternative(*id))
-        .map(|(_, one)| one.name.clone())
-        .collect();
-    let mut end = EndState { resources: resources.collect(), alternatives, ..EndState::default() };
-    for (id, client) in estate.clients.pairs() {
-        for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "file-system")] {
-            let request = Request { action: RequestAction::List, store, package: None };
-            let answer = clients::ask(estate, world, id, request);
-            end.clients.insert(format!("{} to {name}", client.name), answer.verdict.name().to_owned());
-        }
-    }
-    for outage in &run.outages {
-        let length = outage.to.map(|to| to.since(outage.from).0);
-        end.add_outage(&estate.resources[outage.resource].name, length);
-    }
-    end
+    let end = outcomes::simulate(chain, fault, &mut Nominal);
+    end.by_name(&chain.scenario.estate)
 }

@@ -5,7 +5,9 @@ pub mod compare;
 pub mod comparison;
 pub mod estates;
 mod lasting;
+mod outcomes;
 pub mod runs;
+pub(crate) mod summary;
 
 pub(crate) use lasting::lasting_changes;
 
@@ -44,8 +46,12 @@ pub struct Resource {
 impl Resource {
     /// Online, and not with a wrong configuration: green is not always right.
     pub fn works(&self) -> bool {
-        self.state == "Online"
-            && self.effective.as_deref().is_none_or(|found| matches!(found, "as-intended" | "unknown"))
+        self.state == "Online" && !self.is_wrong()
+    }
+
+    /// Whether it has another configuration than the intended one.
+    fn is_wrong(&self) -> bool {
+        self.effective.as_deref().is_some_and(|found| !matches!(found, "as-intended" | "unknown"))
     }
 
     /// As a report says it.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use super::compare::{alone, common};
-use super::comparison::Comparison;
+use super::comparison::{Comparison, Item};
 use super::{EndState, Resource};
 
 /// No tagged enum: serde would keep the whole trace in memory to find the tag.
@@ -80,7 +80,7 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
     for ([title, _], (of_a, of_b)) in common(&a, &b) {
         comparison.compare(title, of_a, of_b);
     }
-    comparison.add_unmatched("run ", &a, &b);
+    comparison.add_unmatched(Item::Run, &a, &b);
     comparison
 }
 

@@ -157,7 +157,8 @@ fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {
     } else {
         &FaultClass::ALL
     };
-    let Ok(mut scenario) = vocabulary::with_interruptions(estate, classes) else { return Vec::new() };
+    let faults = if estate.promises.iter().all(|promise| promise.after.most == Some(1)) { 1 } else { 2 };
+    let Ok((mut scenario, _)) = vocabulary::for_sequences(estate, classes, faults) else { return Vec::new() };
     let mut settings = vec![Settings::default()];
     if let Depth::Single(_) = depth {
         let roles: BTreeSet<GroupId> =

@@ -42,6 +42,7 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
     }
     match *action {
         Action::NodePowerOff(node) => nodes::power_off(cx, node),
+        Action::SiteLoss(site) => lose_site(cx, site),
         Action::NodeStop { node, how } => nodes::stop(cx, node, how),
         Action::NodeStart { node, how } => nodes::start(cx, node, how),
         Action::NodeReboot(node) => nodes::stop(cx, node, StopKind::Reboot),
@@ -89,6 +90,19 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
     }
 }
 
+/// All parts of a site are lost in one step, so the cluster can't adjust its votes in between. Each is recorded by itself.
+fn lose_site(cx: &mut StepContext<'_>, site: SiteId) {
+    let site = &cx.estate.cluster.sites[site];
+    for node in site.nodes.iter() {
+        if cx.world.nodes[node].machine != Machine::Off {
+            perform(cx, &Action::NodePowerOff(node));
+        }
+    }
+    if site.has_witness == Some(true) && cx.world.witness_reachable {
+        perform(cx, &Action::WitnessLoss);
+    }
+}
+
 /// Faults and operator verbs are recorded as such; edits and requests record themselves.
 fn is_announced(action: &Action) -> bool {
     match action {
@@ -118,6 +132,7 @@ fn is_announced(action: &Action) -> bool {
         | Action::ServiceStart(_)
         | Action::Restart(_) => true,
         Action::FaultEnds(_)
+        | Action::SiteLoss(_)
         | Action::Interruption { .. }
         | Action::Clock { .. }
         | Action::RegistryEdit { .. }

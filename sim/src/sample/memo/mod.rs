@@ -47,6 +47,8 @@ pub(super) struct Memo {
     by_hash: BTreeMap<u64, Vec<StateId>>,
     /// What it takes of memory, in bytes, if no two states share anything.
     kept: usize,
+    /// How often a state was known, and how often there was no room for it, since that first happened.
+    hits_and_misses: (u64, u64),
 }
 
 impl Memo {
@@ -58,10 +60,12 @@ impl Memo {
         if let Some(known) =
             self.by_hash.get(&hash).into_iter().flatten().find(|id| self.states[id.0 as usize].form == form)
         {
+            self.hits_and_misses.0 += u64::from(self.hits_and_misses.1 > 0);
             return Some(*known);
         }
         let size = form.size();
         if self.kept + size > MOST_KEPT {
+            self.hits_and_misses.1 += 1;
             return None;
         }
         self.kept += size;
@@ -69,6 +73,13 @@ impl Memo {
         self.by_hash.entry(hash).or_default().push(id);
         self.states.push(State { form, ends: BTreeMap::new() });
         Some(id)
+    }
+
+    /// Whether it is full and mostly misses. Roles that go to random nodes never bring a large cluster to the same state again.
+    pub(super) fn is_useless(&self) -> bool {
+        const MIN_MISSES: u64 = 64;
+        let (hits, misses) = self.hits_and_misses;
+        misses > hits.max(MIN_MISSES)
     }
 
     /// A state's form.

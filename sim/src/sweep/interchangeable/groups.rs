@@ -1,7 +1,6 @@
 //! Groups that differ in nothing but their names.
 
 use crate::model::client::NameTarget;
-use crate::model::cluster::ShareHost;
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::group::Group;
@@ -51,8 +50,7 @@ fn keeps_to_itself(estate: &Estate, group: GroupId) -> bool {
         let info = &estate.resources[*resource];
         let service =
             matches!(info.kind, ResourceKind::GenericService { .. } | ResourceKind::SqlServer { .. });
-        let hosts_witness = estate.cluster.share_host() == Some(ShareHost::Resource(*resource));
-        !service && !hosts_witness && info.checkpoints.is_empty() && info.shared_identifiers.is_empty()
+        !service && info.checkpoints.is_empty() && info.shared_identifiers.is_empty()
     };
     !info.virtual_machine
         && estate.availability_group_in(group).is_none()

@@ -51,7 +51,8 @@ pub(super) fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedActi
     /// Names have fewer words.
     const LONGEST_NAME: usize = 8;
     let is_name = |name: &str| {
-        let things = [Survey::node, Survey::group, Survey::resource, Survey::network, Survey::client];
+        let things =
+            [Survey::node, Survey::group, Survey::resource, Survey::network, Survey::client, Survey::site];
         things.iter().any(|find| find(survey, name).is_some())
     };
     let mut words: Vec<String> = asked.words.iter().take(1).cloned().collect();

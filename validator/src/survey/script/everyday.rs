@@ -67,6 +67,12 @@ fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) 
         .iter()
         .find(|(words, ..)| one_of(verb, words).is_some())
         .map_or(&[][..], |(_, of_node, other)| if is_node { of_node } else { other.as_slice() });
+    let is_site = rest.first().is_some_and(|name| {
+        let others = [Survey::node, Survey::group, Survey::resource];
+        survey.site(name).is_some() && others.iter().all(|find| find(survey, name).is_none())
+    });
+    let is_loss = one_of(verb, &["lose", "crash", "fail", "node-power-off"]).is_some();
+    let meant: &[&str] = if is_site && is_loss { &["site-loss"] } else { meant };
     match meant.split_first() {
         Some((meant, arguments)) if meant != verb => {
             let words =

@@ -95,6 +95,7 @@ pub enum Step {
     ResumeReplica { availability_group: usize, node: usize },
     ModifyReplica { availability_group: usize, node: usize, change: ModeChange },
     ServiceStart(ServiceRef),
+    SiteLoss(usize),
 }
 
 /// A fault that lasts.
@@ -177,6 +178,7 @@ impl<'a> LineReader<'a, '_> {
             Verb::NodePowerOff => {
                 return self.node(target?).and_then(|node| self.interruption(Step::NodePowerOff(node)));
             }
+            Verb::SiteLoss => Step::SiteLoss(self.site(target?)?),
             Verb::NodeHang => {
                 return self.node(target?).and_then(|node| self.fault(FaultRef::NodeHang(node)));
             }
@@ -253,6 +255,14 @@ impl<'a> LineReader<'a, '_> {
             }
             (_, target) => Some(target),
         }
+    }
+
+    fn site(&mut self, name: Located<&String>) -> Option<usize> {
+        let known = self.survey.site(name.value);
+        if known.is_none() {
+            unknown_name(self.reader, "site", name, self.survey.sites().into_iter());
+        }
+        known
     }
 
     fn online_or_offline(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {

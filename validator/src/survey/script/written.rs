@@ -72,6 +72,7 @@ pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
         (Action::Fault(Fault::ClusterServiceHang(of)) | Action::ClusterServiceKill(of), _) => {
             keys.extend([("target", CLUSTER_SERVICE.to_owned()), ("node", node(*of))]);
         }
+        (Action::SiteLoss(site), _) => keys.push(("target", estate.cluster.sites[*site].name.clone())),
         (_, Object::Cluster) => {}
         (_, Object::Service(service)) => {
             let info = &estate.services[service];
