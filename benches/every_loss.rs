@@ -1,4 +1,4 @@
-//! Every sequence of up to k settled losses of nodes, textbook outcomes, by the sweep on one core. G3 of the targets.
+//! Every sequence of up to k settled losses of nodes, textbook outcomes, by the sweep on one core.
 //!
 //! `plain` plays every sequence by itself, so that their number is known beforehand; `merged` visits each state once,
 //! as the program does. The first argument that is a number is the count of rounds.

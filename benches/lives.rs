@@ -1,4 +1,4 @@
-//! Whole lives of a pair of nodes with imperfect coverage, drawn with the real engine on one core. G6 of the targets.
+//! Whole lives of a pair of nodes with imperfect coverage, drawn with the real engine on one core.
 //!
 //! What is timed is the program from its arguments to its report; the exact unavailability lies in its interval. The
 //! first argument that is a number is the count of rounds.

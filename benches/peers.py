@@ -8,6 +8,7 @@ usage: peers.py [--rounds N] [--large] [--kernels FOLDER] [--built PROGRAM] [--p
                  [--report FILE]
 """
 import argparse
+import json
 import os
 import platform
 import re
@@ -18,10 +19,11 @@ import sys
 import tempfile
 import time
 
+import ordinary
+
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-PROGRAM = os.path.join(ROOT, "target", "dist", "callboard")
-BENCHES = [("what_if", "G2"), ("every_loss", "G3"), ("queue", "G4"), ("states", "G5"), ("lives", "G6"),
-           ("rare", "G7"), ("polls", "G8")]
+PROGRAM = os.path.join(ROOT, "target", "release", "callboard")
+BENCHES = ["what_if", "every_loss", "queue", "states", "lives", "rare", "polls"]
 LARGEST = "64x1000"
 
 lines = []
@@ -104,7 +106,7 @@ def ours_moves(folder):
 
 
 def what_if(size, problem, rounds, turns_of_peer):
-    """G1: one what-if from files."""
+    """One what-if from files."""
     folder = os.path.join(problem, size)
     want = expected(folder)
     if ours_moves(folder) != want:
@@ -118,17 +120,36 @@ def what_if(size, problem, rounds, turns_of_peer):
                 sys.exit(f"{size}: crm_simulate gives another answer")
             table.add("crm_simulate --simulate", row)
     same = ", the same answer" if turns_of_peer else ""
-    table.show(f"G1: one what-if from files, {size}: {len(want)} groups move{same}", "callboard what-if")
+    table.show(f"One what-if from files, {size}: {len(want)} groups move{same}", "callboard what-if")
+    return table.rows.get("crm_simulate --simulate", [])
+
+
+def every_fault(size: str, problem: str, of_peer: list[tuple[float, float, float]]) -> None:
+    """Every single fault with every random outcome, and a patch plan, beside one node loss of crm_simulate."""
+    folder = os.path.join(problem, size)
+    nodes, roles = map(int, size.split("x"))
+    table = Table()
+    for name, coupled in (("callboard sweep", False), ("callboard sweep, coupled roles", True)):
+        with open(os.path.join(folder, "ordinary.toml"), "w") as file:
+            file.write(ordinary.estate(nodes, roles, coupled=coupled))
+        row = once([PROGRAM, "sweep", "ordinary.toml", "--fail-on", "incomplete", "--format", "json"], folder)
+        table.add(name, row)
+        if not coupled:
+            faults = json.loads(row[3])["vocabulary"]
+            table.add("callboard plan --change patch", once([PROGRAM, "plan", "ordinary.toml", "--change", "patch"], folder))
+    for row in of_peer[:1]:
+        table.add("crm_simulate, one node loss", row)
+    table.show(f"All {faults} single faults, {size}", "callboard sweep")
 
 
 def validate(problem, rounds):
-    """G9: validate from files."""
+    """validate from files."""
     folder = os.path.join(problem, LARGEST)
     table = Table()
     for _ in range(rounds * 3):
         table.add("callboard validate", once([PROGRAM, "validate", "big.toml"], folder))
     size = os.path.getsize(os.path.join(folder, "big.toml"))
-    table.show(f"G9: validate of {LARGEST} from files, {size // 1024} KiB of TOML with artefacts", "callboard validate")
+    table.show(f"validate of {LARGEST} from files, {size // 1024} KiB of TOML with artefacts", "callboard validate")
 
 
 def rate(text, pattern):
@@ -137,8 +158,8 @@ def rate(text, pattern):
 
 
 def kernels(folder, built, python, rounds):
-    """G4 and G6 beside programs of a folder of kernels, where there is one."""
-    tell("G4 and G6 beside other kernels")
+    """The event queue and `sample` beside programs of a folder of kernels, where there is one."""
+    tell("The event queue and sample beside other kernels")
     if not os.path.isdir(folder):
         return skip("SimPy and hand-written kernels", "--kernels names no folder")
     peers = [("SimPy, hold", [python, "sim_simpy.py", "hold", "1000", "200"], r"Mev/s ([\d.]+)", "queue", 1e6),
@@ -196,7 +217,7 @@ def main():
     parser.add_argument("--report", help="write what is printed to this file, as Markdown")
     asked = parser.parse_args()
     tell(machine())
-    cargo("build", "--profile", "dist", "-q", "-p", "callboard")
+    cargo("build", "--release", "-q", "-p", "callboard")
     peer = shutil.which("crm_simulate") is not None
     if peer:
         said = subprocess.run(["crm_simulate", "--version"], capture_output=True, text=True).stdout
@@ -205,16 +226,18 @@ def main():
         skip("crm_simulate", "not installed (apt-get install pacemaker-cli-utils)")
     with tempfile.TemporaryDirectory() as problem:
         for size in ("4x10", "16x100", LARGEST):
-            cargo("run", "--profile", "dist", "-q", "-p", "callboard-tests", "--example", "problem", "--", size,
+            cargo("run", "--release", "-q", "-p", "callboard-tests", "--example", "problem", "--", size,
                   os.path.join(problem, size))
             tell()
             turns = (1 if asked.large else 0) if size == LARGEST else asked.rounds
-            what_if(size, problem, asked.rounds, turns if peer else 0)
+            of_peer = what_if(size, problem, asked.rounds, turns if peer else 0)
+            tell()
+            every_fault(size, problem, of_peer)
         tell()
         validate(problem, asked.rounds)
-    for bench, target in BENCHES:
+    for bench in BENCHES:
         tell()
-        tell(f"{target}: cargo bench --bench {bench}")
+        tell(f"cargo bench --bench {bench}")
         tell(cargo("bench", "-q", "-p", "callboard-tests", "--features", "peers", "--bench", bench).rstrip())
     tell()
     built = asked.built or os.path.join(asked.kernels, "kernels", "target", "release", "kernels")

@@ -1,4 +1,4 @@
-//! Polls that find nothing, elided and played: the same span, the same log. G8 of the targets.
+//! Polls that find nothing, elided and played: the same span, the same log.
 //!
 //! Ten groups of six resources, a loss of a node in the first minute, and then nothing. The first argument that is a
 //! number is the count of rounds; the second, days of the longest span.

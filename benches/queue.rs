@@ -1,4 +1,4 @@
-//! The event queue alone: a thousand timers, each set again when it fires. G4 of the targets.
+//! The event queue alone: a thousand timers, each set again when it fires.
 //!
 //! All contenders play the same trajectory: every timer draws its delays from a stream of its own. Ours and the heap
 //! of tuples promise that what is due at one moment comes in the order in which it was scheduled, and are held to the

@@ -1,5 +1,5 @@
 //! Outages that are rarer than lives are long, with failures hastened and weighed: the real engine on one core, until the
-//! unavailability is known to five per cent. G7 of the targets.
+//! unavailability is known to five per cent.
 //!
 //! What is timed is the program from its arguments to its report, over several seeds. The exact unavailability
 //! (`rare.toml`) is compared with what each of them found: as often as not within the interval's half, nearly always

@@ -1,4 +1,4 @@
-//! Exhaustive exploration: our sweep, and stateright's breadth-first search over the same step. G5 of the targets.
+//! Exhaustive exploration: our sweep, and stateright's breadth-first search over the same step.
 //!
 //! All strike with every loss of a node at every state that losses before it lead to, play on to rest, merge states
 //! by the same canonical form, and strike at the same number of states: that is asserted. `settled` strikes at rest

@@ -1,4 +1,4 @@
-//! What one what-if costs on a loaded model: a node is lost, and everything settles. G2 of the targets.
+//! What one what-if costs on a loaded model: a node is lost, and everything settles.
 //!
 //! Every node is lost in turn, each from the same settled world, in one world that is used again; the moves are those that Pacemaker makes
 //! (`tests/peers/`). Besides, what the phases of the command `what-if` cost: reading, and what comes after it. The first argument
