@@ -154,6 +154,16 @@ fn the_worst_database_decides_and_its_name_may_have_the_separator() {
 }
 
 #[test]
+fn a_replica_is_not_synchronized_on_the_evidence_of_some_databases() {
+    let text = result("ssms-saved-no-headers.csv");
+    let mut rows: Vec<&str> = text.lines().collect();
+    rows[3] = &rows[3][..80];
+    let imported = beside_alma(&[&rows.join("\n")]);
+    assert_eq!(replicas(&imported)[1], r"ALMA2\ORD SYNCHRONOUS_COMMIT AUTOMATIC 10 ? -");
+    assert!(has_finding(&imported, "a row was not read"));
+}
+
+#[test]
 fn rows_that_do_not_describe_a_group_of_this_cluster_are_a_finding() {
     let text = result("ssms-saved-no-headers.csv");
     let alone = text.lines().take(2).collect::<Vec<_>>().join("\n").replace("PRIMARY", "RESOLVING");

@@ -43,7 +43,7 @@ pub(crate) struct Listed<'a> {
     pub(crate) more: Option<String>,
 }
 
-/// The findings for people. Of a rule with many, the first one for each fix is listed, and the rest is counted.
+/// The findings for people. Of a rule with many, those of the first object for each fix are listed, and the rest is counted.
 pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
     let all = in_order(reports);
     let mut by_rule: BTreeMap<(Severity, &str), Vec<usize>> = BTreeMap::new();
@@ -51,12 +51,18 @@ pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
         by_rule.entry((finding.severity, finding.code)).or_default().push(position);
     }
     let mut listed: BTreeMap<usize, Option<String>> = BTreeMap::new();
-    for ((severity, _), positions) in by_rule {
+    for ((severity, code), positions) in by_rule {
         let most = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED };
-        let (count, mut fixes) = (positions.len(), BTreeSet::new());
-        let (shown, rest): (Vec<usize>, Vec<usize>) = positions
-            .into_iter()
-            .partition(|at| count <= most || fixes.len() < most && fixes.insert(&all[*at].1.help));
+        // Each mistake in a file needs a correction of its own.
+        let lists_all = positions.len() <= most || code.starts_with("SYN");
+        let (mut fixes, mut objects) = (BTreeSet::new(), BTreeSet::new());
+        let (shown, rest): (Vec<usize>, Vec<usize>) = positions.into_iter().partition(|at| {
+            let Finding { help, object, .. } = all[*at].1;
+            if fixes.len() < most && fixes.insert(help) {
+                objects.insert(object);
+            }
+            lists_all || objects.contains(object)
+        });
         listed.extend(shown.iter().map(|at| (*at, None)));
         if let (Some(last), false) = (shown.last(), rest.is_empty()) {
             let examples =

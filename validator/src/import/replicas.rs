@@ -18,6 +18,9 @@ pub(super) const MODES: [&str; 2] = ["Availability", "Failover"];
 /// Of an availability group: the name of its primary replica.
 pub(super) const PRIMARY: &str = "Primary";
 
+/// No release allows more replicas in one group (`ag:AG-02`).
+const MAX_REPLICAS: usize = 9;
+
 /// The columns of `sys.availability_groups` that have a key.
 const GROUP_KEYS: [&str; 4] = [
     "db-failover",
@@ -123,6 +126,8 @@ impl<'a> View<'a> {
             Some("it is a distributed availability group, which callboard does not simulate")
         } else if cell(first, &["clustertypedesc"]).is_some_and(|kind| plain(kind) != "wsfc") {
             Some("it is not managed by a Windows failover cluster")
+        } else if self.replicas.len() > MAX_REPLICAS {
+            Some("they are more than SQL Server allows")
         } else if has_roles && self.replicas.len() == 1 && self.primary().is_none() {
             Some(
                 "the instance lists only itself, as it does without quorum; run the query again on the primary",
@@ -132,6 +137,17 @@ impl<'a> View<'a> {
         } else {
             None
         }
+    }
+
+    /// The state of a replica's worst database. One without a state or without a row may be worse than SYNCHRONIZED.
+    fn worst_state(&self, rows: &[Row<'_>]) -> Option<SynchronizationState> {
+        let is_in = |state: &SynchronizationState| rows.iter().any(|row| row.state() == Some(*state));
+        let is_whole = || {
+            self.replicas.values().all(|other| other.len() <= rows.len())
+                && rows.iter().all(|row| row.state().is_some())
+        };
+        let behind = [SynchronizationState::NotSynchronizing, SynchronizationState::Synchronizing];
+        behind.into_iter().find(is_in).or_else(|| is_whole().then_some(SynchronizationState::Synchronized))
     }
 
     /// The lag of the worst database in seconds, if the times of all are known.
@@ -144,15 +160,6 @@ impl<'a> View<'a> {
             .collect();
         lags?.into_iter().max()
     }
-}
-
-/// The state of the worst database. A database without a state may be worse than SYNCHRONIZED.
-fn worst_state(rows: &[Row<'_>]) -> Option<SynchronizationState> {
-    let is_in = |state| rows.iter().any(|row| row.state() == Some(state));
-    let bad = [SynchronizationState::NotSynchronizing, SynchronizationState::Synchronizing]
-        .into_iter()
-        .find(|state| is_in(*state));
-    bad.or_else(|| rows.iter().all(|row| row.state().is_some()).then_some(SynchronizationState::Synchronized))
 }
 
 /// Adds the availability groups and replicas of all files.
@@ -250,7 +257,8 @@ fn add_group(views: &[View<'_>], inventory: &mut Inventory) {
             }
         }
         sightings.sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_state().is_none()));
-        let Some((state, row)) = sightings.iter().find_map(|(_, rows)| Some((worst_state(rows)?, &rows[0])))
+        let Some((state, row)) =
+            sightings.iter().find_map(|(view, rows)| Some((view.worst_state(rows)?, &rows[0])))
         else {
             continue;
         };

@@ -2,7 +2,7 @@
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
-use crate::survey::Survey;
+use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = Rule {
     code: "CLU003",
@@ -32,10 +32,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             facts.name.value
         );
         let finding = findings.report(&facts.name.value, facts.name.place, message);
-        finding.help(if survey.has_availability_group(group) {
-            "in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003"
-        } else {
-            "make a second node a possible owner of every resource in the role"
+        // SQL Server overwrites the possible owners of an availability group.
+        let mut members = survey.resources_in(group).map(|one| &survey.resources[one]);
+        finding.help(match members.find(|one| one.kind == ResourceType::AvailabilityGroup) {
+            Some(limit) if limit.owners.len() == 1 => {
+                "in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003"
+            }
+            Some(_) => "allow its listener and addresses on the node of every replica, as SQL Server does",
+            None => "make a second node a possible owner of every resource in the role",
         });
         for resource in survey.resources_in(group) {
             if survey.resources[resource].owners.len() < survey.nodes.len() {

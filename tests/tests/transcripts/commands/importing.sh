@@ -119,9 +119,10 @@ callboard validate .
 #> callboard: cannot read `.`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 #> [exit 2]
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
-callboard validate . | head -2
-#> warning: `.` is not checked as a cluster: it does not name the release of Windows Server; add it, as in --windows-server 2019
-#> No errors. 0 warnings, 0 notes in ./MsDtsSrvr.ini.xml.
+callboard validate . | head -3
+#> No errors. 1 warning, 0 notes in 2 files.
+#>
+#> warning CLU041   .:1: `.` is not checked as a cluster: it does not name the release of Windows Server; add it, as in --windows-server 2019
 
 ## A file in a folder of exports that can't be read does not stop the others
 mkdir exports && cd exports

@@ -137,8 +137,10 @@ callboard validate exports
 #> [[node]]  name = "N1"  node-id = 1  node-weight = 1
 #> [[node]]  name = "N2"  node-id = 2  node-weight = 1
 #> unknown = ["checkpoint", "directory", "network", "node", "resource"]
-#> warning: exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
-#> No errors. 0 warnings, 0 notes in exports/as-imported.
+#> No errors. 1 warning, 0 notes in exports/as-imported.
+#>
+#> warning CLU041   exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
+#>         fix      repair the cluster or complete its exports, then export again
 #>
 #> Unknown: `quorum-resource` was not read (needed by CLU007)
 #> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.

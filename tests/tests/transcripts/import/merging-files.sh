@@ -304,10 +304,10 @@ PROD T1        Online
 END
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
 callboard import both.txt accounts.csv
-#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with --cluster NAME
+#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 callboard import both.txt accounts.csv --cluster DEV
-#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with --cluster NAME
+#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 callboard import both.txt accounts.csv --cluster prod.corp.example | head -1
 #> Imported cluster PROD with 1 node, 1 role and 1 account into imported/estate.toml.

@@ -36,7 +36,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml
 #> name = "Queue"
 #> type = "Acme Queue"
 #> group = "Sales"
-#> state = "Offline"
+#> state = "Failed"
 #> unknown = ["depends-on", "possible-owners", "restart-action"]
 
 ## What is said of a resource whose role is in no file is listed, and the list of resources stays open
@@ -276,7 +276,7 @@ Orders        {N1}
 END
 callboard import cluster.txt | sed '/^To do/,$d'
 #> Imported a cluster with 2 nodes, 2 roles and 2 resources into imported/estate.toml.
-#> The owners of the availability group `Orders` are left out: SQL Server sets them at each failover.
+#> The replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`.
 sed -n '/^\[\[group/,$p' imported/estate.toml
 #> [[group]]
 #> name = "Files"
@@ -299,7 +299,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml
 #> group = "Orders"
 #> unknown = ["depends-on", "lease-timeout", "possible-owners", "restart-action"]
 
-## An availability group fails over among its synchronous, automatic replicas, if its primary is one of them
+## The four columns of release 0.1.0 give replicas, whose modes decide whether the group fails over
 cat > replicas.csv <<'END'
 name,replica_server_name,availability_mode_desc,failover_mode_desc
 Orders,N1\SQL,SYNCHRONOUS_COMMIT,AUTOMATIC
@@ -310,15 +310,19 @@ printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\nN3,3,Up\n' > nodes.csv
 with_primary() {
     echo Name,State,OwnerGroup,OwnerNode,ResourceType > group.csv
     echo "Orders,Online,Orders,$1,SQL Server Availability Group" >> group.csv
-    callboard import nodes.csv group.csv replicas.csv -o "$1" | sed '/^To do/,$d'
-    grep possible-owners "$1/estate.toml"
+    callboard import nodes.csv group.csv replicas.csv --windows-server 2019 -o "$1" | sed '/^To do/,$d'
+    grep -c -e possible-owners -e '^failover-mode' "$1/estate.toml"
+    callboard validate "$1/estate.toml" | grep CLU042
 }
 with_primary N2
 #> Imported a cluster with 3 nodes, 1 role and 1 resource into N2/estate.toml.
-#> possible-owners = ["N1", "N2"]
+#> 3
+#> Unknown: `synchronization-state` was not read (needed by CLU042)
 with_primary N3
 #> Imported a cluster with 3 nodes, 1 role and 1 resource into N3/estate.toml.
-#> possible-owners = ["N3"]
+#> 3
+#> warning CLU042   N3/estate.toml:55: `Orders` cannot fail over automatically, because its primary `N3\SQL` has the failover mode MANUAL
+#>         fix      in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042
 
 ## The owners of an availability group stay unknown while a mode of any replica is missing
 cat > cluster.csv <<'END'
@@ -423,9 +427,9 @@ END
 callboard import n1.json --show not-understood | grep '^  [^ ]'
 #>   n1.json:6: `depends-on = "([Filtered Out])"` of "Site": `Site` depends on `Filtered Out`, but no resource has that name
 #>   n1.json:2: `cross-site-delay = 1000` of "PROD": `cross-site-delay` has no effect on Windows Server 2012 R2
-#>   n1.json:2: `same-subnet-delay = 5` of "PROD": `5` is outside the range of this property
-#>   n1.json:5: `restart-action = 7` of "Site": `7` is not a RestartAction
-#>   n1.json:7: `is-alive-poll-interval = 0` of "Generic Application": `0` is outside the range of this property
+#>   n1.json:2: `same-subnet-delay = 5` of "PROD": `5` is outside the range of `same-subnet-delay`
+#>   n1.json:5: `restart-action = 7` of "Site": `7` is not a valid value for `restart-action`
+#>   n1.json:7: `is-alive-poll-interval = 0` of "Generic Application": `0` is outside the range of `is-alive-poll-interval`
 sed -n -e '/^\[cluster/,/^$/p' -e '/^\[\[resource/,$p' imported/estate.toml
 #> [cluster]
 #> name = "PROD"

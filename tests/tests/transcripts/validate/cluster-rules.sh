@@ -40,7 +40,7 @@ with_owners "'N1'"
 #>         fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
 with_owners "'N1', 'N2'"
 #> warning CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#>         fix      make a second node a possible owner of every resource in the role
+#>         fix      allow its listener and addresses on the node of every replica, as SQL Server does
 
 ## A role without any owner shows which resource has none
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
@@ -102,7 +102,7 @@ change.resource = [
     { name = 'SQLV1', retry-period-on-failure = -1, restart-period = '60d' },
 ]
 END
-#> error   SYN003   s.toml:6: `60d` is outside the range of this property
+#> error   SYN003   s.toml:6: `60d` is outside the range of `restart-period`
 #>         fix      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
 #> warning CLU014   s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
 #>         fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
@@ -218,18 +218,33 @@ with_checkpoint_of Witness
 with_checkpoint_of App
 #> No errors. 0 warnings, 0 notes
 
+## The key of an instance is found under any instance ID, and one that nothing names is not dropped
+sql='SOFTWARE\Microsoft\Microsoft SQL Server'
+with_key() {
+    key=$1 && shift
+    for node in 1 2; do registry n$node.reg "$key\\MSSQLServer" "\"LoginMode\"=dword:$node" "$@"; done
+    check CLU029 shipped:stand-alone "$OWN_EXPORTS" | head -1
+}
+with_key "$sql\\MSSQL13.PROD07" "$sql\\Instance Names\\SQL" '"MSSQLSERVER"="MSSQL13.PROD07"'
+#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+with_key "$sql\\MSSQL.1" "$sql\\MSSQL.1" '@="MSSQLSERVER"'
+#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+with_key 'SOFTWARE\Wow6432Node\Microsoft\Microsoft SQL Server\MSSQL10_50.MSSQLSERVER'
+#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+with_key "$sql\\MSSQL13.PROD07"
+#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and the exports do not say whether its key belongs to `SQL Server`
+with_key "$sql\\MSSQL13.PROD07" "$sql\\Instance Names\\SQL" '"OTHER"="MSSQL13.PROD07"'
+#> No errors. 0 warnings, 0 notes
+
 ## Of the registry of SQL Server only settings are compared, not what it records
 key='SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER'
 for node in 1 2; do
     value="\"Value\"=dword:$node"
-    registry n$node.reg "$key\\MSSQLServer" "\"LoginMode\"=dword:$node" "$key\\MSSQLServer\\CurrentVersion" "$value" "$key\\Setup" "$value" \
-        'SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL.MSSQLSERVER\MSSQLServer' "$value"
+    registry n$node.reg "$key\\MSSQLServer" "\"LoginMode\"=dword:$node" "$key\\MSSQLServer\\CurrentVersion" "$value" "$key\\Setup" "$value"
 done
 check CLU029 shipped:stand-alone "$OWN_EXPORTS"
 #> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
 #>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
-#> warning CLU029   s.toml:3: the registry value `Value` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
-#>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
 
 ## A rule is explained by its name in any letter case
 callboard explain Double-Hop | head -1

@@ -19,7 +19,7 @@ findings e.toml --only SYN | tail -1
 ## A mistake that is met several times is one finding
 # The type's interval is read once for each disk.
 check SYN shipped:k2 "change.resource-type = [{ name = 'Physical Disk', is-alive-poll-interval = 0 }]"
-#> error   SYN003   s.toml:3: `0` is outside the range of this property
+#> error   SYN003   s.toml:3: `0` is outside the range of `is-alive-poll-interval`
 #>         fix      1 to 4294967295 milliseconds, or a text with a unit such as "15min"
 
 ## Very long names are cut in messages, advice and objects

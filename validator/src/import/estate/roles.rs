@@ -81,8 +81,10 @@ impl<'a> Draft<'a> {
             if of_databases.contains(&folded(role.name())) {
                 section.put("preferred-owners", Setting::LeftOut);
             }
-            let (is_empty, is_offline) =
-                (!with_resources.contains(&folded(role.name())), role.text("State") == Some("Offline"));
+            let (is_empty, is_offline) = (
+                !resources.is_empty() && !with_resources.contains(&folded(role.name())),
+                role.text("State") == Some("Offline"),
+            );
             if is_offline && (is_empty || !role.has("persistent-state")) {
                 section.put("persistent-state", Setting::Number(0));
             }

@@ -32,7 +32,7 @@ pub(super) fn read(text: &str, export: &mut Export) {
                     .or_else(|| list(rest, export))
             };
             if taken.is_none() {
-                export.skip(line.number, "a line outside any table or list");
+                export.skip_row(line.number, query::has_mode(line.text), "a line outside any table or list");
             }
             rest = &rest[taken.unwrap_or(1)..];
         }

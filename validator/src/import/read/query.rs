@@ -75,7 +75,8 @@ fn is_heading(cells: &[String]) -> bool {
         || cells.len() == SHORT_COLUMNS.len() && begins_with(&SHORT_COLUMNS)
 }
 
-fn has_mode(text: &str) -> bool {
+/// Whether a line has an availability mode, as every row does.
+pub(super) fn has_mode(text: &str) -> bool {
     text.contains("SYNCHRONOUS_COMMIT") || text.contains("CONFIGURATION_ONLY")
 }
 
