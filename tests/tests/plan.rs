@@ -295,9 +295,9 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
 
 #[test]
 fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
-    let evict =
-        "node = [{ name = 'N4', remove = true }]\ngroup = [{ name = 'G', preferred-owners = ['N1'] }]";
-    let change = Change::of("m4w", "", evict);
+    let anywhere = "group = [{ name = 'G', preferred-owners = false }]";
+    let evict = "node = [{ name = 'N4', remove = true }]\ncluster.cross-subnet-threshold = 30";
+    let change = Change::of("m4w", anywhere, evict);
     let (_, plan) = change.plan("");
     let requires = plan["steps"][1]["requires"].as_array().unwrap();
     let facts: Vec<_> = requires.iter().map(|fact| format!("{} {}", fact["what"], fact["is"])).collect();
@@ -307,7 +307,7 @@ fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
     {
         change.write(
             "export.toml",
-            &estate("m4w", &[&format!("group = [{{ name = 'G', owner-node = '{node}' }}]")]),
+            &estate("m4w", &[anywhere, &format!("group = [{{ name = 'G', owner-node = '{node}' }}]")]),
         );
         assert_says(&change, "apply @plan.json --current @export.toml", code, words);
     }
@@ -414,12 +414,12 @@ fn an_address_must_be_able_to_come_online() {
         resource = [{ name = 'A', type = 'IP Address', group = 'G', network = 'LAN', address = '192.0.2.10', subnet-mask = '255.255.255.0' },
                     { name = 'B', type = 'IP Address', group = 'G', address = '192.0.2.40' }]";
     for (keys, code, words) in [
-        ("address = '192.0.2.300'", 1, "is no IP address"),
-        ("address = '10.9.9.9'", 1, "is no host address of LAN, 192.0.2.0/24"),
-        ("address = '192.0.2.0'", 1, "is no host address"),
-        ("address = '192.0.2.255'", 1, "is no host address"),
-        ("address = '192.0.2.40'", 1, "A and B are both online as 192.0.2.40"),
-        ("subnet-mask = '255.0.255.0'", 1, "is no subnet mask"),
+        ("address = '192.0.2.300'", 1, "is not an IP address"),
+        ("address = '10.9.9.9'", 1, "is not a host address of network `LAN`, 192.0.2.0/24"),
+        ("address = '192.0.2.0'", 1, "is not a host address"),
+        ("address = '192.0.2.255'", 1, "is not a host address"),
+        ("address = '192.0.2.40'", 1, "CLU032"),
+        ("subnet-mask = '255.0.255.0'", 1, "is not a subnet mask"),
         ("address = '192.0.2.254'", 0, "Ready"),
         ("address = '10.9.9.9', subnet-mask = '255.255.255.255'", 0, "Ready"),
     ] {
@@ -430,11 +430,15 @@ fn an_address_must_be_able_to_come_online() {
 #[test]
 fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
     let k2 = estate("k2", &[]);
-    assert_plan(&Change::between(&k2, &k2.replace("Disk S", "Data")), 1, "both online as S:");
+    assert_plan(
+        &Change::between(&k2, &k2.replace("Disk S", "Data")),
+        0,
+        "Move the files from Disk S to Data",
+    );
     assert_plan(
         &Change::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
         1,
-        "stops depending on Disk S",
+        "CLU035",
     );
     assert_plan(
         &Change::of("k2", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),

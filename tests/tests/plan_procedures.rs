@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_tests::changes::{Change, FCI, new_disk, with_a_person};
+use callboard_tests::changes::{Change, FCI, estate, new_disk, with_a_person};
 use callboard_tests::fresh::assert_golden;
 use serde_json::{Value, json};
 
@@ -90,14 +90,31 @@ fn a_stored_plan_that_rebuilds_a_name_is_opened_and_made_again() {
 #[test]
 fn a_new_subnet_is_one_call_and_a_mask_of_the_old_one_closes_the_gate() {
     let moved = "resource = [{ name = 'SQL IP', address = '198.51.100.20', network = 'New' }]";
-    let changes = plan("", moved)["steps"][3]["changes"].take();
+    let changes = plan("", moved)["steps"][4]["changes"].take();
     let call = |address, network, mask| json!({ "Value": address, "Network": network, "Mask": mask });
     assert_eq!(changes.as_array().unwrap().len(), 1);
     assert_eq!(changes[0]["do"]["parameters"], call("198.51.100.20", "New", "255.255.255.128"));
     assert_eq!(changes[0]["undo"]["parameters"], call("192.0.2.20", "Old", "255.255.255.0"));
     assert_eq!(plan("", &moved.replace(" }", ", subnet-mask = '255.255.255.128' }"))["gate"]["open"], true);
+    let unnamed = "resource = [{ name = 'SQL IP', network = false }]";
+    let derived = plan(unnamed, "resource = [{ name = 'SQL IP', address = '198.51.100.20' }]");
+    assert_eq!(derived["steps"][4]["changes"], changes);
     let stated = "resource = [{ name = 'SQL IP', subnet-mask = '255.255.255.0' }]";
-    assert_eq!(each(&plan(stated, moved)["gate"]["reasons"], "kind"), ["mask-differs"]);
+    assert!(each(&plan(stated, moved)["gate"]["reasons"], "kind").contains(&json!("mask-differs")));
+}
+
+#[test]
+fn sql_server_restarts_when_another_resource_takes_the_place_of_its_address_or_name() {
+    let current = estate(FCI, &[]);
+    for [name, value, new] in [["SQL IP", "192.0.2.20", "192.0.2.21"], ["SQL Name", "ASHSQL", "ASHDB"]] {
+        let (said, plan) =
+            Change::between(&current, &current.replace(name, "Other").replace(value, new)).plan("");
+        assert!(
+            said.code == 0 && each(&plan["interruptions"], "of").contains(&json!("SQL Server")),
+            "{}",
+            said.out
+        );
+    }
 }
 
 #[test]
@@ -105,7 +122,7 @@ fn a_network_comes_and_goes_with_its_only_node() {
     let west = "node = [{ name = 'A3' }]
         network = [{ name = 'Old', nodes = ['A1', 'A2'] }, { name = 'New', nodes = ['A1', 'A2'] }, { name = 'West', address = '203.0.113.0', address-mask = '255.255.255.0', nodes = ['A3'] }]
         resource = [{ name = 'SQL Server', possible-owners = ['A1', 'A2'] }]";
-    let [without, with] = [&[][..], &[west]].map(|patches| callboard_tests::changes::estate(FCI, patches));
+    let [without, with] = [&[][..], &[west]].map(|patches| estate(FCI, patches));
     for change in [Change::between(&without, &with), Change::between(&with, &without)] {
         let (said, plan) = change.plan("");
         assert!(

@@ -8,6 +8,7 @@ use callboard_validator::change::Setting;
 use super::{risks, unknown};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1};
 use crate::output::plan::{PlanV1, StepV1};
+use crate::output::reasons::{ReasonKind, ReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
 use crate::text::phrases::{agree, cut, duration, list, name};
@@ -78,6 +79,10 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
     answer.roles = roles(plan, made);
     add_limits(&mut answer, plan);
     add_moves(&mut answer, plan);
+    for step in made.steps.iter().filter(|step| !step.simulated) {
+        let reason = ReasonV1::new(ReasonKind::NotSimulated, "step");
+        answer.reasons.push(ReasonV1 { object: Some(step.title.clone()), ..reason });
+    }
     let has_manual_steps = made.steps.iter().any(StepV1::needs_person);
     answer.verdict = Some(plan.verdict(made.gate.overridden.is_some(), has_manual_steps).into());
     if made.gate.open && !made.steps.is_empty() {
@@ -216,6 +221,8 @@ fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
         answer
             .risks
             .extend(one.assessment.effects.aftermath.risks.iter().map(|risk| risks::data(&one.estate, risk)));
+        let reasons = ReasonV1::all(&one.estate, &one.assessment).into_iter();
+        answer.reasons.extend(reasons.filter(|reason| reason.kind != ReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
         let deciding: Vec<Unread> =
             one.assessment.unread.iter().filter(|fact| fact.influence < Influence::Detail).copied().collect();

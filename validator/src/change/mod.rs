@@ -8,6 +8,7 @@ mod description;
 mod estate_files;
 mod machines;
 mod manual;
+mod networks;
 mod properties;
 mod read;
 mod registry;

@@ -169,6 +169,9 @@ impl Stored {
         ];
         lines.extend(self.made.gate.texts().cloned());
         lines.push(self.how_to_plan_again());
+        lines.push(
+            "If the change has begun, its apply.ps1 still goes on or back without callboard.".to_owned(),
+        );
         let mut result = self.refusal(Exit::Stale, &lines);
         result.differences = vec![DifferenceV1 { setting: "Commands".to_owned(), expected, found }];
         result

@@ -425,6 +425,9 @@ pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transi
         Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
             "the password is wrong, or a node is down."
         }
+        Setting::Other { .. } if setting.key() == Some(Key::Volumes) => {
+            "another disk of the node still has the letter."
+        }
         Setting::Other { .. } => "nobody checks this change but you.",
         Setting::Role(_)
         | Setting::Name { .. }

@@ -10,13 +10,14 @@ pub(crate) fn property(resource: &str, key: Key) -> Setting {
     Setting::Property(resource.to_owned(), found)
 }
 
-/// The cluster network of an address.
+/// The cluster network of an address: the one that it names, the only one, or the one whose subnet contains it.
 pub(crate) fn network_of(cluster: &LiveCluster, address: &str) -> Option<String> {
     let estate = cluster.estate();
     let ResourceKind::IpAddress { network } = estate.resources[cluster.resource(address).ok()?].kind else {
         return None;
     };
-    Some(estate.cluster.networks[network?].name.clone())
+    let stated = network.map(|network| estate.cluster.networks[network].name.clone());
+    stated.or_else(|| cluster.network_containing(&cluster.read(&property(address, Key::Address)).to_string()))
 }
 
 pub(super) fn nodes_of_network(cluster: &LiveCluster, network: &str) -> Vec<String> {

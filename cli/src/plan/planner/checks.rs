@@ -1,6 +1,7 @@
 //! How a cluster stands: its findings, its promises, what its clients can do, and its votes.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::decisions::{clients, quorum};
 use callboard_sim::model::estate::Estate;
@@ -10,13 +11,14 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
-use callboard_sim::promise::rests_on_unknown;
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
+use callboard_sim::verdict::SweepEvidence;
 use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
 
 use super::step::Step;
+use crate::analysis::findings::suspect_roles;
 
 /// How far promises are tried.
 #[derive(Clone, Copy)]
@@ -25,6 +27,8 @@ pub(super) enum Depth<'a> {
     Single(Option<&'a str>),
     /// Up to two faults, if a promise covers them.
     Full,
+    /// No promise is tried.
+    Skipped,
 }
 
 #[derive(Default)]
@@ -42,6 +46,10 @@ pub(crate) struct Checks {
 }
 
 impl Checks {
+    pub(super) fn without_promises(cluster: &LiveCluster) -> Checks {
+        Checks::of(cluster, Depth::Skipped)
+    }
+
     pub(super) fn of(cluster: &LiveCluster, depth: Depth<'_>) -> Checks {
         let (estate, world) = (cluster.estate(), cluster.simulation().world());
         let report = cluster.snapshot().report();
@@ -74,13 +82,14 @@ impl Checks {
                 }
             }
         }
-        if let Some(estate) = report.estate {
-            checks.try_promises(*estate, depth);
+        if let Some(estate) = report.estate.filter(|_| !matches!(depth, Depth::Skipped)) {
+            let suspects = suspect_roles(&estate, &checks.findings);
+            checks.try_promises(*estate, depth, &suspects);
         }
         checks
     }
 
-    fn try_promises(&mut self, mut estate: Estate, depth: Depth<'_>) {
+    fn try_promises(&mut self, mut estate: Estate, depth: Depth<'_>, suspects: &[GroupId]) {
         if let Depth::Single(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 promised_roles(&estate, promise).iter().any(|id| same_name(&estate.groups[*id].name, role))
@@ -90,7 +99,7 @@ impl Checks {
         if estate.promises.is_empty() {
             return;
         }
-        let sweeps = sweeps(&estate, depth);
+        let (sweeps, open) = sweeps(&estate, depth, suspects);
         let tried = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
             if sweeps.iter().any(|found| found.breach_of(at).is_some()) {
@@ -98,10 +107,7 @@ impl Checks {
                 continue;
             }
             self.kept_promises.insert(promise.text.clone());
-            let mut starts = sweeps.iter().flat_map(|found| &found.starts);
-            if promise.after.most.is_none_or(|most| most > tried)
-                || starts.any(|start| rests_on_unknown(&estate, &start.world, promise))
-            {
+            if promise.after.most.is_none_or(|most| most > tried) || open.contains(&at) {
                 self.open_promises.insert(promise.text.clone());
             }
         }
@@ -150,15 +156,17 @@ impl Checks {
 /// seconds; `sweep` goes further.
 const MOST_WORK: usize = 4_000_000;
 
-/// With one fault, and perhaps with two.
-fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {
+/// With one fault, and perhaps with two. Also gives the positions of the promises that unread facts leave open.
+fn sweeps(estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) -> (Vec<Exploration>, BTreeSet<usize>) {
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
         &[FaultClass::Nodes]
     } else {
         &FaultClass::ALL
     };
     let faults = if estate.promises.iter().all(|promise| promise.after.most == Some(1)) { 1 } else { 2 };
-    let Ok((mut scenario, _)) = vocabulary::for_sequences(estate, classes, faults) else { return Vec::new() };
+    let Ok((mut scenario, _)) = vocabulary::for_sequences(estate, classes, faults) else {
+        return Default::default();
+    };
     let mut settings = vec![Settings::default()];
     if let Depth::Single(_) = depth {
         let roles: BTreeSet<GroupId> =
@@ -172,7 +180,16 @@ fn sweeps(estate: &Estate, depth: Depth<'_>) -> Vec<Exploration> {
             ..Settings::default()
         });
     }
-    settings.iter().map(|settings| explore_promises(&scenario, settings)).collect()
+    let found: Vec<Exploration> =
+        settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
+    let open = match depth {
+        Depth::Full => {
+            SweepEvidence::of(&scenario, &settings[0], &found[0], suspects, &AtomicBool::new(false))
+                .open_promises
+        }
+        Depth::Single(_) | Depth::Skipped => BTreeSet::new(),
+    };
+    (found, open)
 }
 
 /// The roles that a promise depends on.

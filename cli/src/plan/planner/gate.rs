@@ -47,6 +47,10 @@ fn is_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error && finding.acknowledged.is_none()
 }
 
+fn blocks(finding: &Finding) -> bool {
+    blocks_plan(finding) && finding.acknowledged.is_none() && !describes_state(finding.code)
+}
+
 impl Gate {
     pub(super) fn of(
         all: &Differences<'_>,
@@ -61,6 +65,9 @@ impl Gate {
         gate.check_desired(all);
         if let Some((title, why)) = order.stuck.clone() {
             gate.obstacles.push(Obstacle::StepRefused { title, why });
+            // The cause is often a flaw of the desired estate.
+            let flaws = Checks::without_promises(&all.desired).since(&ends[0]).findings.into_iter();
+            gate.objections.extend(flaws.filter(blocks).map(Objection::Finding));
             return Ok(gate);
         }
         if gate.unread.is_empty() {
@@ -405,7 +412,7 @@ impl Gate {
         self.cautions.extend(new.refusals.into_iter().map(Caution::ClientRefused));
         // A node that is paused or a resource that is offline at the end was asked for.
         for finding in new.findings.into_iter().filter(|finding| !describes_state(finding.code)) {
-            if blocks_plan(&finding) && finding.acknowledged.is_none() {
+            if blocks(&finding) {
                 self.objections.push(Objection::Finding(finding));
             } else {
                 self.warnings.push(finding);

@@ -114,7 +114,7 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
             // Under a new name every old finding would look new.
             let (renames, others) = order.steps.split_at(first);
             let unchanged = |step: &Step| Checks {
-                votes: Checks::of(step.after(), Depth::Single(Some(""))).votes,
+                votes: Checks::without_promises(step.after()).votes,
                 ..Checks::default()
             };
             renames.iter().map(unchanged).chain(Checks::of_each(others)).collect::<Vec<_>>()

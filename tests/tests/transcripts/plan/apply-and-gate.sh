@@ -136,17 +136,15 @@ callboard apply plan.json --backend powershell --powershell ./powershell --what-
 ## A closed gate stops the hand-over, and an override opens it and is shown
 cat > now.toml <<'END'
 windows-server = '2019'
-node = [{ name = 'N1' }]
-group = [{ name = 'G' }]
-resource = [{ name = 'IP', type = 'IP Address', group = 'G', address = '192.0.2.7' }]
+node = [{ name = 'N1', service = [{ name = 'ClusSvc', start-type = 'Automatic' }] }]
 END
-sed s/192.0.2.7/192.0.2.777/ now.toml > new.toml
+sed s/Automatic/Disabled/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script
 #> The gate of this plan is closed.
-#> The plan brings the error CLU031: `IP` cannot come online, because `192.0.2.777` is not an IP address.
+#> With the start type Disabled, ClusSvc on N1 does not start when the cluster needs it. To take a node out of service, change its `state` or remove it.
 #> [exit 1]
 hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Hash to approve: //p')
 callboard gate plan.json --approved "$hash" --current now.toml
-#> Go. The export fits the plan. Next is step 1 of 3: Take IP offline.
+#> Go. The export fits the plan. Next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled.
 #> The gate is overridden: a drill

@@ -10,6 +10,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
+use super::resources::{below, has};
 use super::{Task, setting_task};
 use crate::plan::planner::differences::{Differences, stated};
 use crate::plan::planner::services::is_instance;
@@ -41,18 +42,8 @@ fn disks(cluster: &LiveCluster) -> impl Iterator<Item = &String> {
     cluster.estate().resources.iter().filter(|one| one.is_disk()).map(|one| &one.name)
 }
 
-/// The disks that a resource depends on, directly or not.
 fn disks_below(cluster: &LiveCluster, resource: &str) -> Vec<String> {
-    let resources = &cluster.estate().resources;
-    let (mut waiting, mut seen) = (Vec::from_iter(cluster.resource(resource)), BTreeSet::new());
-    while let Some(next) = waiting.pop() {
-        waiting.extend(resources[next].depends_on.providers().filter(|provider| seen.insert(*provider)));
-    }
-    seen.into_iter()
-        .map(|one| &resources[one])
-        .filter(|one| one.is_disk())
-        .map(|disk| disk.name.clone())
-        .collect()
+    below(cluster, resource).filter(|one| one.is_disk()).map(|disk| disk.name.clone()).collect()
 }
 
 /// The resources other than disks that depend on a disk, directly or not.
@@ -67,10 +58,6 @@ fn users_of(cluster: &LiveCluster, disk: &str) -> Vec<String> {
         .filter(|one| !one.is_disk())
         .map(|one| one.name.clone())
         .collect()
-}
-
-fn has(names: &[String], name: &str) -> bool {
-    names.iter().any(|one| same_name(one, name))
 }
 
 /// Whether a disk of the desired estate has a drive letter or mount point that a disk has today.

@@ -1,6 +1,9 @@
 //! Tasks for resources.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
@@ -12,7 +15,7 @@ use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::Tie;
 use crate::plan::planner::{addresses, services};
 
-fn has(names: &[String], name: &str) -> bool {
+pub(super) fn has(names: &[String], name: &str) -> bool {
     names.iter().any(|one| same_name(one, name))
 }
 
@@ -22,6 +25,39 @@ fn is_online(cluster: &LiveCluster, resource: &str) -> bool {
 
 fn providers(cluster: &LiveCluster, resource: &str) -> Vec<String> {
     cluster.description().dependencies(resource).concat()
+}
+
+/// The resources that a resource depends on, directly or not.
+pub(super) fn below<'a>(
+    cluster: &'a LiveCluster,
+    resource: &str,
+) -> impl Iterator<Item = &'a Resource> + use<'a> {
+    let resources = &cluster.estate().resources;
+    let (mut waiting, mut seen) = (Vec::from_iter(cluster.resource(resource)), BTreeSet::new());
+    while let Some(next) = waiting.pop() {
+        waiting.extend(resources[next].depends_on.providers().filter(|provider| seen.insert(*provider)));
+    }
+    seen.into_iter().map(|one| &resources[one])
+}
+
+/// Whether an instance loses all the names, or all the addresses, on which it listens. It binds new ones only when it starts.
+fn loses_endpoints(all: &Differences<'_>, instance: &str) -> bool {
+    let kinds: [fn(&Resource) -> bool; 2] = [
+        |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
+        |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
+    ];
+    let later: Vec<String> = below(&all.desired, instance).map(|one| one.name.clone()).collect();
+    kinds.iter().any(|is_of_kind| {
+        let used =
+            below(all.current, instance).filter(|one| is_of_kind(one) && is_online(all.current, &one.name));
+        used.map(|one| has(&later, &one.name)).max() == Some(false)
+    })
+}
+
+/// The instances that have to restart for other names or addresses.
+fn rebinding(all: &Differences<'_>) -> Vec<String> {
+    let instances = all.current.estate().resources.iter().filter(|one| services::is_instance(one));
+    instances.map(|one| one.name.clone()).filter(|name| loses_endpoints(all, name)).collect()
 }
 
 fn dependents(cluster: &LiveCluster, resource: &str) -> Vec<String> {
@@ -92,6 +128,7 @@ pub(super) fn to_stop(all: &Differences<'_>, disks: &DiskWork) -> Vec<String> {
     let mut open = only_in(all, all.current);
     open.extend(machines::resources_to_restart(all));
     open.extend(disks.users().cloned());
+    open.extend(rebinding(all));
     for (setting, to) in &all.wanted {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => open.push(name.clone()),
@@ -352,7 +389,11 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
     let (old, new, setting) =
         (all.current.description(), all.desired.description(), Setting::Dependencies(name.to_owned()));
     let task = |parts| {
+        let mut instances = rebinding(all);
+        instances.retain(|instance| below(all.current, instance).any(|one| same_name(&one.name, name)));
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
+            .after_all(Stopped, &instances)
+            .gives_all(Configured, &instances)
             .after(Stopped, name)
             .after(Prepared, name)
             .gives(Configured, name)

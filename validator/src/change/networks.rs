@@ -1,0 +1,23 @@
+//! The cluster network that an IP address lies in.
+
+use super::cluster::LiveCluster;
+use super::description::Kind;
+use super::setting::Setting;
+use crate::document::keys::Key;
+use crate::words::subnets::Subnet;
+
+impl LiveCluster {
+    /// The name of the first network whose stated subnet contains an IPv4 address.
+    pub fn network_containing(&self, address: &str) -> Option<String> {
+        let address = address.trim().parse().ok()?;
+        self.description.names(Kind::Network).into_iter().find(|name| {
+            let [first, mask] = [Key::NetworkAddress, Key::NetworkMask].map(|key| {
+                self.read(&Setting::Other { kind: Kind::Network, name: name.clone(), key: key.name() })
+            });
+            let subnet = [Some(mask.to_string()), None]
+                .iter()
+                .find_map(|mask| Subnet::parse(&first.to_string(), mask.as_deref()));
+            subnet.is_some_and(|subnet| subnet.contains(address))
+        })
+    }
+}
