@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
-use callboard_validator::change::{Description, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{Description, ESTATE_FILE, Kind, LiveCluster, Setting, Value};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::keys::{ChangedBy, DefaultValue, Effect, Form, Key, Listing, Meaning, TableKind};
 use callboard_validator::{check, redact, settings};
@@ -208,8 +208,18 @@ fn by_plan(key: Key, value: &Json) -> Outcome {
 
 #[test]
 fn set_and_plan_report_the_same_interruption() {
+    compare_interruptions(|effect| effect != Effect::AtOnce);
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_set_and_plan_agree_on_the_keys_that_count_at_once() {
+    compare_interruptions(|effect| effect == Effect::AtOnce);
+}
+
+fn compare_interruptions(is_tried: fn(Effect) -> bool) {
     let mut wrong = Vec::new();
-    for (key, value) in samples().filter(|(key, _)| is_settable(*key)) {
+    for (key, value) in samples().filter(|(key, _)| is_settable(*key) && is_tried(key.row().effect)) {
         let (set, plan) = (by_set(key, &value), by_plan(key, &value));
         let follows_row = match (&set, key.row().effect) {
             // The second network is not for clients, and `UseNetworkName` needs a name.
@@ -443,4 +453,39 @@ fn serve_shows_each_property_under_its_name_in_windows() {
         };
         assert_eq!(shown.as_bool().map_or(shown.clone(), |yes| json!(u8::from(yes))), value, "{key}");
     }
+}
+
+/// The replicas, and the share that gives the witness its site.
+fn replicas_and_shares(cluster: &LiveCluster) -> String {
+    let estate = parsed(&cluster.snapshot().files());
+    assert_eq!(estate[Key::Replicas].as_array().unwrap().len(), 3);
+    assert_eq!(estate[Key::Shares][0][Key::ShareSite], "Office");
+    json!([estate[Key::Replicas], estate[Key::Shares]]).to_string()
+}
+
+fn parsed(files: &MemoryFiles) -> Json {
+    toml::from_str(std::str::from_utf8(&files.0[ESTATE_FILE]).unwrap()).unwrap()
+}
+
+#[test]
+fn replicas_and_the_site_of_a_witness_survive_changes_and_redaction() {
+    let text = callboard_tests::fresh::read("scenarios/estates/two-data-centers.toml");
+    let files = MemoryFiles(BTreeMap::from([("a.toml".to_owned(), text.into_bytes())]));
+    let mut cluster =
+        LiveCluster::new(Description::read(&files, "a.toml").unwrap(), Description::default()).unwrap();
+    let before = replicas_and_shares(&cluster);
+    cluster.write(&Setting::of_key("", Key::SameSubnetThreshold), &Value::Number(30)).unwrap();
+    cluster.rename(Kind::Role, "Orders", "Billing").unwrap();
+    cluster.rename(Kind::Resource, "Orders AG", "Billing AG").unwrap();
+    assert_eq!(replicas_and_shares(&cluster), before.replace("Orders AG", "Billing AG"));
+
+    let redaction = redact::redact(&files, "a.toml").unwrap();
+    assert_eq!(redaction.likeness.rules_that_differ, [""; 0]);
+    let copy = parsed(&redaction.files);
+    let site = &copy[Key::Shares][0][Key::ShareSite];
+    assert!(
+        site != "Office"
+            && copy[Key::Nodes].as_array().unwrap().iter().all(|node| node[Key::NodeSite] != *site)
+    );
+    assert_eq!(check::estate(&redaction.files, ESTATE_FILE).estate.unwrap().replicas.len(), 3);
 }

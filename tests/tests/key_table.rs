@@ -196,7 +196,7 @@ fn cells(row: &Row) -> [String; 9] {
     };
     let command = row.read_by.map(|listing| match listing.command().strip_suffix(" | Format-List *") {
         Some(cmdlets) => format!("`{}`", cmdlets.replace('|', r"\|")),
-        None if listing.command().starts_with("SELECT") => "a query in SQL Server".to_owned(),
+        None if listing == Listing::Replicas => "`import --query`".to_owned(),
         None if row.not_collected.is_some() => String::new(),
         None => "`collect.ps1`".to_owned(),
     });

@@ -62,6 +62,11 @@ impl Lowering<'_, '_> {
         let (restart_action, restart_action_is_assumed) =
             self.restart_action(facts.kind, document, assumptions);
         let intervals = self.intervals(facts.kind, document);
+        // Only a group with replicas uses it, but its range holds for every one.
+        self.small(
+            Key::RequiredSynchronizedSecondaries,
+            &document.required_synchronized_secondaries_to_commit,
+        );
         let timings = &survey.document.timings;
         let online_time = self.stated_time(&document.online_time, &timings.online, document);
         let offline_time = self.stated_time(&document.offline_time, &timings.offline, document);

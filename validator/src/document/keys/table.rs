@@ -249,7 +249,7 @@ keys! {
             .read_by(L::PossibleOwners).default_is(Derived("every node")),
         DependsOn "depends-on" => command(Dependencies).windows("DependencyExpression").read_by(L::Dependencies).default_is(Empty),
         ResourcePersistentState "persistent-state" => maintained(Flag).windows("PersistentState").omitted_at(NOT_SET)
-            .default_is(Derived("whether it is online")),
+            .default_is(Derived("0 if it is offline, else 1")),
         RestartAction "restart-action" => common("RestartAction", Coded(RESTARTS)).stands_for_listing()
             .default_is(OfResource("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
         RestartThreshold "restart-threshold" => common("RestartThreshold", COUNT).default(1),
@@ -298,9 +298,9 @@ keys! {
         TotalSize "total-size" => manual(COUNT).of(DISK).windows("TotalSize").read_by(L::Volumes),
         FileSystem "file-system" => manual(WORD).of(DISK).windows("FileSystem").read_by(L::Volumes),
         Volumes "volumes" => manual(Set(M::Volume)).of(DISK).read_by(L::Volumes).not_for_set("the volumes of a disk cannot change during a simulation"),
-        DbFailover "db-failover" => manual(Flag).of(GROUP).effect(AtOnce).default(0),
-        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => manual(Number(0, 8)).of(GROUP).default(0),
-        Databases "databases" => manual(Set(M::Name)).of(GROUP),
+        DbFailover "db-failover" => manual(Flag).read_by(L::Replicas).of(GROUP).effect(AtOnce).default(0),
+        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => manual(Number(0, 8)).read_by(L::Replicas).of(GROUP).default(0),
+        Databases "databases" => manual(Set(M::Name)).read_by(L::Replicas).of(GROUP),
         DiskFiles "file" => command(Table(T::File)).of(DISK).read_by(L::Ssis).not_for_set("use `file-edit`"),
         DiskFolders "folder" => command(Table(T::Folder)).of(DISK).read_by(L::Ssis).not_for_set(NO_NEW_FOLDER),
         Load "load" => annotation(Table(T::Units)),
@@ -378,11 +378,11 @@ keys! {
         ReplicaServerName "replica-server-name" => plain(Text(M::Endpoint)).read_by(L::Replicas),
         AvailabilityMode "availability-mode" => plain(Word(&[&["SYNCHRONOUS_COMMIT"], &["ASYNCHRONOUS_COMMIT"]])).read_by(L::Replicas),
         FailoverMode "failover-mode" => plain(Word(&[&["AUTOMATIC"], &["MANUAL"]])).read_by(L::Replicas),
-        SessionTimeout "session-timeout" => plain(Time(Seconds, 5, MAX_INT)).default(10),
-        SynchronizationState "synchronization-state" => maintained(Word(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"], &["NOT SYNCHRONIZING"]]))
+        SessionTimeout "session-timeout" => plain(Time(Seconds, 5, MAX_INT)).read_by(L::Replicas).default(10),
+        SynchronizationState "synchronization-state" => maintained(Word(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"], &["NOT SYNCHRONIZING"]])).read_by(L::Replicas)
             .default_is(Derived("that of its availability mode")),
         CatchUpTime "catch-up-time" => annotation(Time(Seconds, 0, MAX_INT)).default(0),
-        EstimatedDataLoss "estimated-data-loss" => maintained(Time(Seconds, 0, MAX_INT)),
+        EstimatedDataLoss "estimated-data-loss" => maintained(Time(Seconds, 0, MAX_INT)).read_by(L::Replicas),
         ReplicaAccount "account" => plain(Text(Account)).default_is(Derived("that of its instance")),
         GrantedToSystem "granted-to-system" => plain(Set(M::Other)).default_is(Derived("all that it needs")),
     }
