@@ -1,4 +1,6 @@
 //! From a description back to the files of an estate, and to what the validator makes of them.
+//!
+//! A stored state of `serve` begins with a hash of these files, so their bytes must stay as they were released.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +11,7 @@ use super::setting::TextFile;
 use super::storage::path_of;
 use super::thing::{FolderOrigin, Notes, items, table, text, texts};
 use crate::check;
-use crate::document::keys::{Form, Key, TableKind};
+use crate::document::keys::{Key, TableKind};
 use crate::finding::{Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
 use crate::source::text::{Encoding, declared_encoding, encode};
@@ -164,10 +166,10 @@ impl Writer<'_> {
 
     fn optional_keys(&mut self, heading: &str, table: &Json) {
         self.toml += &format!("\n[{heading}]\n");
-        let form = |name| Some(TableKind::of_header(heading)?.key(name)?.row().form);
-        let (inner, plain): (Vec<_>, Vec<_>) = keys(table).partition(|(key, value)| {
-            value.is_object() && matches!(form(key), Some(Form::Entries | Form::Table(_)))
-        });
+        let has_header = |name: &str| {
+            [Key::OnlineTimes, Key::OfflineTimes, Key::Intended].iter().any(|key| key.name() == name)
+        };
+        let (inner, plain): (Vec<_>, Vec<_>) = keys(table).partition(|(key, _)| has_header(key));
         for (key, value) in plain {
             self.optional(&|writer| writer.line(key, value));
         }
@@ -214,13 +216,12 @@ impl Writer<'_> {
                 format!("[{}]", list.iter().map(|item| self.inline(item)).collect::<Vec<_>>().join(", "))
             }
             Json::Object(_) => {
-                let mut table = value.clone();
-                if let Some(file) = self.description.stored(value) {
-                    table[Key::FileFrom] = self.keep_text(file);
-                    self.paths.push((text(&table[Key::FileFrom]).to_owned(), path_of(value).to_owned()));
-                }
+                let from = self.description.stored(value).map(|file| self.keep_text(file));
+                self.paths.extend(from.iter().map(|name| (text(name).to_owned(), path_of(value).to_owned())));
+                let others = keys(value).filter(|(key, _)| *key != Key::FileFrom.name());
+                let all = others.chain(from.iter().map(|name| (Key::FileFrom.name(), name)));
                 let all: Vec<String> =
-                    keys(&table).map(|(key, value)| format!("{key} = {}", self.inline(value))).collect();
+                    all.map(|(key, value)| format!("{key} = {}", self.inline(value))).collect();
                 format!("{{ {} }}", all.join(", "))
             }
             _ => value.to_string(),
