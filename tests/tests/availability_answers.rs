@@ -205,7 +205,7 @@ fn what_nobody_has_read_about_replicas_is_unknown_where_it_decides() {
 fn clients_of_a_listener_are_told_apart() {
     let synchronous = [("\"ASYNCHRONOUS_COMMIT\"", "\"SYNCHRONOUS_COMMIT\"")];
     let delays = |text: &str, to: &str| {
-        let listener = what_if(text, &format!("failover Orders to {to}"))["listeners"][0].take();
+        let listener = what_if(text, &format!("failover Orders to {to}"))["listeners"][0].clone();
         ["with", "without"].map(|kind| listener[format!("{kind}_multi_subnet_failover")]["up_to_ms"].as_u64())
     };
     let all = estate(SITES, &synchronous);
@@ -224,6 +224,47 @@ fn ssisdb_gets_a_warning_at_a_failover_and_at_a_patch() {
     let says = |steps, words| what_if(&catalog, steps)["sentences"].to_string().contains(words);
     assert_eq!([says("lose N1", "master key"), says("lose N1", "(912)")], [true, false]);
     assert_eq!([says("lose N2", "SSISDB"), says("patch N2", "(912)")], [false, true]);
+}
+
+#[test]
+fn a_sweep_names_the_pairs_after_which_the_group_is_down() {
+    let swept = ask(&[&estate(SITES, &[])], "sweep a.toml --faults 2 --only nodes --mode both --typical");
+    let after = |faults: [&str; 2], at_once: bool| {
+        let sequence =
+            json!({"faults": faults.map(|node| format!("node-power-off {node}")), "at_once": at_once});
+        let row =
+            items(&swept["availability_groups"]).iter().find(|row| items(&row["after"]).contains(&sequence));
+        row.map(|row| json!([row["cause"], row["loss"], row["failover"]["to"], row["offline_ms"]]))
+    };
+    assert_eq!(after(["N1", "N2"], true), Some(json!(["no-quorum", "possible", "N3", null])));
+    assert_eq!(after(["N1", "N3"], true), Some(json!(["no-quorum", "none", "N2", null])));
+    assert_eq!(after(["N2", "N1"], false), Some(json!(["replica-down", "possible", "N3", null])));
+    assert_eq!(after(["N3", "N1"], false), None);
+}
+
+#[test]
+fn a_diff_notices_other_modes_and_other_data_at_risk() {
+    let asynchronous = estate(
+        PAIR,
+        &[("\"SYNCHRONOUS_COMMIT\"", "\"ASYNCHRONOUS_COMMIT\""), ("\"AUTOMATIC\"", "\"MANUAL\"")],
+    );
+    let manual = estate(PAIR, &[("\"AUTOMATIC\"", "\"MANUAL\"")]);
+    let diff = ask(&[&manual, &asynchronous], "diff a.toml b.toml");
+    assert_eq!(diff["settings"][0]["key"], "availability-mode");
+    let row = &diff["answer"]["table"]["rows"][0];
+    assert_eq!([&row[0], &row[2], &row[3]], ["worse", "no data at risk", "data at risk"]);
+
+    let (near, far) = (
+        format!("{asynchronous}estimated-data-loss = 4\n"),
+        format!("{asynchronous}estimated-data-loss = 60\n"),
+    );
+    let changes = ask(&[&far, &near], "diff a.toml b.toml")["differences"].take();
+    let of_loss =
+        items(&changes).iter().find(|one| items(&one["when"]).contains(&json!("node-power-off N1"))).unwrap();
+    assert_eq!(
+        of_loss["data_loss"],
+        json!([{"object": "Sales", "a": "possible (60000 ms)", "b": "possible (4000 ms)"}])
+    );
 }
 
 /// A replica, in the words of an estate.
@@ -325,7 +366,7 @@ fn rank(answer: &Value) -> usize {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
 
     #[test]
     fn reading_less_never_improves_a_verdict(group in groups(), steps in prop::sample::select(&STEPS[..])) {

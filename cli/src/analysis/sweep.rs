@@ -10,6 +10,7 @@ use callboard_sim::sweep::assumptions::{Combination, Varied, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
 use callboard_sim::verdict::SweepEvidence;
+use callboard_sim::verdict::availability::GroupSweep;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
@@ -33,6 +34,8 @@ pub struct SweepResult {
     pub found: Exploration,
     /// The unread facts that it depends on.
     pub evidence: SweepEvidence,
+    /// The faults after which availability groups stay down.
+    pub groups: GroupSweep,
     /// The counter-example of each broken promise.
     pub examples: Vec<CounterExample>,
     /// The text of the scenario file of each.

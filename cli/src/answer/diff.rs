@@ -2,6 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
+use super::availability::data_loss;
 use super::wording::{simulated_from, states, yes_or_no};
 use crate::analysis::difference::comparison::Item;
 use crate::analysis::difference::summary::{ChangeRow, Condition, Direction, Summary};
@@ -95,6 +96,7 @@ fn row(row: &ChangeRow) -> Vec<String> {
         Condition::Outage(None) => "stays offline".to_owned(),
         Condition::Outage(Some(Millis::ZERO)) => "no outage".to_owned(),
         Condition::Outage(Some(length)) => format!("offline {}", duration(*length)),
+        Condition::Data(loss) => data_loss::in_short(*loss),
         Condition::Access(verdict) => yes_or_no(verdict),
     });
     let a = if matches!(row.conditions[0], Condition::Access(_)) { format!("access: {a}") } else { a };

@@ -1,7 +1,7 @@
 //! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
 
 mod actions;
-mod availability;
+pub(crate) mod availability;
 
 pub(crate) mod compare;
 pub(crate) mod diff;

@@ -36,6 +36,7 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
         answer.to_do.push("To try everything, raise --max-states, or narrow the question with --only, --typical or --mode settled.".to_owned());
     }
     add_promises(&mut answer, swept, result);
+    super::availability::sweep::add(&mut answer, estate, &swept.groups);
     if let Some(names) = &result.assumptions_that_matter {
         answer.sentences.push(match names.is_empty() {
             true => "No other value of an assumption changes whether a promise is kept.".to_owned(),

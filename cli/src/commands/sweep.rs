@@ -25,6 +25,7 @@ use crate::io::Io;
 use crate::output::sweep::SweepV1;
 use crate::progress::Progress;
 use crate::render;
+use callboard_sim::verdict::availability::GroupSweep;
 
 // Earlier name.
 #[deprecated(note = "renamed to `SweepResult`")]
@@ -169,6 +170,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => Ok(()),
     };
     let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
+    let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
     let swept = SweepResult {
         path,
         classes,
@@ -178,6 +180,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         share_site,
         found,
         evidence,
+        groups,
         examples,
         scenarios,
         varied,
@@ -194,7 +197,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 format,
                 &answer,
                 || &result,
-                (render::sweep::SECTIONS, &|name, out| render::sweep::section(&swept, &result, name, out)),
+                (render::sweep::sections_of(&swept), &|name, out| {
+                    render::sweep::section(&swept, &result, name, out)
+                }),
                 io,
             )?;
         }

@@ -5,8 +5,13 @@ use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::run::{Failover, ListenerChange};
+use callboard_sim::verdict::availability::{Downtime, FaultSequence};
+use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
+
+use super::reasons::cause_name;
+use crate::answer::availability::sweep::reason_and_to_do;
 
 /// An availability group that fails over, or waits for a failover. Of several failovers, the one with the worst loss.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -85,6 +90,55 @@ impl ListenerV1 {
             role: role_name(estate, resource),
             with_multi_subnet_failover: delay(true),
             without_multi_subnet_failover: delay(false),
+        }
+    }
+}
+
+/// One way in which an availability group stays down in a sweep.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct DowntimeV1 {
+    /// Its role.
+    pub role: String,
+    /// The faults that lead to it. A pair is listed only if it is worse than each of its faults alone.
+    pub after: Vec<FaultSequenceV1>,
+    /// Whether another random choice ends better.
+    pub by_chance: bool,
+    /// The longest time until the cluster's own retry brings it back; null if a person must act.
+    pub offline_ms: Option<u64>,
+    /// The reason, as in the `detail` of a `role-offline` reason.
+    pub cause: &'static str,
+    /// The loss of going on without what has failed: `none`, `possible` or `unknown`.
+    pub loss: &'static str,
+    /// The failover that it waits for; null if it needs none, or no replica is left.
+    pub failover: Option<DataLossV1>,
+    /// What a person must do.
+    pub to_do: String,
+}
+
+/// One or two faults.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct FaultSequenceV1 {
+    /// The faults, as lines of a script.
+    pub faults: Vec<String>,
+    /// Whether two happen at the same moment, and not one after the cluster has become stable.
+    pub at_once: bool,
+}
+
+impl DowntimeV1 {
+    pub(crate) fn of(estate: &Estate, downtime: &Downtime) -> DowntimeV1 {
+        let sequence = |one: &FaultSequence| FaultSequenceV1 {
+            faults: one.faults.iter().map(|fault| written::line(estate, fault)).collect(),
+            at_once: one.at_once,
+        };
+        DowntimeV1 {
+            role: role_name(estate, downtime.availability_group),
+            after: downtime.sequences.iter().map(sequence).collect(),
+            by_chance: downtime.by_chance,
+            offline_ms: downtime.back_after.map(|time| time.0),
+            cause: cause_name(&downtime.cause),
+            loss: downtime.loss.name(),
+            failover: downtime.failover.as_ref().map(|failover| DataLossV1::of(estate, failover)),
+            to_do: reason_and_to_do(estate, downtime).1,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! `diff/1`.
 
+use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -70,6 +71,9 @@ pub struct DifferenceV1 {
     pub clients: Vec<ChangeV1>,
     /// Resources that are away for another time.
     pub outages: Vec<AwayV1>,
+    /// Roles of availability groups with other data at risk: `none`, `unknown` or `possible`, with the estimate if there is one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub data_loss: Vec<ChangeV1>,
 }
 
 /// Something that is otherwise.
@@ -114,6 +118,14 @@ impl DiffV1 {
     }
 }
 
+/// `possible (4000 ms)`.
+fn loss(loss: DataLoss) -> String {
+    match loss {
+        DataLoss::Possible { estimate: Some(lag) } => format!("{} ({} ms)", loss.name(), lag.0),
+        _ => loss.name().to_owned(),
+    }
+}
+
 impl DifferenceV1 {
     /// A difference with what it follows.
     pub fn of(when: Vec<String>, difference: Difference) -> Self {
@@ -127,6 +139,11 @@ impl DifferenceV1 {
             starts_working: changes(difference.starts),
             stops_working: changes(difference.stops),
             changes: changes(difference.changes),
+            data_loss: difference
+                .data_loss
+                .into_iter()
+                .map(|(object, [a, b])| ChangeV1 { object, a: loss(a), b: loss(b) })
+                .collect(),
             clients: changes(difference.clients),
             outages: outages.map(|Outage { object, a_ms, b_ms }| AwayV1 { object, a_ms, b_ms }).collect(),
         }

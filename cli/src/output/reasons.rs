@@ -167,7 +167,7 @@ fn node(id: NodeId) -> Object {
     Object::Node(id)
 }
 
-fn cause_name(cause: &OfflineCause) -> &'static str {
+pub(super) fn cause_name(cause: &OfflineCause) -> &'static str {
     match cause {
         OfflineCause::NoQuorum => "no-quorum",
         OfflineCause::NoPossibleOwner(_) => "no-possible-owner",

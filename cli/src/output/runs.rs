@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::availability::DataLossV1;
 use super::overlaps::OverlapV1;
 use crate::analysis::outcome::{Course, Outcome};
 use callboard_sim::clients::Answer;
@@ -14,6 +15,7 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::run::Run;
 use callboard_sim::second_hop::{NOT_SUPPORTED, words};
 use callboard_sim::telling;
+use callboard_sim::verdict::availability::worst_failovers;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -82,6 +84,9 @@ pub struct RunV1<'a> {
     /// When both sides of a split had a role.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub overlaps: Vec<OverlapV1>,
+    /// The availability groups that fail over or wait for a failover, with the data that each can lose.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub data_loss: Vec<DataLossV1>,
 }
 
 /// An expectation.
@@ -267,6 +272,7 @@ impl<'a> RunV1<'a> {
         RunV1 {
             last: StatusV1::of(scenario.in_force(run.last.estate), &run.last),
             clients: run.trace.iter().filter_map(|record| client(estate, record)).collect(),
+            data_loss: worst_failovers(run).iter().map(|failover| DataLossV1::of(estate, failover)).collect(),
             overlaps: run.overlaps.iter().map(|overlap| OverlapV1::of(estate, overlap)).collect(),
             outages: run
                 .outages

@@ -10,6 +10,7 @@ use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::availability::DowntimeV1;
 use super::runs::{NOT_MODELLED, RecordV1, record};
 use crate::analysis::sweep::SweepResult;
 
@@ -52,6 +53,9 @@ pub struct SweepV1 {
     pub promises: Vec<PromiseV1>,
     /// What single faults cost, the worst first.
     pub points_of_failure: Vec<PointV1>,
+    /// The ways in which availability groups with replicas stay down, after single faults first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub availability_groups: Vec<DowntimeV1>,
     /// Named choices that decided something.
     pub assumptions: Vec<&'static str>,
     /// Those of which another value changes a verdict; null when that was not asked for.
@@ -158,6 +162,12 @@ impl SweepV1 {
                 .map(|index| promise(swept, index))
                 .collect(),
             points_of_failure: points(swept),
+            availability_groups: swept
+                .groups
+                .downtimes
+                .iter()
+                .map(|one| DowntimeV1::of(&swept.vocabulary.estate, one))
+                .collect(),
             assumptions: found.knobs.iter().map(|knob| knob.name()).collect(),
             assumptions_that_matter: swept
                 .varied

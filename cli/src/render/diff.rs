@@ -37,6 +37,7 @@ fn one(kind: &str, difference: &DifferenceV1, out: &mut dyn Write) -> io::Result
     changes("starts working", &difference.starts_working, out)?;
     changes("stops working", &difference.stops_working, out)?;
     changes("changes", &difference.changes, out)?;
+    changes("data loss", &difference.data_loss, out)?;
     changes("client", &difference.clients, out)?;
     for AwayV1 { object, a_ms, b_ms } in &difference.outages {
         writeln!(out, "  {:14}  {} {} -> {}", "outage", printable(object), length(*a_ms), length(*b_ms))?;

@@ -8,18 +8,23 @@ use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::telling;
 
 use crate::analysis::sweep::SweepResult;
-use crate::answer::wording;
+use crate::answer::{availability, wording};
 use crate::output::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 
 /// What `--show` can name.
-pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits"];
+pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits", "groups"];
+
+/// Those that a result has: the last one is about availability groups with replicas.
+pub(crate) fn sections_of(swept: &SweepResult) -> &'static [&'static str] {
+    &SECTIONS[..SECTIONS.len() - usize::from(swept.vocabulary.estate.replicas.is_empty())]
+}
 
 /// Every section.
 pub fn render(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let result = SweepV1::of(swept);
-    super::sections(SECTIONS, &|name, out| section(swept, &result, name, out), out)
+    super::sections(sections_of(swept), &|name, out| section(swept, &result, name, out), out)
 }
 
 pub(crate) fn section(
@@ -31,6 +36,11 @@ pub(crate) fn section(
     match name {
         "promises" => promises(swept, result, out),
         "outages" => points(result, out),
+        "groups" => {
+            writeln!(out, "\navailability groups")?;
+            let lines = availability::sweep::in_full(&swept.vocabulary.estate, &swept.groups);
+            lines.iter().try_for_each(|line| writeln!(out, "{line}"))
+        }
         "search" => heading(swept, result, out),
         _ => {
             assumptions(swept, result, out)?;

@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::words::names::{folded, same_name};
 
 use super::{EndState, Resource};
@@ -20,6 +21,8 @@ pub struct Difference {
     pub clients: Vec<Change>,
     /// Resources whose outages last longer or shorter.
     pub outages: Vec<Outage>,
+    /// Roles of availability groups with another loss of data, as it is in the first and in the second.
+    pub data_loss: Vec<(String, [DataLoss; 2])>,
 }
 
 /// Something that is otherwise.
@@ -79,6 +82,7 @@ impl Difference {
                 is_wrong: [false; 2],
             });
         }
+        difference.data_loss = data_losses(a, b);
         difference.outages = outages(a, b);
         difference.outages.retain(|outage| !is_alternative(&outage.object));
         difference
@@ -88,6 +92,21 @@ impl Difference {
     pub fn is_none(&self) -> bool {
         *self == Difference::default()
     }
+}
+
+/// The roles that can lose data on one side at least, and differ in that.
+fn data_losses(a: &EndState, b: &EndState) -> Vec<(String, [DataLoss; 2])> {
+    let mut by_role: BTreeMap<String, (String, [DataLoss; 2])> = BTreeMap::new();
+    for (side, end) in [a, b].into_iter().enumerate() {
+        for (role, loss) in &end.data_loss {
+            by_role.entry(folded(role)).or_insert_with(|| (role.clone(), [DataLoss::None; 2])).1[side] =
+                *loss;
+        }
+    }
+    by_role
+        .into_values()
+        .filter(|(_, [a, b])| a != b && matches!(a.max(b), DataLoss::Possible { .. }))
+        .collect()
 }
 
 /// A resource without an outage was away for no time.

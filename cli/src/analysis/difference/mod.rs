@@ -13,6 +13,8 @@ pub(crate) use lasting::lasting_changes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::availability_group::DataLoss;
+
 // Earlier name.
 #[deprecated(note = "renamed to `EndState`")]
 pub use EndState as Course;
@@ -26,6 +28,8 @@ pub struct EndState {
     pub clients: BTreeMap<String, String>,
     /// For how long each resource was not there, in milliseconds; `None` when it was not back at the end.
     pub outages: BTreeMap<String, Option<u64>>,
+    /// For the role of each availability group, the data that is lost or at risk; a role without an entry has none.
+    pub data_loss: BTreeMap<String, DataLoss>,
     /// The name of the scenario's file, without its folders.
     pub file: Option<String>,
     /// The resources that clients don't miss, because others stand in for them: the address of each subnet.

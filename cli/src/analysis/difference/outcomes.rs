@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
 use callboard_sim::choices::{Choices, Site};
 use callboard_sim::clients::{self, Verdict};
+use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{IdVec, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
@@ -16,6 +17,7 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::ssis::{self, Effective};
 use callboard_sim::sweep::coupling::Coupling;
 use callboard_sim::sweep::side_by_side::each_outcome;
+use callboard_sim::verdict::availability::data_loss;
 use callboard_validator::words::names::same_name;
 
 use super::compare::common;
@@ -41,13 +43,15 @@ struct ResourceEnd {
     effective: Option<Effective>,
     /// The sum of its interruptions; `None` if it was not back at the end.
     outage: Option<Millis>,
+    /// The data of an availability group that is lost or at risk.
+    loss: DataLoss,
 }
 
 impl ResourceEnd {
     /// Greater is worse.
-    fn badness(&self) -> (bool, u64) {
+    fn badness(&self) -> (bool, DataLoss, u64) {
         let works = self.state == ResourceState::Online && !self.effective.is_some_and(Effective::is_wrong);
-        (!works, self.outage.map_or(u64::MAX, |outage| outage.0))
+        (!works, self.loss, self.outage.map_or(u64::MAX, |outage| outage.0))
     }
 
     fn add_to(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
@@ -60,6 +64,9 @@ impl ResourceEnd {
         end.resources.insert(name.clone(), resource);
         if self.outage != Some(Millis::ZERO) {
             end.add_outage(name, self.outage.map(|outage| outage.0));
+        }
+        if self.loss != DataLoss::None {
+            end.data_loss.insert(estate.groups[estate.resources[id].group].name.clone(), self.loss);
         }
         end.alternatives.extend(estate.is_alternative(id).then(|| name.clone()));
     }
@@ -111,8 +118,12 @@ pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut 
         node: world.owner_of(estate, id),
         effective: ssis::effective(estate, world, id),
         outage: Some(Millis::ZERO),
+        loss: DataLoss::None,
     });
     let mut end = End { resources: resources.collect(), clients: BTreeMap::new() };
+    for (group, loss) in data_loss(estate, &run) {
+        end.resources[group].loss = loss;
+    }
     for outage in &run.outages {
         let sum = &mut end.resources[outage.resource].outage;
         *sum = sum.zip(outage.to).map(|(sum, to)| sum + to.since(outage.from));

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::time::Millis;
 use serde::Deserialize;
 
 use super::compare::{alone, common};
@@ -25,6 +27,15 @@ struct Run {
     last: Status,
     clients: Vec<Client>,
     outages: Vec<Outage>,
+    #[serde(default)]
+    data_loss: Vec<Failover>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Failover {
+    role: String,
+    loss: String,
+    estimate_ms: Option<u64>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -137,6 +148,12 @@ fn end_state(run: Run) -> EndState {
         *times += 1;
         let again = if *times > 1 { format!(" ({times})") } else { String::new() };
         end.clients.insert(format!("{question}{again}"), client.verdict);
+    }
+    for failover in run.data_loss {
+        let losses = [DataLoss::Unknown, DataLoss::Possible { estimate: failover.estimate_ms.map(Millis) }];
+        end.data_loss.extend(
+            losses.into_iter().find(|loss| loss.name() == failover.loss).map(|loss| (failover.role, loss)),
+        );
     }
     for outage in run.outages {
         end.add_outage(&outage.object, outage.to_ms.map(|to| to.saturating_sub(outage.from_ms)));

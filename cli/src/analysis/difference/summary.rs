@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::clients::Verdict;
+use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::time::Millis;
 
 use super::compare::Difference;
@@ -12,8 +13,10 @@ use super::estates::NOTHING;
 /// A kind of change, the most important first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ChangeKind {
+    RisksData,
     Stops,
     LosesAccess,
+    ProtectsData,
     Starts,
     GainsAccess,
     Longer,
@@ -38,6 +41,8 @@ pub(crate) enum Condition {
     Outage(Option<Millis>),
     /// The verdict for a client.
     Access(String),
+    /// The data that is lost or at risk.
+    Data(DataLoss),
 }
 
 /// One thing that differs, in the most telling of the cases in which it does.
@@ -55,8 +60,12 @@ pub(crate) struct ChangeRow {
 impl ChangeRow {
     pub(crate) fn direction(&self) -> Direction {
         match self.kind {
-            ChangeKind::Stops | ChangeKind::LosesAccess | ChangeKind::Longer => Direction::Worse,
-            ChangeKind::Starts | ChangeKind::GainsAccess | ChangeKind::Shorter => Direction::Better,
+            ChangeKind::RisksData | ChangeKind::Stops | ChangeKind::LosesAccess | ChangeKind::Longer => {
+                Direction::Worse
+            }
+            ChangeKind::ProtectsData | ChangeKind::Starts | ChangeKind::GainsAccess | ChangeKind::Shorter => {
+                Direction::Better
+            }
             ChangeKind::Other => Direction::Neither,
         }
     }
@@ -150,6 +159,20 @@ fn changes(
             || of_services.is_empty()
             || row.kind == ChangeKind::Stops && !of_services.contains(&ChangeKind::Stops)
     });
+    all.extend(difference.data_loss.iter().map(|(role, losses)| {
+        let is_comparable = match losses {
+            [DataLoss::Possible { estimate: a }, DataLoss::Possible { estimate: b }] => {
+                a.is_some() && b.is_some()
+            }
+            _ => !losses.contains(&DataLoss::Unknown),
+        };
+        let kind = match (is_comparable, losses[0] < losses[1]) {
+            (false, _) => ChangeKind::Other,
+            (true, true) => ChangeKind::RisksData,
+            (true, false) => ChangeKind::ProtectsData,
+        };
+        row(kind, role, losses.map(Condition::Data), 0)
+    }));
     all.extend(difference.clients.iter().map(|client| {
         let verdicts = [&client.a, &client.b];
         let kind = match verdicts.map(|verdict| verdict == Verdict::Allowed.name()) {

@@ -90,6 +90,18 @@ pub(in crate::answer) fn unknown(estate: &Estate, effects: &Effects) -> Vec<Stri
     unstated.into_iter().chain(unmeasured).collect()
 }
 
+/// A loss, for a cell of a table.
+pub(in crate::answer) fn in_short(loss: DataLoss) -> String {
+    match loss {
+        DataLoss::None => "no data at risk".to_owned(),
+        DataLoss::Unknown => "data loss unknown".to_owned(),
+        DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
+            format!("about {} of data at risk", duration(lag))
+        }
+        DataLoss::Possible { .. } => "data at risk".to_owned(),
+    }
+}
+
 /// The databases of a group, or the group where they are not known.
 fn databases(estate: &Estate, failover: &Failover) -> String {
     match estate.availability_group(failover.availability_group).and_then(|group| group.databases.as_ref()) {

@@ -3,6 +3,7 @@
 pub(super) mod data_loss;
 pub(super) mod notes;
 pub(super) mod recovery;
+pub(crate) mod sweep;
 pub(super) mod upgrade;
 
 use callboard_sim::model::estate::Estate;

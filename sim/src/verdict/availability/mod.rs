@@ -136,6 +136,18 @@ fn stopped(view: GroupView<'_>, before: &World) -> Vec<UnfitReplica> {
         .collect()
 }
 
+/// The worst loss of each group that has failed over in a run or is down at its end, if it goes on without what has failed.
+pub fn data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataLoss> {
+    let at_risk =
+        with_data_at_risk(estate, &run.last).map(|group| (group, DataLoss::Possible { estimate: None }));
+    let mut losses: BTreeMap<ResourceId, DataLoss> = at_risk.collect();
+    for failover in worst_failovers(run) {
+        let loss = losses.entry(failover.availability_group).or_insert(failover.loss);
+        *loss = failover.loss.max(*loss);
+    }
+    losses
+}
+
 fn suspended(view: GroupView<'_>, before: &World) -> Option<Suspended> {
     let new = view
         .secondaries()

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::{with_data_at_risk, worst_failovers};
+use super::{data_loss, worst_failovers};
 use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
 use crate::history::record::RecordKind;
 use crate::impact::{self, Aftermath};
@@ -143,7 +143,7 @@ fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
     let mut faults: Vec<&Action> =
         vocabulary.script.iter().map(|step| &step.action).filter(is_relevant).collect();
     faults.sort_by_key(|fault| match FaultClass::of(fault) {
-        Some(FaultClass::Nodes) => 0,
+        Some(FaultClass::Nodes | FaultClass::Sites) => 0,
         Some(FaultClass::Witness | FaultClass::Services) => 1,
         Some(FaultClass::Networks) => 2,
         _ => 3,
@@ -245,10 +245,10 @@ impl Search<'_> {
             let mut aftermath = Aftermath::default();
             aftermath.wait(scenario, run);
             let (observed, failovers) = (Observed { scenario, played }, worst_failovers(run));
+            let losses = data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
                 let failover =
                     failovers.iter().copied().find(|one| one.availability_group == group && one.at.is_none());
-                let is_at_risk = with_data_at_risk(&scenario.estate, &run.last).any(|one| one == group);
                 let began = run
                     .outages
                     .iter()
@@ -263,11 +263,7 @@ impl Search<'_> {
                         .zip(began)
                         .map(|(back, began)| back.since(began)),
                     cause: causes::of_role(&observed, &hit),
-                    loss: match failover {
-                        Some(failover) => failover.loss,
-                        None if is_at_risk => DataLoss::Possible { estimate: None },
-                        None => DataLoss::None,
-                    },
+                    loss: losses.get(&group).copied().unwrap_or(DataLoss::None),
                     failover,
                     by_chance: false,
                 }
