@@ -235,11 +235,30 @@ fn the_runner_is_the_same_in_every_script_and_names_are_legible() {
     assert!(scripts[..2].iter().all(|script| script.len() < 50_000));
 }
 
+/// Runs a script on the German cluster, with the functions for collect, import, edit, plan, apply, gate and undo.
+fn holds_in_german(script: &str) {
+    let functions = [include_str!("powershell/round-trip.ps1"), include_str!("powershell/everyday.ps1")];
+    holds(&Change::between(include_str!("powershell/german.toml"), ""), &[], &(functions.concat() + script));
+}
+
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_german_server_has_its_own_names_and_inherited_rights() {
-    let script = [include_str!("powershell/round-trip.ps1"), include_str!("powershell/german.ps1")].concat();
-    holds(&Change::between(include_str!("powershell/german.toml"), ""), &[], &script);
+    holds_in_german(include_str!("powershell/german.ps1"));
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_everyday_changes_go_from_the_collector_to_the_gate_and_back() {
+    holds_in_german(
+        "Test-ReplaceNode; Test-Disk L; Test-Address; Test-Rename; Test-Account; Test-Witness; Test-Patch",
+    );
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn further_changes_go_from_the_collector_to_the_gate_and_back() {
+    holds_in_german("Test-AddNode; Test-Disk N");
 }
 
 #[test]

@@ -2,17 +2,17 @@
 
 use callboard_sim::live::LoggedEvent;
 use callboard_sim::model::ids::NodeId;
-use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
-    Key, Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
+    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, rights_in_letters,
 };
 use callboard_validator::words::accounts::plain_spelling;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
+use super::instances;
 use super::language::{Language, start_name};
 use super::requests::Request;
 
@@ -79,29 +79,7 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     let mut all = vec![
         json!({ "Name": CLUSTER_SERVICE, "Runs": world.nodes[node].cluster != ClusterService::Stopped, "StartType": "Automatic", "Account": "LocalSystem" }),
     ];
-    for (id, resource) in estate.resources.pairs().filter(|(_, one)| one.possible_owners.contains(node)) {
-        let stated = cluster.description().get(Kind::Resource, &resource.name);
-        let (default, prefix, instance) = match &resource.kind {
-            ResourceKind::SqlServer { instance_name, .. } => ("MSSQLSERVER", "MSSQL", instance_name.as_str()),
-            ResourceKind::SqlServerAgent => {
-                let instance =
-                    resource.depends_on.providers().find_map(|one| match &estate.resources[one].kind {
-                        ResourceKind::SqlServer { instance_name, .. } => Some(instance_name.as_str()),
-                        _ => None,
-                    });
-                let Some(instance) = instance else { continue };
-                ("SQLSERVERAGENT", "SQLAgent", instance)
-            }
-            _ => continue,
-        };
-        all.push(json!({
-            "Name": if same_name(instance, "MSSQLSERVER") { default.to_owned() } else { format!("{prefix}${instance}") },
-            "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node,
-            "StartType": "Manual",
-            "Account": stated[Key::SqlServiceAccount].as_str().map(start_name),
-            "Resource": resource.name,
-        }));
-    }
+    all.extend(instances::services(cluster, node));
     for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
         let at = all
             .iter()
@@ -152,16 +130,11 @@ pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Resu
                 cluster
                     .write(&Setting::ServiceAccount { node, service: name }, &Value::Text(text.clone()))?;
             }
-            (
-                Setting::Other {
-                    kind: Kind::Resource,
-                    name: request.owned("resource"),
-                    key: "service-account",
-                },
-                Value::Other(json!(text)),
-            )
+            (instances::account_of(request.text("resource")), Value::Other(json!(text)))
         }
         "service-account" => (Setting::ServiceAccount { node, service: name }, Value::Text(text)),
+        "sql-setup" => return instances::run_setup(cluster, request),
+        "drive-letter" => return cluster.change_drive_letter(&node, &path, &text),
         "create-key" => return cluster.create_key(&node, &key),
         "delete-key" => return cluster.delete_key(&node, &key),
         "set-value" => {

@@ -3,6 +3,7 @@
 //! The module keeps a copy of every object, and each answer brings those that changed. It decides nothing by itself.
 
 mod directory;
+mod instances;
 mod journal;
 mod language;
 mod machines;
@@ -37,6 +38,7 @@ pub(crate) struct Server {
 impl Server {
     pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<Server, Error> {
         let journal = state.map(|path| Journal::open(path, &cluster)).transpose()?;
+        instances::install_on_owners(&mut cluster);
         let mut server = Server {
             events: cluster.simulate(Simulation::take_events),
             cluster,

@@ -5,6 +5,7 @@
 
 mod cluster;
 mod description;
+mod drive_letter;
 mod estate_files;
 mod machines;
 mod manual;

@@ -16,11 +16,11 @@
         'Set-ClusterQuorum', 'Set-ClusterResourceDependency', 'Start-ClusterGroup', 'Start-ClusterNode', 'Start-ClusterResource',
         'Stop-ClusterGroup', 'Stop-ClusterNode', 'Stop-ClusterResource', 'Suspend-ClusterNode', 'Suspend-ClusterResource',
         'Test-ClusterResourceFailure', 'Get-Acl', 'Get-HotFix', 'Get-WinEvent', 'Get-Service', 'New-Service', 'Remove-Service',
-        'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service'
+        'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service', 'Get-Partition', 'Set-Partition'
     )
     FunctionsToExport = @(
         'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer', 'Stop-Process',
-        'Test-Connection', 'icacls.exe', 'whoami.exe', 'wusa.exe'
+        'Test-Connection', 'icacls.exe', 'setup.exe', 'whoami.exe', 'wusa.exe'
     )
     AliasesToExport   = '*'
 }

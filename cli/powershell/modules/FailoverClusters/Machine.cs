@@ -66,6 +66,8 @@ public class Machine : ClusterObject
         Session.Ask("updates", new { updates = install ? others.Append(id) : others });
     }
 
+    public static void RunSetup(string how, string instance) => Session.Ask("sql-setup", new { how, name = instance });
+
     internal static string ProgramOf(string commandLine) => (commandLine.StartsWith('"') ? commandLine.Split('"')[1] : commandLine.Split(' ')[0]).Split('\\', '/').Last();
 
     /// The resource monitor, and the process of each generic application.

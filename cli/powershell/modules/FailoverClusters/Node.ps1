@@ -131,6 +131,15 @@ function icacls.exe {
     catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 87 }
 }
 
+function setup.exe {
+    # That of SQL Server: setup.exe /ACTION=AddNode /INSTANCENAME=SALES, or /ACTION=RemoveNode.
+    $line = "$args" -replace '"'
+    if ($line -notmatch '/ACTION=(Add|Remove)Node\b') { throw 'The simulated Setup knows only /ACTION=AddNode and /ACTION=RemoveNode.' }
+    $how = $Matches[1].ToLower()
+    try { $Machine::RunSetup($how, ($line -match '/INSTANCENAME=(\S+)') ? $Matches[1] : 'MSSQLSERVER'); $global:LASTEXITCODE = 0 }
+    catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 1 }
+}
+
 function wusa.exe {
     # wusa.exe windows-kb5031989.msu, or wusa.exe /uninstall /kb:5031989. It asks for a restart, and does none.
     $global:LASTEXITCODE = if ("$args" -match 'kb:?(\d+)') { $Machine::Update("KB$($Matches[1])", $args -notcontains '/uninstall'); 3010 } else { 87 }

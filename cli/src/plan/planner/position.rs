@@ -59,15 +59,22 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
             .filter_map(|(setting, found)| difference(point, setting, found.clone()));
         (done, point, all.collect::<Vec<_>>())
     });
-    let (done, point, mut differences) =
-        compared.min_by_key(|(.., differences)| differences.len()).expect("a plan has an end");
-    differences.extend(drift(plan, point, export));
-    for misplaced in misplaced_roles(plan, done, point, export) {
-        if differences.iter().all(|known| known.setting.identity() != misplaced.setting.identity()) {
-            differences.push(misplaced);
-        }
-    }
-    if differences.is_empty() { Ok(done) } else { Err(differences) }
+    let compared: Vec<_> = compared.collect();
+    let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
+    // Points that an export cannot tell apart by the planned settings, such as both ends of a patch plan, differ in the rest.
+    let mut nearest = compared.into_iter().filter(|(.., differences)| Some(differences.len()) == fewest).map(
+        |(done, point, mut differences)| {
+            differences.extend(drift(plan, point, export));
+            for misplaced in misplaced_roles(plan, done, point, export) {
+                if differences.iter().all(|known| known.setting.identity() != misplaced.setting.identity()) {
+                    differences.push(misplaced);
+                }
+            }
+            if differences.is_empty() { Ok(done) } else { Err(differences) }
+        },
+    );
+    let first = nearest.next().expect("a plan has an end");
+    if fewest == Some(0) { first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale)) } else { first }
 }
 
 /// A node that waits for a restart, although a remaining step relies on it and none restarts it before.
