@@ -58,6 +58,7 @@ mod plain_english;
 mod plan;
 mod plan_laws;
 mod plan_procedures;
+mod plan_replicas;
 mod predicted_harm;
 mod printed_commands;
 mod promises;

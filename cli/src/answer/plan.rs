@@ -1,12 +1,13 @@
 //! The answer of `plan`: may it be handed over, what does it interrupt, and is there a way back?
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::verdict::{Influence, Unread};
 use callboard_validator::change::Setting;
 
 use super::{risks, unknown};
 use crate::output::answer::{AnswerV1, RoleV1, TableV1};
+use crate::output::availability::DataLossV1;
 use crate::output::plan::{PlanV1, StepV1};
 use crate::output::reasons::{ReasonKind, ReasonV1};
 use crate::plan::planner::Plan;
@@ -31,6 +32,7 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
         (true, 0) => "Nothing to change: the cluster is as desired.".to_owned(),
         (true, _) => format!("Ready: {steps}. {}. {}", cut(&made.title, 120), interruptions(plan, made)),
     });
+    answer.data_loss = data_loss(plan);
     answer.sentences.extend(made.override_line());
     answer.sentences.extend(first_of(made.gate.texts().cloned().collect()));
     if made.gate.open && !made.phases.is_empty() {
@@ -230,4 +232,18 @@ fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
     }
     let mut seen = BTreeSet::new();
     answer.unknown.retain(|line| seen.insert(line.clone()));
+}
+
+/// For each availability group that the plan fails over, the failover with the worst loss, or else the last.
+fn data_loss(plan: &Plan) -> Vec<DataLossV1> {
+    let mut all = Vec::new();
+    for one in &plan.moves {
+        let done =
+            one.assessment.effects.availability.failovers.iter().filter(|failover| failover.at.is_some());
+        all.extend(done.map(|failover| (failover.loss, DataLossV1::of(&one.estate, failover))));
+    }
+    all.sort_by_key(|(loss, _)| *loss);
+    let by_role: BTreeMap<String, DataLossV1> =
+        all.into_iter().map(|(_, one)| (one.role.clone(), one)).collect();
+    by_role.into_values().collect()
 }

@@ -37,3 +37,32 @@ pub(crate) fn grant_to_system(permissions: impl Iterator<Item = SystemPermission
     let names: Vec<&str> = permissions.map(SystemPermission::name).collect();
     format!("GRANT {} TO [NT AUTHORITY\\SYSTEM]", names.join(", "))
 }
+
+/// A Unicode string literal.
+fn literal(text: &str) -> String {
+    format!("N'{}'", printable(text).replace('\'', "''"))
+}
+
+/// Sets an option of a replica, named by its key in an estate. To be run on the primary.
+pub(crate) fn modify_replica(group: &str, replica: &str, key: &str, value: &str) -> String {
+    let (group, replica, option) =
+        (identifier(group), literal(replica), key.replace('-', "_").to_uppercase());
+    format!("ALTER AVAILABILITY GROUP {group} MODIFY REPLICA ON {replica} WITH ({option} = {value})")
+}
+
+/// Removes a secondary replica, to be run on the primary.
+pub(crate) fn remove_replica(group: &str, replica: &str) -> String {
+    format!("ALTER AVAILABILITY GROUP {} REMOVE REPLICA ON {}", identifier(group), literal(replica))
+}
+
+/// A query for the state of each database of a replica, to be run on the primary.
+pub(crate) fn synchronization_states(group: &str, replica: &str) -> String {
+    format!(
+        "SELECT DB_NAME(d.database_id), d.synchronization_state_desc FROM sys.dm_hadr_database_replica_states d \
+         JOIN sys.availability_replicas r ON r.replica_id = d.replica_id \
+         JOIN sys.availability_groups g ON g.group_id = r.group_id \
+         WHERE g.name = {} AND r.replica_server_name = {}",
+        literal(group),
+        literal(replica)
+    )
+}

@@ -251,6 +251,7 @@ impl LiveCluster {
                 if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) },
             );
         }
+        self.drop_replaced_owners(&mut now);
         now
     }
 

@@ -8,7 +8,7 @@ use callboard_sim::model::estate::Estate;
 use super::setting::{Setting, Value};
 use crate::words::names::same_name;
 
-/// The values of [`Setting::Instance`], [`Setting::Files`] and [`Setting::FilePaths`].
+/// The values of [`Setting::Instance`], [`Setting::Files`], [`Setting::FilePaths`] and [`Setting::Replica`].
 #[derive(Debug, Clone)]
 pub(super) struct ManualWork {
     /// SQL Server Setup has run on the nodes that the estate lists, and on no node that joins later.

@@ -151,9 +151,10 @@ impl LiveCluster {
             Setting::Name { kind, old, new } => {
                 Value::Text([old, new].into_iter().find(|name| described.has(*kind, name))?.clone())
             }
-            Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-                self.manual.read(setting)
-            }
+            Setting::Instance { .. }
+            | Setting::Files { .. }
+            | Setting::FilePaths(_)
+            | Setting::Replica(_) => self.manual.read(setting),
             Setting::Update(node) => described.notes(Kind::Node, node).is_updated.then_some(Value::DONE)?,
             Setting::Other { kind, name, key: "" } => described.has(*kind, name).then_some(Value::PRESENT)?,
             Setting::Other { name, .. } => Value::Other(described.value(name, setting.key()?).clone()),
@@ -280,9 +281,11 @@ impl LiveCluster {
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
             Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),
-            Setting::Update(_) | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
-                true
-            }
+            Setting::Update(_)
+            | Setting::Replica(_)
+            | Setting::Instance { .. }
+            | Setting::Files { .. }
+            | Setting::FilePaths(_) => true,
             Setting::Name { kind, old, new } => lists(*kind, old) || lists(*kind, new),
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),

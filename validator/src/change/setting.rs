@@ -5,6 +5,7 @@ use std::fmt;
 use super::description::Kind;
 use super::properties::Property;
 use super::registry::RegistryData;
+use super::replicas::ReplicaWork;
 use crate::document::keys::{Effect, Key};
 use crate::survey::dependencies;
 use crate::words::names::{folded, same_name};
@@ -70,6 +71,8 @@ pub enum Setting {
     Files { from: String, to: Vec<String> },
     /// Whether a person has given an instance of SQL Server the new paths of its files.
     FilePaths(String),
+    /// Whether a person has done some work on a replica of an availability group.
+    Replica(Box<ReplicaWork>),
 }
 
 impl Setting {
@@ -152,6 +155,7 @@ impl fmt::Display for Setting {
             Setting::Instance { node, resource } => write!(f, "Installation of {resource} on {node}"),
             Setting::Files { from, .. } => write!(f, "Move of the files of {from}"),
             Setting::FilePaths(resource) => write!(f, "New file paths in {resource}"),
+            Setting::Replica(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.word()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),

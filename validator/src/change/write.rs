@@ -43,6 +43,9 @@ impl LiveCluster {
                 self.manual.write(setting, to);
                 Ok(())
             }
+            Setting::Replica(work) => {
+                self.work_on_replica(work, *to == Value::None).map(|()| self.manual.write(setting, to))
+            }
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => {
                 self.order(&Action::Move { group: self.role(role)?, to: Some(self.node(&to.to_string())?) })

@@ -18,7 +18,7 @@ pub use facts::Situation as Stage;
 pub use facts::{Fact, Situation};
 
 /// The lessons with their names, in the order in which they are best taken.
-const ORDER: [&str; 5] = ["double-hop", "checkpoint-order", "owners", "budget", "quorum"];
+const ORDER: [&str; 6] = ["double-hop", "checkpoint-order", "owners", "budget", "quorum", "no-failover"];
 
 /// The letter of a prediction.
 pub fn letter(choice: usize) -> char {

@@ -11,6 +11,8 @@ use crate::plan::planner::addresses;
 use crate::plan::planner::step::holder_of;
 use crate::text::powershell::pasted_literal as literal;
 
+const REPLICA_QUERY: &str = "the query of `callboard import --query`";
+
 fn get(kind: Kind, name: &str) -> String {
     let noun = match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return "Get-Cluster".to_owned(),
@@ -84,6 +86,8 @@ pub(in crate::plan) fn reading(setting: &Setting) -> String {
         Setting::File(_, path) => there(setting, &format!("Get-Content -LiteralPath {}", literal(path))),
         Setting::Rights { path, .. } => there(setting, &format!("icacls.exe {}", literal(path))),
         Setting::Update(_) => there(setting, "Get-HotFix"),
+        Setting::Replica(_) => REPLICA_QUERY.to_owned(),
+        Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
             "the script of `callboard import --collector`".to_owned()
         }
@@ -220,7 +224,8 @@ pub(in crate::plan) fn writing(
             | Setting::Other { .. }
             | Setting::Instance { .. }
             | Setting::Files { .. }
-            | Setting::FilePaths(_),
+            | Setting::FilePaths(_)
+            | Setting::Replica(_),
             _,
         ) => String::new(),
     }
@@ -382,6 +387,7 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
             | Setting::Instance { .. }
             | Setting::Files { .. }
             | Setting::FilePaths(_)
+            | Setting::Replica(_)
             | Setting::Other { .. },
             _,
         ) => return None,
@@ -396,6 +402,10 @@ pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transi
             "the node fails validation, or one was evicted less than a minute ago."
         }
         Setting::Node(_) => "a role has no other node that may own it.",
+        Setting::Owner(role) if then.availability_group_in(role).is_some() => {
+            "the replica is not synchronized (error 41142), or the statement was not run on it."
+        }
+        Setting::Replica(_) => "the statement was not run on the primary, or a replica is disconnected.",
         Setting::Owner(_) => "the node is paused, or is no possible owner of one of the resources.",
         Setting::State(name) if *to == Value::ONLINE => match then.description().type_of(name) {
             "IP Address" => "another computer has the address, or the node is not in its network.",

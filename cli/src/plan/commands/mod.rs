@@ -3,6 +3,7 @@
 pub(super) mod by_hand;
 mod call;
 mod manual;
+mod replicas;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
@@ -13,6 +14,7 @@ use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 
 use crate::output::plan::{Argument, Call, OriginV1};
+use crate::plan::planner::conditions::roles_on;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
 
@@ -66,6 +68,21 @@ pub(super) fn has_availability_group(cluster: &LiveCluster, role: &str) -> bool 
     })
 }
 
+/// Whether the cluster has an availability group whose replicas the estate does not list.
+pub(super) fn lacks_replicas(cluster: &LiveCluster) -> bool {
+    let estate = cluster.estate();
+    estate
+        .resources
+        .pairs()
+        .any(|(id, one)| one.is_availability_group() && estate.availability_group(id).is_none())
+}
+
+/// Whether a node has a primary replica, or may have one for all that the estate tells.
+fn may_have_primary(cluster: &LiveCluster, node: &str) -> bool {
+    lacks_replicas(cluster)
+        || roles_on(cluster, node).iter().any(|role| has_availability_group(cluster, role))
+}
+
 pub(super) fn reading(setting: &Setting, plan: &Plan, origin: &OriginV1) -> Call {
     let named = |command, name: &str| Call::of(command).text("Name", name);
     match setting {
@@ -102,6 +119,7 @@ pub(super) fn reading(setting: &Setting, plan: &Plan, origin: &OriginV1) -> Call
                 .text("Node", node)
                 .text("Since", origin.since.as_deref().unwrap_or_default()),
         },
+        Setting::Replica(_) => of_confirmation("Read-Confirmation", setting),
         Setting::Name { kind, old, new } => {
             let kind = match kind {
                 Kind::Role => "Role",
@@ -122,7 +140,11 @@ pub(super) fn reading(setting: &Setting, plan: &Plan, origin: &OriginV1) -> Call
 pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
     matches!(
         setting,
-        Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_)
+        Setting::Other { .. }
+            | Setting::Instance { .. }
+            | Setting::Files { .. }
+            | Setting::FilePaths(_)
+            | Setting::Replica(_)
     ) && manual::reading(setting, plan).is_none()
 }
 
@@ -145,7 +167,7 @@ pub(super) fn writing(transition: &Transition<'_>, plan: &Plan, origin: &OriginV
         // A drain would move a primary replica without asking whether the other one has caught up.
         Setting::Node(name)
             if (from, to) == (&Value::UP, &Value::PAUSED)
-                && then.estate().resources.iter().any(|one| one.is_availability_group()) =>
+                && may_have_primary(before, name) =>
         {
             by_person(&format!(
                 "Check that all replicas are synchronized. Fail each availability group whose primary is {name} over in SQL Server. Then drain {name}: Suspend-ClusterNode with -Drain."
@@ -160,9 +182,12 @@ pub(super) fn writing(transition: &Transition<'_>, plan: &Plan, origin: &OriginV
             if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" },
         )
         .with("Wait", Argument::Number(180)),
-        Setting::Owner(role) if has_availability_group(then, role) => by_person(&format!(
+        Setting::Owner(role) if has_availability_group(then, role) => by_person(&replicas::failover(role, transition).unwrap_or_else(|| format!(
             "Fail the availability group of the role {role} over to {to}: ALTER AVAILABILITY GROUP ... FAILOVER, on that node."
-        )),
+        ))),
+        Setting::Replica(work) => {
+            of_confirmation("Request-Confirmation", setting).text("Task", &replicas::task(work, transition))
+        }
         Setting::Owner(role) => find(Kind::Role, role).pipe("Move-ClusterGroup").text("Node", &text),
         Setting::Name { kind, .. } => {
             find(*kind, &from.to_string()).pipe("Set-Property").text("Name", "Name").text("Value", &text)

@@ -244,7 +244,7 @@ fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
             .into_iter()
             .filter(|node| plan.start.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
-        if plan.start.estate().resources.iter().any(|one| one.is_availability_group()) {
+        if commands::lacks_replicas(&plan.start) {
             all.push("Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.".to_owned());
         }
     }

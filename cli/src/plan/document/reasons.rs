@@ -229,7 +229,7 @@ fn caution(caution: &Caution) -> GateReasonV1 {
                 argument(&format!("{old}={new}"))
             ),
         ),
-        Caution::MustNotFail { step, away, nodes, witness, stops_cluster, roles } => {
+        Caution::MustNotFail { step, away, nodes, witness, stops_cluster, roles, can_lose_data } => {
             let when = match away.len() {
                 0 => format!("From step {step} on"),
                 count => format!("While {} {} paused or down", all_of(away), agree(count, "is", "are")),
@@ -244,11 +244,12 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             } else {
                 format!("{} could stop working", all_of(roles))
             };
+            let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
             in_step(
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
-                format!("{when}, {} must not fail: {cost}.", all_of(parts)),
+                format!("{when}, {} must not fail: {cost}{loss}.", all_of(parts)),
             )
         }
         Caution::PossibleOverload { step, node } => in_step(
@@ -282,6 +283,20 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             "client-refused",
             &[client],
             format!("After step {step}, {client} is refused what it can do today."),
+        ),
+        Caution::CatalogInGroup(group) => reason(
+            "ssisdb-in-group",
+            &[group],
+            format!(
+                "SSISDB is in {group}. For an update of SQL Server, take it out first and put it back when every node is \
+                 updated: otherwise the instance may not start (error 912). Updates of Windows alone do not need that."
+            ),
+        ),
+        Caution::NoAutomaticFailover { step, until, group } => in_step(
+            *step,
+            "no-automatic-failover",
+            &[group],
+            format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
         Caution::CheckpointCmdlets(version) => reason(
             "no-cmdlets",
@@ -335,6 +350,13 @@ fn doubt(doubt: &Doubt) -> GateReasonV1 {
             &[role, node],
             format!(
                 "The role {role} may not work on {node}, although it comes Online there. `callboard validate` says why."
+            ),
+        ),
+        Doubt::Replicas(group) => reason(
+            "replicas-not-read",
+            &[group],
+            format!(
+                "The estate does not show where {group} can fail over to. `callboard import --query` prints the query that tells."
             ),
         ),
         Doubt::Incomplete { step } => in_step(

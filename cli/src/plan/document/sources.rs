@@ -1,6 +1,7 @@
 //! Microsoft's page for each everyday procedure.
 
-use callboard_validator::change::{Key, Kind, Setting, Value};
+use callboard_sim::model::availability_group::ModeChange;
+use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
 
 use crate::output::plan::SourceV1;
 use crate::plan::planner::step::Change;
@@ -39,6 +40,24 @@ const NETWORK_NAME: (&str, &str) =
     ("Name, a common property of networks", "previous-versions/windows/desktop/mscs/networks-name");
 const RESOURCE_NAME: (&str, &str) =
     ("Name, a common property of resources", "previous-versions/windows/desktop/mscs/resources-name");
+const AVAILABILITY_MODE: (&str, &str) = (
+    "Change the availability mode of a replica",
+    "sql/database-engine/availability-groups/windows/change-the-availability-mode-of-an-availability-replica-sql-server",
+);
+const FAILOVER_MODE: (&str, &str) = (
+    "Change the failover mode of a replica",
+    "sql/database-engine/availability-groups/windows/change-the-failover-mode-of-an-availability-replica-sql-server",
+);
+const PLANNED_FAILOVER: (&str, &str) = (
+    "Perform a planned manual failover",
+    "sql/database-engine/availability-groups/windows/perform-a-planned-manual-failover-of-an-availability-group-sql-server",
+);
+const ROLLING_UPGRADE: (&str, &str) = (
+    "Upgrade availability group replicas",
+    "sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances",
+);
+const ALTER_GROUP: (&str, &str) =
+    ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
 
 pub(super) fn of(change: &Change) -> Vec<SourceV1> {
     let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
@@ -46,6 +65,18 @@ pub(super) fn of(change: &Change) -> Vec<SourceV1> {
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE],
         (Setting::Node(_), _) if change.to == Value::None => &[EVICT],
         (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN],
+        (Setting::Replica(work), _) => match work.operation {
+            ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE],
+            ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE],
+            ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER],
+            _ => &[ALTER_GROUP],
+        },
+        (Setting::Owner(role), _) if change.before.availability_group_in(role).is_some() => {
+            &[PLANNED_FAILOVER]
+        }
+        (Setting::Update(_), _) if !change.before.estate().availability_groups.is_empty() => {
+            &[ROLLING_UPGRADE]
+        }
         (Setting::Update(_), _) => &[PATCH],
         (Setting::FilePaths(_), _) => &[DEPENDENCIES, USER_DATABASES, SYSTEM_DATABASES],
         (Setting::Files { .. }, _) => &[ROBOCOPY],

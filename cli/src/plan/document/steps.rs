@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, Setting, Value};
+use callboard_validator::change::{Kind, ReplicaOperation, Setting, Value};
 use callboard_validator::finding::Severity;
 
 use super::{all_of, facts, reasons, seconds, sources};
@@ -182,6 +182,8 @@ fn failure(failure: &Failure) -> String {
                 Some(Way::Start) => " until you bring it online, if need be on another node",
                 Some(Way::On) => " until you do the remaining steps that can be done",
                 Some(Way::Back) => " until you undo the steps that can be undone, and bring it online",
+                Some(Way::Failover) => " until you fail it over in SQL Server",
+                Some(Way::ForcedFailover) => " until the node is back; a forced failover can lose data",
                 None => ", and no way on or back helps",
             }
         ));
@@ -200,6 +202,13 @@ fn undo_in_short(change: &Change, count: usize) -> String {
         (Setting::Node(_), Value::None, _) => "evict it",
         (Setting::Instance { .. }, ..) => "Setup again",
         (Setting::Files { .. }, ..) => "move them back",
+        (Setting::Replica(work), ..) => match &work.operation {
+            ReplicaOperation::SetMode { from, .. } => return format!("back to {}", from.key_and_value().1),
+            ReplicaOperation::Synchronize(_) => "only a confirmation",
+            ReplicaOperation::SetKey { .. } => "the old value",
+            ReplicaOperation::Add(_) => "remove it",
+            ReplicaOperation::Remove(_) => "add it again",
+        },
         (Setting::FilePaths(_), ..) => "the old paths",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
         (_, Value::None, _) => "remove it",

@@ -9,6 +9,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::addresses::{mask_of, network_of, nodes_of_network};
+use super::replicas;
 use super::services::{ServiceClass, is_instance};
 use super::step::holder_of;
 
@@ -89,6 +90,9 @@ impl<'a> Differences<'a> {
         let mut all =
             Differences { current, desired, wanted: Vec::new(), preparations: Vec::new(), not_included };
         for setting in settings_of_both(&all.desired, current) {
+            if replicas::follows_from_replicas(&setting, [current, &all.desired]) {
+                continue;
+            }
             if all.is_wanted(&setting) {
                 let to = stated(&all.desired, &setting);
                 all.wanted.push((setting.clone(), to));
@@ -96,6 +100,7 @@ impl<'a> Differences<'a> {
             all.note_what_is_left(&setting);
         }
         all.note_untracked_keys();
+        all.not_included.extend(replicas::not_included(current, &all.desired));
         Ok(all)
     }
 
@@ -338,7 +343,7 @@ impl<'a> Differences<'a> {
             .iter()
             .filter(|one| self.current.node(node).is_ok_and(|id| one.possible_owners.contains(id)));
         for resource in may_own {
-            if resource.is_availability_group() {
+            if resource.is_availability_group() && self.current.availability_group(&resource.name).is_none() {
                 self.preparations.push(format!(
                     "Before you start, remove the replica of {} on {node}, if it has one: ALTER AVAILABILITY GROUP ... REMOVE REPLICA.",
                     resource.name

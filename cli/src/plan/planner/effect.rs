@@ -1,6 +1,6 @@
 //! Whether the effect of a change is simulated. Each kind of setting has to say so here.
 
-use callboard_validator::change::{Effect, Key, Setting, Value};
+use callboard_validator::change::{Effect, Key, ReplicaOperation, Setting, Value};
 
 use super::differences::Differences;
 use super::services::ServiceClass;
@@ -24,6 +24,9 @@ pub(super) fn is_simulated(change: &Change, all: &Differences<'_>) -> bool {
             !from.means(&Value::None) || all.current.resource(name).is_err()
         }
         Setting::Property(..) | Setting::Other { .. } => setting.effect() != Effect::NotSimulated,
+        Setting::Replica(work) => {
+            matches!(work.operation, ReplicaOperation::SetMode { .. } | ReplicaOperation::Synchronize(_))
+        }
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)

@@ -7,7 +7,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 
-use super::step::{Change, Step, holder_of, settle, time_between};
+use super::step::{Change, Step, begin, holder_of, settle, time_between};
 use super::workloads::Workloads;
 
 /// More restarts than policies allow in practice.
@@ -32,6 +32,10 @@ pub(crate) enum Way {
     On,
     /// The undo of the steps so far, as far as it can be done.
     Back,
+    /// A planned failover of an availability group.
+    Failover,
+    /// A forced one, which can lose data.
+    ForcedFailover,
 }
 
 pub(crate) struct Failure {
@@ -83,7 +87,12 @@ pub(super) fn of_each(steps: &[Step], settings: &[Setting], workloads: &Workload
 
 /// Nobody can take back a restart, and it is of no use to drain the node again for that.
 pub(super) fn mark_restarts(steps: &[Step], failures: &mut [Failures]) {
-    for (_, failures) in steps.iter().zip(failures).filter(|(step, _)| step.last().to != Value::PAUSED) {
+    let last_resume = steps.iter().rposition(|step| matches!(step.last().setting, Setting::Node(_)));
+    let is_final = |at: usize| match steps[at].last() {
+        Change { setting: Setting::Node(_) | Setting::Update(_), to, .. } => *to != Value::PAUSED,
+        _ => last_resume.is_some_and(|last| at > last),
+    };
+    for (_, failures) in failures.iter_mut().enumerate().filter(|(at, _)| is_final(*at)) {
         failures.undo = Err(Refusal(
             "the plan does not know which updates were installed (--update names one)".to_owned(),
         ));
@@ -97,6 +106,22 @@ pub(super) fn without(cluster: &LiveCluster, node: &str) -> LiveCluster {
     let _ = cluster.node(node).and_then(|node| cluster.order(&Action::NodePowerOff(node)));
     settle(&mut cluster);
     cluster
+}
+
+/// Fails each of the availability groups over to the first secondary that accepts it. Returns whether any did.
+fn fail_over(cluster: &mut LiveCluster, groups: &BTreeSet<String>, allow_data_loss: bool) -> bool {
+    let failovers: Vec<Action> = groups
+        .iter()
+        .filter_map(|name| {
+            let view = cluster.availability_group(name)?;
+            let target = view.secondaries().find(|one| view.may_fail_over(*one, allow_data_loss).is_ok())?;
+            let to = Some(view.node_of(target));
+            Some(Action::Failover { availability_group: view.group.resource, to, allow_data_loss })
+        })
+        .collect();
+    let accepted = failovers.iter().filter(|failover| cluster.order(failover).is_ok()).count();
+    settle(cluster);
+    accepted > 0
 }
 
 /// The nodes on which a step depends. Every node matters to a change of votes.
@@ -157,7 +182,7 @@ impl Rehearsal<'_> {
             all.push(self.judge(at, Mishap::KeepsFailing(name.clone()), &last.after, &cluster));
         }
         let mut half_way = last.before.clone();
-        if half_way.write(&last.setting, &last.to).is_ok() {
+        if begin(&mut half_way, &last.setting, &last.to).is_ok() {
             half_way.simulate(|simulation| {
                 simulation.wait(Millis(time_between(&last.before, &last.after).0 / 2));
             });
@@ -190,13 +215,24 @@ impl Rehearsal<'_> {
             // What has failed would fail again.
             Mishap::CommandFails | Mishap::KeepsFailing(_) => &[Way::Back],
         };
-        let way = ways.iter().copied().find(|way| self.leads_out(*way, at, cluster.clone(), &offline));
+        let leads_out = |way: &Way| self.leads_out(*way, at, cluster.clone(), &offline);
+        // The cluster does not move an availability group to a manual replica, so a person has to.
+        let has_lost_group = matches!(mishap, Mishap::NodeLost(_))
+            && offline.iter().any(|name| cluster.availability_group(name).is_some());
+        let [first, last] = [Way::Failover, Way::ForcedFailover].map(|way| has_lost_group.then_some(way));
+        let way = first.into_iter().chain(ways.iter().copied()).chain(last).find(leads_out);
         Failure { mishap, interrupted, offline_anyway, offline, way }
     }
 
     /// As a person would go: what can't be done is left out, and only the result counts.
     fn leads_out(&self, way: Way, at: usize, mut cluster: LiveCluster, offline: &BTreeSet<String>) -> bool {
         let changes: Vec<&Change> = match way {
+            Way::Failover | Way::ForcedFailover => {
+                if !fail_over(&mut cluster, offline, way == Way::ForcedFailover) {
+                    return false;
+                }
+                Vec::new()
+            }
             Way::Start => Vec::new(),
             Way::On => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
             Way::Back => self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect(),

@@ -16,6 +16,7 @@ pub(crate) mod order;
 pub(crate) mod position;
 pub(crate) mod reasons;
 mod renames;
+mod replicas;
 pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;
@@ -129,6 +130,7 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     let mut gate = Gate::of(&differences, &order, (&checks, &failures), &end, &workloads, ends)?;
 
     gate.add_moves(&moves);
+    gate.check_replicas(&renamed, &differences.desired, &order.steps);
     let outages = workloads.outages(&order.steps);
     let conditions = conditions::of_each(&order.steps, &workloads);
     let steps = order

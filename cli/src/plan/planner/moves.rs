@@ -17,7 +17,7 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::reasons::{Caution, Doubt};
-use super::step::{Step, Tie};
+use super::step::{Step, Tie, failover};
 use crate::analysis::findings::suspect_roles;
 
 const HORIZON: Millis = Millis::hours(24);
@@ -53,6 +53,9 @@ fn belong_together(one: &Step, next: &Step) -> bool {
 /// The order that a step gives, if it can move a role.
 fn action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     let change = step.last();
+    if let Some(failover) = failover(cluster, &change.setting, &change.to) {
+        return Some(failover);
+    }
     Some(match &change.setting {
         Setting::Owner(role) if change.tie == Tie::None => Action::Move {
             group: cluster.role(role).ok()?,
@@ -77,7 +80,7 @@ fn assess(step: usize, stretch: &[Step]) -> Option<Move> {
     let report = before.snapshot().report();
     let estate = *report.estate?;
     // The gate tries the loss of each node at the end, which is all that a move can make worse.
-    let skips_risks = matches!(actions[0], Action::Move { .. });
+    let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
     let options = Options { suspects: &suspect_roles(&estate, &report.findings), skips_risks };
     let mut chain = Chain {
         turns: (0..=u16::MAX)
@@ -144,6 +147,7 @@ impl Move {
             .flat_map(|risk| {
                 risk.offline
                     .iter()
+                    .chain(&risk.data_loss)
                     .copied()
                     .chain(risk.wrong.iter().map(|one| self.estate.resources[*one].group))
             })
@@ -154,6 +158,7 @@ impl Move {
             nodes: names(lost.collect()),
             witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
             stops_cluster: risks.iter().any(|risk| risk.stops_cluster),
+            can_lose_data: risks.iter().any(|risk| !risk.data_loss.is_empty()),
             roles: harmed.into_iter().map(|role| self.role(role)).collect(),
         })
     }
@@ -168,6 +173,7 @@ impl Move {
         let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
             MissingEvidence::Configuration(service, _) => Doubt::Configuration(self.resource(service)),
             MissingEvidence::Resources(role) => Doubt::Resources(self.role(role)),
+            MissingEvidence::Replicas(group) => Doubt::Replicas(self.resource(group)),
             MissingEvidence::Registration(name) => Doubt::Registration(self.resource(name)),
             MissingEvidence::Suspect(role, node) => {
                 Doubt::Suspect { role: self.role(role), node: self.node(node) }

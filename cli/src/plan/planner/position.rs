@@ -9,6 +9,7 @@ use super::Plan;
 use super::addresses::nodes_of_network;
 use super::conditions::{Condition, roles_on};
 use super::differences::{resource_types, settings_of_both, tells};
+use super::replicas;
 use super::step::holder_of;
 
 pub(crate) struct Difference {
@@ -34,6 +35,7 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
                     | Setting::Instance { .. }
                     | Setting::Files { .. }
                     | Setting::FilePaths(_)
+                    | Setting::Replica(_)
             )
         })
         .collect();
@@ -57,7 +59,7 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
             .zip(&found)
             .filter(|(setting, _)| is_exported(export, setting))
             .filter_map(|(setting, found)| difference(point, setting, found.clone()));
-        (done, point, all.collect::<Vec<_>>())
+        (done, point, all.chain(replicas::drift(point, export)).collect::<Vec<_>>())
     });
     let compared: Vec<_> = compared.collect();
     let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
@@ -142,6 +144,7 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
     let counts = |setting: &Setting| {
         let (kind, name) = holder_of(setting);
         !planned.contains(&setting.identity())
+            && !replicas::follows_from_replicas(setting, [point, export])
             && tells(point, setting)
             && tells(export, setting)
             && match setting {

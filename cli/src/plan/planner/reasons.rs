@@ -111,6 +111,14 @@ pub(crate) enum Caution {
         new: String,
     },
     CheckpointCmdlets(WindowsVersion),
+    /// SSISDB is in this availability group while nodes are updated.
+    CatalogInGroup(String),
+    /// An availability group has no automatic partner between two steps.
+    NoAutomaticFailover {
+        step: usize,
+        until: usize,
+        group: String,
+    },
     /// The failures that the cluster survives today, and does not while nodes are away.
     MustNotFail {
         step: usize,
@@ -119,6 +127,8 @@ pub(crate) enum Caution {
         witness: bool,
         stops_cluster: bool,
         roles: Vec<String>,
+        /// Whether an availability group could go on only with a possible loss of data.
+        can_lose_data: bool,
     },
     /// An overload that depends on the node that Windows picks.
     PossibleOverload {
@@ -155,6 +165,8 @@ pub(crate) enum Doubt {
     Configuration(String),
     /// The resources of this role were not read.
     Resources(String),
+    /// This availability group changes its node, and its replicas were not read.
+    Replicas(String),
     /// The new address of this name is not registered in DNS.
     Registration(String),
     /// A rule says that the role may not work on the node, although it comes Online there.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::live::PATIENCE;
+use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
@@ -65,6 +66,7 @@ pub(crate) fn holder_of(setting: &Setting) -> (Kind, &str) {
         Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
             (volume.kind(), volume.name())
         }
+        Setting::Replica(work) => (Kind::Resource, &work.group),
         Setting::Property(name, property) => (property.of, name),
         Setting::Witness => (Kind::Quorum, ""),
         Setting::Other { kind, name, .. } | Setting::Name { kind, new: name, .. } => (*kind, name),
@@ -73,6 +75,24 @@ pub(crate) fn holder_of(setting: &Setting) -> (Kind, &str) {
 
 pub(super) fn settle(cluster: &mut LiveCluster) {
     cluster.simulate(|simulation| simulation.settle(PATIENCE));
+}
+
+/// The planned failover that gives the role of an availability group another owner. A plan never lets the cluster move one.
+pub(super) fn failover(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Action> {
+    let Setting::Owner(role) = setting else { return None };
+    Some(Action::Failover {
+        availability_group: cluster.availability_group_in(role)?.group.resource,
+        to: Some(cluster.node(&to.to_string()).ok()?),
+        allow_data_loss: false,
+    })
+}
+
+/// Begins a change.
+pub(super) fn begin(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+    match failover(cluster, setting, to) {
+        Some(failover) => cluster.order(&failover),
+        None => cluster.write(setting, to),
+    }
 }
 
 /// What the script does: read, write, wait, and read again.
@@ -112,7 +132,7 @@ fn write(
     for one in implied.iter().filter(|one| !matches!(one, (Setting::Other { key: "", .. }, Value::None))) {
         let _ = write_once(cluster, one);
     }
-    cluster.write(setting, to)?;
+    begin(cluster, setting, to)?;
     implied.iter().try_for_each(|one| write_once(cluster, one))
 }
 

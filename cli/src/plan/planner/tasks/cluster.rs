@@ -125,10 +125,13 @@ pub(super) fn settings(all: &Differences<'_>) -> Vec<Task> {
     tasks
 }
 
-/// Each role to where it is wanted, or back to where it was before it met another.
+/// Each role to where it is wanted, or back to where it was before it met another. Availability groups fail over in `replicas`.
 pub(super) fn moves(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for role in all.desired.description().names(Kind::Role) {
+        if all.current.availability_group_in(&role).is_some() {
+            continue;
+        }
         let owner = Setting::Owner(role.clone());
         let back = || {
             visits(all, &role).first().and(all.current.owner(&role)).map(|node| Value::Text(node.to_owned()))

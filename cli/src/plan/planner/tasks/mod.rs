@@ -5,6 +5,7 @@ pub(super) mod disks;
 mod instances;
 mod machines;
 mod regrouping;
+mod replicas;
 mod resources;
 
 use std::collections::BTreeMap;
@@ -152,6 +153,7 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
         resources::stops(differences, &stopped),
         regrouping::tasks(differences, &disks),
         cluster::moves(differences),
+        replicas::tasks(differences),
         resources::removals(differences),
         cluster::removals(differences),
     ]
@@ -165,7 +167,11 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
 }
 
 /// Node after node, those with the fewest resources first, so that most move once and to a node that is updated.
+/// Replicas have an order of their own.
 pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
+    if !cluster.estate().availability_groups.is_empty() {
+        return in_sequence("patch", replicas::of_rolling_upgrade(cluster));
+    }
     let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
     let mut nodes = cluster.description().names(Kind::Node);
     nodes.sort_by_key(|node| {
@@ -175,27 +181,31 @@ pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
             .map(|role| role.resources.len())
             .sum::<usize>()
     });
-    let mut tasks = Vec::new();
-    for node in nodes {
-        let (state, was) = (Setting::Node(node.clone()), cluster.read(&Setting::Node(node.clone())));
-        if was == Value::DOWN {
-            continue;
-        }
-        tasks.push(Task::new(format!("Drain {node}")).set(state.clone(), Value::PAUSED));
-        tasks.push(
-            Task::new(format!("Update and restart {node}")).set(Setting::Update(node.clone()), Value::DONE),
-        );
-        tasks.push(Task::new(format!("Resume {node}")).set(state, was));
-    }
-    in_sequence(tasks)
+    in_sequence("patch", nodes.iter().flat_map(|node| patch_node(cluster, node)).collect())
 }
 
-fn in_sequence(tasks: Vec<Task>) -> Vec<Task> {
+/// A node that is down has no tasks.
+fn patch_node(cluster: &LiveCluster, node: &str) -> Vec<Task> {
+    let state = Setting::Node(node.to_owned());
+    match cluster.read(&state) {
+        was if was == Value::DOWN => Vec::new(),
+        was => vec![
+            Task::new(format!("Drain {node}")).set(state.clone(), Value::PAUSED),
+            Task::new(format!("Update and restart {node}"))
+                .set(Setting::Update(node.to_owned()), Value::DONE),
+            Task::new(format!("Resume {node}")).set(state, was),
+        ],
+    }
+}
+
+/// Makes each task wait for the one before it. Sequences of different names are independent.
+fn in_sequence(name: &str, tasks: Vec<Task>) -> Vec<Task> {
     tasks
         .into_iter()
         .zip(1..)
         .map(|(task, turn)| {
-            task.after(Milestone::Turn, &(turn - 1).to_string()).gives(Milestone::Turn, &turn.to_string())
+            task.after(Milestone::Turn, &format!("{name} {}", turn - 1))
+                .gives(Milestone::Turn, &format!("{name} {turn}"))
         })
         .collect()
 }

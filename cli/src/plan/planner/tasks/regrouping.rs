@@ -124,5 +124,5 @@ pub(super) fn tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
                 .gives(RoleRegrouped, to),
         );
     }
-    in_sequence(tasks)
+    in_sequence("regrouping", tasks)
 }

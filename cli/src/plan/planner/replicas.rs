@@ -1,0 +1,180 @@
+//! How the replicas of two estates differ, and what the gate says about work on replicas.
+
+use callboard_sim::decisions::availability::{GroupView, catalog};
+use callboard_sim::model::availability_group::{Replica, SynchronizationState};
+use callboard_sim::model::ids::ReplicaId;
+use callboard_validator::change::{Key, LiveCluster, Setting, Value};
+use callboard_validator::words::accounts::same_account;
+
+use super::gate::Gate;
+use super::position::Difference;
+use super::reasons::Caution;
+use super::step::Step;
+
+pub(super) fn groups(cluster: &LiveCluster) -> impl Iterator<Item = GroupView<'_>> {
+    GroupView::all(cluster.estate(), cluster.simulation().world())
+}
+
+pub(super) fn name_of(group: GroupView<'_>) -> &str {
+    &group.estate.resources[group.group.resource].name
+}
+
+pub(super) fn role_of(group: GroupView<'_>) -> &str {
+    &group.estate.groups[group.estate.resources[group.group.resource].group].name
+}
+
+/// The replica of `other` that has the name of one of `group`.
+pub(super) fn counterpart(
+    group: GroupView<'_>,
+    replica: ReplicaId,
+    other: &LiveCluster,
+) -> Option<ReplicaId> {
+    other.replica(name_of(group), &group.estate.replicas[replica].server_name).ok().map(|(_, id)| id)
+}
+
+/// Whether a setting is the list of replicas or follows from it. Such settings are not compared by their values.
+pub(super) fn follows_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
+    match setting {
+        Setting::PossibleOwners(name) => both.iter().any(|one| one.availability_group(name).is_some()),
+        Setting::PreferredOwners(role) => both.iter().any(|one| one.availability_group_in(role).is_some()),
+        // A listener has another default than other network names.
+        Setting::Property(name, property) if property.id() == Key::RegisterAllProvidersIp => {
+            both.iter().all(|one| !one.description().states(name, property.id()))
+                && both.iter().any(|one| one.availability_group_in(one.description().role_of(name)).is_some())
+        }
+        Setting::Other { .. } => setting.key() == Some(Key::Replicas),
+        _ => false,
+    }
+}
+
+fn is_suspended(replica: &Replica) -> bool {
+    replica.synchronization_state == SynchronizationState::NotSynchronizing
+}
+
+/// The keys of a replica, apart from its modes, that a person has to change.
+pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
+    let missing = |replica: &Replica| replica.missing_permissions.clone().unwrap_or_default();
+    let has_other_account = new
+        .account
+        .as_ref()
+        .is_some_and(|new| old.account.as_ref().is_none_or(|old| !same_account(old, new)));
+    let all = [
+        (Key::SessionTimeout, old.session_timeout != new.session_timeout),
+        (Key::SynchronizationState, !new.state_is_unknown && is_suspended(old) != is_suspended(new)),
+        (Key::GrantedToSystem, missing(old) != missing(new)),
+        (Key::ReplicaAccount, has_other_account),
+    ];
+    all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
+}
+
+/// The keys of a replica that differ and are measured, not set.
+fn other_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
+    let has_other_state = old.modes.availability == new.modes.availability
+        && !is_suspended(old)
+        && !is_suspended(new)
+        && old.synchronization_state != new.synchronization_state;
+    let all = [
+        (Key::SynchronizationState, has_other_state),
+        (Key::CatchUpTime, old.catch_up_time != new.catch_up_time),
+        (Key::EstimatedDataLoss, old.estimated_data_loss != new.estimated_data_loss),
+    ];
+    all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
+}
+
+/// A sentence for each difference of the availability groups that no step removes.
+pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
+    let mut all = Vec::new();
+    for old in groups(current).filter(|old| desired.resource(name_of(*old)).is_ok()) {
+        let group = name_of(old);
+        for (name, key) in [(group, Key::PossibleOwners), (role_of(old), Key::PreferredOwners)] {
+            let [from, to] = [current, desired].map(|one| one.description().value(name, key));
+            if !to.is_null() && from != to {
+                all.push(format!(
+                    "No step sets `{}` of {name}: SQL Server derives them from the failover modes of the replicas.",
+                    key.name()
+                ));
+            }
+        }
+        let Some(new) = desired.availability_group(group) else {
+            all.push(format!("The desired estate lists no replicas of {group}, so they stay as they are."));
+            continue;
+        };
+        let pairs: Vec<(Option<ReplicaId>, ReplicaId)> =
+            new.group.replicas.iter().map(|id| (counterpart(new, *id, current), *id)).collect();
+        for (from, to) in pairs.iter().filter_map(|(from, to)| Some(((*from)?, *to))) {
+            let (from, to) = (&old.estate.replicas[from], &new.estate.replicas[to]);
+            all.extend(other_measurements(from, to).into_iter().map(|key| {
+                format!(
+                    "No step changes `{}` of the replica {} of {group}: it is measured, not set.",
+                    key.name(),
+                    from.server_name
+                )
+            }));
+        }
+        // New replicas come last.
+        if !pairs.is_sorted_by_key(|(from, _)| (from.is_none(), *from)) {
+            all.push(format!(
+                "No step changes the order of the replicas of {group}: it is the order in which they were added."
+            ));
+        }
+    }
+    all
+}
+
+/// The replicas whose modes or presence differ, in the groups of which both clusters list the replicas.
+pub(super) fn drift(point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+    let describe = |group: GroupView<'_>, replica: Option<ReplicaId>| {
+        replica.map_or(Value::None, |replica| {
+            let (name, modes) =
+                (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
+            let (availability, failover) = (modes.availability.name(), modes.failover.name());
+            Value::Text(format!("{name} of {} with {availability} and {failover}", name_of(group)))
+        })
+    };
+    let mut all = Vec::new();
+    for planned in groups(point) {
+        let Some(exported) = export.availability_group(name_of(planned)) else { continue };
+        let known = planned.group.replicas.iter().map(|id| (Some(*id), counterpart(planned, *id, export)));
+        let further =
+            exported.group.replicas.iter().filter(|id| counterpart(exported, **id, point).is_none());
+        for (one, other) in known.chain(further.map(|id| (None, Some(*id)))) {
+            let (expected, found) = (describe(planned, one), describe(exported, other));
+            if !expected.means(&found) {
+                all.push(Difference { setting: Setting::of_key("", Key::Replicas), expected, found });
+            }
+        }
+    }
+    all
+}
+
+fn has_automatic_partner(group: GroupView<'_>) -> bool {
+    group.secondaries().any(|replica| group.is_automatic_partner(replica))
+}
+
+impl Gate {
+    pub(super) fn check_replicas(&mut self, current: &LiveCluster, desired: &LiveCluster, steps: &[Step]) {
+        let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
+        if groups(desired).map(name_of).any(is_unread) {
+            self.unread.push(Setting::of_key("", Key::Replicas));
+        }
+        let updates = steps.iter().any(|step| matches!(step.last().setting, Setting::Update(_)));
+        for group in groups(current) {
+            let name = name_of(group);
+            if updates && catalog::at_update(group.group).is_some() {
+                self.cautions.push(Caution::CatalogInGroup(name.to_owned()));
+            }
+            let is_manual = |step: &Step| {
+                step.after().availability_group(name).is_none_or(|then| !has_automatic_partner(then))
+            };
+            // Where it stays so, the check of the end state warns.
+            if let Some((first, last)) =
+                steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
+                && has_automatic_partner(group)
+                && last + 1 < steps.len()
+            {
+                let (step, until) = (first + 1, last + 2);
+                self.cautions.push(Caution::NoAutomaticFailover { step, until, group: name.to_owned() });
+            }
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! Plans for availability groups with replicas: the rolling upgrade, other modes, another primary.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::{Change, estate};
+use serde_json::Value;
+
+const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";
+const MANUAL: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
+const ASYNCHRONOUS: &str = "availability-mode = 'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
+const ON_N2: &str = "group = [{ name = 'Sales', owner-node = 'N2' }]";
+
+/// The estate `replica-pair` with replicas of these keys on N1, N2 and so on.
+fn sales(replicas: &[&str], patch: &str) -> String {
+    let tables: Vec<String> = (1..)
+        .zip(replicas)
+        .map(|(node, keys)| {
+            format!("{{ availability-group = 'Sales AG', replica-server-name = 'N{node}', {keys} }}")
+        })
+        .collect();
+    estate("replica-pair", &[&format!("replica = [{}]", tables.join(", ")), patch])
+}
+
+fn patch(estate: &str) -> Value {
+    Change::between(estate, "").plan("--change patch").1
+}
+
+fn plan(current: &str, desired: &str) -> Value {
+    Change::between(current, desired).plan("").1
+}
+
+fn each<'a>(list: &'a Value, key: &str) -> Vec<&'a str> {
+    list.as_array().unwrap().iter().map(|one| one[key].as_str().unwrap()).collect()
+}
+
+/// The titles of a plan whose gate is open, in short, with one for the three steps that patch a node.
+fn steps(plan: &Value) -> Vec<String> {
+    assert_eq!(plan["gate"]["open"], true, "{:#}", plan["gate"]);
+    let titles = each(&plan["steps"], "title").into_iter();
+    let short = |title: &str| {
+        ["the replica ", " of Sales AG", " of Orders AG"]
+            .iter()
+            .fold(title.to_owned(), |title, words| title.replace(words, ""))
+    };
+    titles.filter(|title| !title.starts_with("Drain") && !title.starts_with("Resume")).map(short).collect()
+}
+
+fn task(plan: &Value, step: usize, way: &str) -> String {
+    plan["steps"][step - 1]["changes"][0][way]["parameters"]["Task"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn patching_follows_the_rolling_upgrade() {
+    let plan = patch(&estate("two-data-centers", &[]));
+    assert_eq!(
+        steps(&plan),
+        [
+            "Set N1 to MANUAL",
+            "Set N2 to MANUAL",
+            "Update and restart N3",
+            "Update and restart N2",
+            "Wait until N2 is synchronized",
+            "Fail Orders AG over to N2",
+            "Update and restart N1",
+            "Set N1 to AUTOMATIC",
+            "Set N2 to AUTOMATIC",
+        ]
+    );
+    let statement = "ALTER AVAILABILITY GROUP [Orders AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = ";
+    assert_eq!(task(&plan, 2, "do"), format!("Connect to the primary, N1, and run: {statement}MANUAL);"));
+    assert_eq!(task(&plan, 15, "do"), format!("Connect to the primary, N2, and run: {statement}AUTOMATIC);"));
+    assert!(task(&plan, 10, "do").ends_with("ALTER AVAILABILITY GROUP [Orders AG] FAILOVER;"));
+    let read = |step: usize| &plan["steps"][step - 1]["changes"][0]["read"]["command"];
+    assert_eq!([read(1), read(9), read(10)], ["Read-Confirmation", "Read-Confirmation", "Read-Owner"]);
+    assert_eq!(plan["steps"][2]["who"], "script");
+    assert_eq!(each(&plan["interruptions"], "of"), ["Orders AG"]);
+    assert!(
+        each(&plan["warnings"], "text")
+            .contains(&"From step 1 to step 15, Orders AG does not fail over by itself.")
+    );
+    assert_eq!(each(&plan["answer"]["data_loss"], "loss"), ["none"]);
+    assert!(!plan.to_string().contains("FORCE_FAILOVER"));
+}
+
+#[test]
+fn an_asynchronous_secondary_is_synchronous_only_for_the_night() {
+    let imported = format!("{ASYNCHRONOUS}, synchronization-state = 'SYNCHRONIZING'");
+    assert_eq!(
+        steps(&patch(&sales(&[MANUAL, &imported], ""))),
+        [
+            "Update and restart N2",
+            "Set N2 to SYNCHRONOUS_COMMIT",
+            "Wait until N2 is synchronized",
+            "Fail Sales AG over to N2",
+            "Update and restart N1",
+            "Wait until N1 is synchronized",
+            "Fail Sales AG over to N1",
+            "Set N2 to ASYNCHRONOUS_COMMIT",
+        ]
+    );
+}
+
+#[test]
+fn the_cluster_moves_a_clustered_primary() {
+    assert_eq!(
+        steps(&patch(&estate("clustered-replica", &[]))),
+        [
+            "Update and restart N2",
+            "Update and restart N3",
+            "Move the role Instance to N2",
+            "Update and restart N1"
+        ]
+    );
+}
+
+#[test]
+fn the_gate_closes_only_if_no_target_gets_ready() {
+    for state in ["SYNCHRONIZING", "NOT SYNCHRONIZING"] {
+        let behind = format!("{MANUAL}, synchronization-state = '{state}'");
+        let (said, plan) =
+            Change::between(&sales(&[MANUAL, &behind], ""), "").plan("--change patch --override now");
+        assert_eq!((said.code, &plan["gate"]["open"]), (1, &Value::Bool(false)));
+        assert!(said.out.contains("SYNCHRONIZED"), "{}", said.out);
+    }
+    for keys in ["unknown = ['synchronization-state']", "catch-up-time = 7200"] {
+        let plan = patch(&sales(&[AUTOMATIC, &format!("{AUTOMATIC}, {keys}")], ""));
+        assert!(steps(&plan).contains(&"Fail Sales AG over to N2".to_owned()));
+    }
+}
+
+#[test]
+fn patching_warns_of_ssisdb() {
+    for (database, warns) in [("SSISDB", true), ("Sales", false)] {
+        let databases = format!("resource = [{{ name = 'Sales AG', databases = ['{database}'] }}]");
+        let plan = patch(&sales(&[MANUAL, MANUAL], &databases));
+        assert_eq!(each(&plan["warnings"], "kind").contains(&"ssisdb-in-group"), warns);
+    }
+}
+
+#[test]
+fn names_stay_names_in_statements() {
+    let text = sales(&[AUTOMATIC, AUTOMATIC], "").replace("Sales AG", "A]; DROP 'x");
+    let plan = patch(&text);
+    assert!(task(&plan, 1, "do").contains("GROUP [A]]; DROP 'x] MODIFY"));
+    assert!(task(&plan, 6, "do").contains("g.name = N'A]; DROP ''x' AND"));
+}
+
+#[test]
+fn modes_change_in_an_order_that_sql_server_accepts() {
+    let (near, far) = (sales(&[AUTOMATIC, AUTOMATIC], ""), sales(&[AUTOMATIC, ASYNCHRONOUS], ""));
+    assert_eq!(steps(&plan(&near, &far)), ["Set N2 to MANUAL", "Set N2 to ASYNCHRONOUS_COMMIT"]);
+    let back = plan(&far, &near);
+    assert_eq!(steps(&back), ["Set N2 to SYNCHRONOUS_COMMIT", "Set N2 to AUTOMATIC"]);
+    assert!(task(&back, 1, "undo").ends_with("WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT);"));
+    assert!(back["steps"].as_array().unwrap().iter().all(|step| step["no_way_back"].is_null()));
+}
+
+#[test]
+fn a_synchronous_replica_makes_room_only_at_the_limit() {
+    for (release, expected) in [
+        ("2016", ["Set N3 to ASYNCHRONOUS_COMMIT", "Set N4 to SYNCHRONOUS_COMMIT"]),
+        ("2019", ["Set N4 to SYNCHRONOUS_COMMIT", "Set N3 to ASYNCHRONOUS_COMMIT"]),
+    ] {
+        let nodes = format!("sql-server = '{release}'\nnode = [{{ name = 'N3' }}, {{ name = 'N4' }}]");
+        let current = sales(&[AUTOMATIC, AUTOMATIC, MANUAL, ASYNCHRONOUS], &nodes);
+        assert_eq!(
+            steps(&plan(&current, &sales(&[AUTOMATIC, AUTOMATIC, ASYNCHRONOUS, MANUAL], &nodes))),
+            expected
+        );
+    }
+}
+
+#[test]
+fn another_primary_is_a_planned_failover() {
+    let owners = "group = [{ name = 'Sales', owner-node = 'N2', preferred-owners = ['N2'] }]
+        resource = [{ name = 'Sales AG', possible-owners = ['N2'] }]";
+    let manual = plan(&sales(&[MANUAL, MANUAL], ""), &sales(&[MANUAL, MANUAL], owners));
+    assert_eq!(steps(&manual), ["Wait until N2 is synchronized", "Fail Sales AG over to N2"]);
+    assert_eq!(each(&manual["steps"], "who"), ["person", "person"]);
+    assert_eq!(manual["not_included"].as_array().unwrap().len(), 2);
+    assert_eq!(
+        steps(&plan(&sales(&[MANUAL, ASYNCHRONOUS], ""), &sales(&[ASYNCHRONOUS, MANUAL], ON_N2))),
+        [
+            "Set N2 to SYNCHRONOUS_COMMIT",
+            "Wait until N2 is synchronized",
+            "Fail Sales AG over to N2",
+            "Set N1 to ASYNCHRONOUS_COMMIT"
+        ]
+    );
+}
+
+#[test]
+fn no_difference_of_a_replica_is_ignored() {
+    const N3: &str = "node = [{ name = 'N3' }]";
+    let current = sales(&[MANUAL, MANUAL], N3);
+    let with = |key: &str| sales(&[MANUAL, &format!("{MANUAL}, {key}")], N3);
+    let keys = [
+        "session-timeout = 30",
+        "account = 'CORP\\sql'",
+        "granted-to-system = []",
+        "synchronization-state = 'NOT SYNCHRONIZING'",
+    ];
+    for desired in keys.map(with).into_iter().chain([sales(&[MANUAL], N3), sales(&[MANUAL; 3], N3)]) {
+        let plan = plan(&current, &desired);
+        assert_eq!(each(&plan["steps"], "who"), ["person"], "{desired}");
+        assert_eq!(plan["steps"][0]["simulated"], false);
+    }
+    let keys = ["catch-up-time = 5", "estimated-data-loss = 5", "synchronization-state = 'SYNCHRONIZING'"];
+    for desired in keys.map(with).into_iter().chain([sales(&[], N3)]) {
+        let plan = plan(&current, &desired);
+        assert_eq!((steps(&plan).len(), plan["not_included"].as_array().unwrap().len()), (0, 1), "{desired}");
+    }
+    let (said, plan) = Change::between(&sales(&[], N3), &current).plan("");
+    assert!(plan["gate"]["open"] == false && said.out.contains("--query"), "{}", said.out);
+}
+
+#[test]
+fn a_stored_plan_is_stale_only_if_replicas_that_it_knows_have_changed() {
+    let gate = |change: &Change, plan: &Value, export: &str| {
+        change.write("export.toml", export);
+        change
+            .run(&format!(
+                "gate @plan.json --approved {} --current @export.toml",
+                plan["hash"].as_str().unwrap()
+            ))
+            .code
+    };
+    let without = sales(&[], "resource = [{ name = 'Sales AG', possible-owners = ['N1', 'N2'] }]");
+    let change = Change::between(&without, "");
+    let plan = change.plan("--change patch").1;
+    assert_eq!(gate(&change, &plan, &sales(&[AUTOMATIC, AUTOMATIC], "")), 0);
+
+    let change = Change::between(&sales(&[AUTOMATIC, AUTOMATIC], ""), "").handed_over("--change patch");
+    let plan = serde_json::from_str(&change.read("plan.json")).unwrap();
+    let measured = format!("{MANUAL}, estimated-data-loss = 3");
+    assert_eq!(gate(&change, &plan, &sales(&[MANUAL, &measured], ON_N2)), 0);
+    assert_eq!(gate(&change, &plan, &sales(&[AUTOMATIC, ASYNCHRONOUS], "")), 2);
+}

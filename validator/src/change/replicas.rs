@@ -1,0 +1,210 @@
+//! A person's work on the replicas of an availability group.
+
+use std::fmt;
+
+use callboard_sim::decisions::availability::GroupView;
+use callboard_sim::model::availability_group::{AvailabilityMode, ModeChange, SynchronizationState};
+use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::model::time::Millis;
+use serde_json::{Value as Json, json};
+
+use super::cluster::{LiveCluster, Refusal};
+use super::description::{Description, Kind};
+use super::thing::{items, items_mut, text};
+use crate::document::keys::{Key, UNKNOWN};
+use crate::words::keywords::same_word;
+use crate::words::names::same_name;
+
+/// The longest wait for a replica to catch up.
+const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);
+
+/// One piece of work in SQL Server. No cmdlet shows its result, so its value is only whether it is done.
+#[derive(Debug, Clone)]
+pub struct ReplicaWork {
+    /// The resource of the availability group.
+    pub group: String,
+    /// `replica_server_name`.
+    pub replica: String,
+    /// The work.
+    pub operation: ReplicaOperation,
+}
+
+/// The kinds of [`ReplicaWork`]. Each has what its undo needs.
+#[derive(Debug, Clone)]
+#[allow(missing_docs, reason = "the fields are the old and the new value")]
+pub enum ReplicaOperation {
+    /// `MODIFY REPLICA` with another mode.
+    SetMode { from: ModeChange, to: ModeChange },
+    /// Waiting until the replica is synchronized, before the failover of this number.
+    Synchronize(usize),
+    /// A change of another key. Null is a key that is left out.
+    SetKey { key: Key, from: Json, to: Json },
+    /// `ADD REPLICA`, with its table in the estate.
+    Add(Json),
+    /// `REMOVE REPLICA`, with its table in the estate.
+    Remove(Json),
+}
+
+impl ReplicaOperation {
+    /// The operation that takes it back. A wait has none.
+    pub fn inverse(&self) -> Option<ReplicaOperation> {
+        Some(match self.clone() {
+            Self::SetMode { from, to } => Self::SetMode { from: to, to: from },
+            Self::Synchronize(_) => return None,
+            Self::SetKey { key, from, to } => Self::SetKey { key, from: to, to: from },
+            Self::Add(table) => Self::Remove(table),
+            Self::Remove(table) => Self::Add(table),
+        })
+    }
+}
+
+impl fmt::Display for ReplicaWork {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let ReplicaWork { group, replica, operation } = self;
+        match operation {
+            ReplicaOperation::SetMode { to, .. } => {
+                write!(f, "Change of the replica {replica} of {group} to {}", to.key_and_value().1)
+            }
+            ReplicaOperation::Synchronize(number) => {
+                write!(f, "Wait for the replica {replica} of {group} before failover {number}")
+            }
+            ReplicaOperation::SetKey { key, .. } => {
+                write!(f, "Change of {} of the replica {replica} of {group}", key.name())
+            }
+            ReplicaOperation::Add(_) => write!(f, "Addition of the replica {replica} to {group}"),
+            ReplicaOperation::Remove(_) => write!(f, "Removal of the replica {replica} from {group}"),
+        }
+    }
+}
+
+fn is_table_of(table: &Json, group: &str, replica: &str) -> bool {
+    same_name(text(&table[Key::ReplicaGroup]), group)
+        && same_name(text(&table[Key::ReplicaServerName]), replica)
+}
+
+impl Description {
+    /// The table of a replica; null if there is no such replica.
+    pub fn replica(&self, group: &str, replica: &str) -> &Json {
+        let mut all = items(self.value("", Key::Replicas)).iter();
+        all.find(|table| is_table_of(table, group, replica)).unwrap_or(&Json::Null)
+    }
+
+    fn replicas_mut(&mut self) -> &mut Vec<Json> {
+        items_mut(&mut self.edit(Kind::Estate, "")[Key::Replicas])
+    }
+
+    fn put_of_replica(&mut self, work: &ReplicaWork, key: &str, value: Json) {
+        let mut all = self.replicas_mut().iter_mut();
+        if let Some(table) = all.find(|table| is_table_of(table, &work.group, &work.replica)) {
+            table[key] = value;
+        }
+    }
+}
+
+impl LiveCluster {
+    /// The availability group of a resource, if the estate states its replicas.
+    pub fn availability_group(&self, resource: &str) -> Option<GroupView<'_>> {
+        let (estate, world) = (self.estate(), self.simulation.world());
+        Some(GroupView { estate, world, group: estate.availability_group(self.resource(resource).ok()?)? })
+    }
+
+    /// The same for the availability group in a role.
+    pub fn availability_group_in(&self, role: &str) -> Option<GroupView<'_>> {
+        let (estate, world) = (self.estate(), self.simulation.world());
+        Some(GroupView { estate, world, group: estate.availability_group_in(self.role(role).ok()?)? })
+    }
+
+    /// The replica of this name, with its availability group.
+    pub fn replica(&self, group: &str, name: &str) -> Result<(GroupView<'_>, ReplicaId), Refusal> {
+        let has_name = |id: &ReplicaId| same_name(&self.estate().replicas[*id].server_name, name);
+        self.availability_group(group)
+            .and_then(|view| Some((view, view.group.replicas.iter().copied().find(has_name)?)))
+            .ok_or_else(|| Refusal(format!("{group} has no replica {name}")))
+    }
+
+    /// Does the work, or takes it back.
+    pub(super) fn work_on_replica(&mut self, work: &ReplicaWork, is_undo: bool) -> Result<(), Refusal> {
+        let operation = if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) };
+        let next = match operation {
+            None => return Ok(()),
+            Some(ReplicaOperation::SetMode { to, .. }) => self.set_mode(work, to)?,
+            Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
+            Some(ReplicaOperation::SetKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
+            Some(ReplicaOperation::Add(table)) => {
+                let mut next = self.snapshot();
+                next.replicas_mut().push(table);
+                next
+            }
+            Some(ReplicaOperation::Remove(_)) => {
+                let mut next = self.snapshot();
+                next.replicas_mut().retain(|table| !is_table_of(table, &work.group, &work.replica));
+                next
+            }
+        };
+        self.commit(next)
+    }
+
+    fn set_mode(&mut self, work: &ReplicaWork, change: ModeChange) -> Result<Description, Refusal> {
+        let (view, replica) = self.replica(&work.group, &work.replica)?;
+        let (availability_group, node) = (view.group.resource, view.node_of(replica));
+        let state = *view.world.replica(replica);
+        self.order(&Action::ModifyReplica { availability_group, node, change })?;
+        let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
+        next.put_of_replica(work, key, json!(value));
+        // SYNCHRONIZING is normal for an asynchronous replica, and says of a synchronous one that it stays behind.
+        if let ModeChange::Availability(mode) = change
+            && !state.is_suspended
+        {
+            let stays_behind = state.stays_behind && mode == AvailabilityMode::SynchronousCommit;
+            let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
+            next.put_of_replica(work, Key::SynchronizationState.name(), json!(stated));
+        }
+        Ok(next)
+    }
+
+    fn wait_until_synchronized(&mut self, work: &ReplicaWork) -> Result<Description, Refusal> {
+        self.simulate(|simulation| simulation.settle(MAX_CATCH_UP_TIME));
+        let (view, replica) = self.replica(&work.group, &work.replica)?;
+        if !view.is_up(replica) || !view.has_all_commits(replica) {
+            let why = match view.world.replica(replica) {
+                _ if !view.is_up(replica) => "its instance does not run",
+                state if state.is_suspended => "data movement to it is suspended",
+                _ => "it does not catch up",
+            };
+            return Err(Refusal(format!("{} never becomes SYNCHRONIZED, because {why}", work.replica)));
+        }
+        // The person has read the state by now.
+        let mut next = self.snapshot();
+        next.put_of_replica(work, UNKNOWN, Json::Null);
+        Ok(next)
+    }
+
+    fn set_replica_key(&mut self, work: &ReplicaWork, key: Key, value: Json) -> Result<Description, Refusal> {
+        let (view, replica) = self.replica(&work.group, &work.replica)?;
+        let (availability_group, node) = (view.group.resource, view.node_of(replica));
+        if key == Key::SynchronizationState
+            && !same_word(text(&value), SynchronizationState::NotSynchronizing.name())
+        {
+            self.order(&Action::ResumeReplica { availability_group, node })?;
+        }
+        let mut next = self.snapshot();
+        next.put_of_replica(work, key.name(), value);
+        Ok(next)
+    }
+
+    /// Leaves out the stated owners that SQL Server has replaced (`ag:AG-40`).
+    pub(super) fn drop_replaced_owners(&self, snapshot: &mut Description) {
+        let (estate, world) = (self.estate(), self.simulation.world());
+        for group in &estate.availability_groups {
+            let (resource, state) =
+                (&estate.resources[group.resource], world.availability_group(group.resource));
+            if !state.keeps_stated_possible_owners {
+                snapshot.put(&resource.name, Key::PossibleOwners, Json::Null);
+            }
+            if !state.keeps_stated_preferred_owners {
+                snapshot.put(&estate.groups[resource.group].name, Key::PreferredOwners, Json::Null);
+            }
+        }
+    }
+}
