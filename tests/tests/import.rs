@@ -73,7 +73,7 @@ fn facts(imported: &Imported) -> BTreeMap<String, String> {
                     add(
                         &format!(
                             "{path}/{}",
-                            ["name", "path", "resource", "to"]
+                            ["name", "path", "resource", "to", "replica-server-name"]
                                 .iter()
                                 .find_map(|key| item.get(key)?.as_str())
                                 .unwrap()
@@ -176,7 +176,7 @@ fn wide_wrapped_and_translated_names_stay_whole() {
         &[
             ("resource/檔案共用見證/group", "Cluster Group"),
             ("group/Cluster Group/real-name", "叢集群組"),
-            ("resource/Virtual Machine VM 1/state", "Offline"),
+            ("resource/Virtual Machine VM 1/state", "Failed"),
         ],
     );
     assert_eq!(
@@ -214,7 +214,8 @@ Name,Type,ParentName\nALMA1,Node,Rack 4\nRack 4,Rack,East\nEast,Site,\n";
     assert_has(
         &later,
         &[
-            ("resource/Orders/possible-owners", r#"["ALMA1", "ALMA2"]"#),
+            (r"replica/ALMA2\ORD/failover-mode", "AUTOMATIC"),
+            ("resource/Orders/possible-owners", ""),
             ("resource/Orders/unknown", ""),
             ("resource/SSIS/restart-threshold", "3"),
         ],
@@ -382,7 +383,7 @@ fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_clus
     for release in [&[][..], &["--windows-server", "2019"]] {
         let said = callboard(&[&["validate", scratch.path().to_str().unwrap()], release].concat());
         assert!(said.code == 1 && said.out.contains("MsDtsSrvr.ini.xml"), "{said:?}");
-        assert_eq!(said.err.contains("not checked as a cluster"), release.is_empty(), "{said:?}");
+        assert_eq!(said.out.contains("not checked as a cluster"), release.is_empty(), "{said:?}");
     }
 }
 
