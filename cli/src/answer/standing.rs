@@ -50,6 +50,12 @@ pub(crate) fn caveats(estate: &Estate, report: &Report) -> Vec<String> {
     const MOST_UNKNOWN: usize = 3;
     let mut answer = AnswerV1::default();
     add_problems_of_estate(&mut answer, "", estate, report);
+    if !estate.replicas.is_empty() {
+        answer.sentences.push(
+            "Nobody fails an availability group over by hand here: without a synchronized automatic partner it waits for its primary."
+                .to_owned(),
+        );
+    }
     answer
         .sentences
         .into_iter()

@@ -24,9 +24,9 @@ pub struct Refusal {
     pub target: Option<NodeId>,
     /// The replicas that the order could have gone to, with their obstacles at that moment.
     pub unfit: Vec<UnfitReplica>,
-    /// The node of the primary at the end of the run, if the group stays online from the order on.
+    /// The node of the primary, if the group stays online from the order on.
     pub primary: Option<NodeId>,
-    /// The node to which a planned failover would work then.
+    /// The node to which a planned failover would work after the order.
     pub alternative: Option<NodeId>,
 }
 
@@ -84,7 +84,8 @@ pub(in crate::verdict) fn cause_of_order(
     };
     let reason = recorded.filter(|_| is_refused && mover == Mover::SqlServer);
     let lacks_replica = target.is_some_and(|node| then.replica_at(node).is_none());
-    let now = GroupView { estate, world: run.last(), group };
+    let is_last = run.steps().last().is_some_and(|last| last.at == step.at);
+    let now = if is_last { GroupView { estate, world: run.last(), group } } else { then };
     let alternative = now.secondaries().filter(|one| {
         now.may_fail_over(*one, false).is_ok() && obstacles::of(now, *one, Mover::SqlServer).is_none()
     });

@@ -5,7 +5,7 @@ use crate::decisions::availability::GroupView;
 use crate::decisions::availability::recovery::Recovery;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
-use crate::verdict::causes::refused_failover;
+use crate::verdict::causes::{last_failure, refused_failover};
 use crate::verdict::effects::Observed;
 use crate::world::ResourceState;
 
@@ -120,6 +120,8 @@ fn cause(
     }
     match obstacles::of_all_secondaries(view, Mover::Cluster) {
         Some(unfit) => Some(GroupCause::NoTarget(unfit)),
+        // A failover does not help where the listener is what fails.
+        None if last_failure(run, role, None).is_some_and(|failure| failure.resource != resource) => None,
         None => refused_failover(run, role).map(|limit| GroupCause::FailoverThreshold {
             limit,
             period: view.estate.groups[role].failover_period,

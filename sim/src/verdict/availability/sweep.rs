@@ -89,9 +89,17 @@ impl Downtime {
         }
     }
 
+    /// Whether both need the same from a person.
     fn is_like(&self, other: &Downtime) -> bool {
-        (self.availability_group, self.severity(), self.by_chance, &self.cause)
-            == (other.availability_group, other.severity(), other.by_chance, &other.cause)
+        let has_same_remedy = match (&self.cause, &other.cause) {
+            (OfflineCause::AvailabilityGroup(a), OfflineCause::AvailabilityGroup(b)) => {
+                (a.name(), a.recovery, &a.absent) == (b.name(), b.recovery, &b.absent)
+            }
+            (a, b) => a == b,
+        };
+        has_same_remedy
+            && (self.availability_group, self.severity(), self.by_chance)
+                == (other.availability_group, other.severity(), other.by_chance)
     }
 }
 
