@@ -117,6 +117,7 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
         (true, Some(1)) => "losing a node",
         (true, Some(2)) => "losing two nodes",
         (true, None) => "losing nodes",
+        _ if promise.after.site_loss => "losing a site",
         (false, Some(1)) => "one fault",
         (false, Some(2)) => "two faults",
         (false, None) => "any faults",

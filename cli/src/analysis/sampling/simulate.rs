@@ -94,15 +94,15 @@ pub fn cycles(
     Ok(draw(options, &pool, cache, io))
 }
 
-/// What the caches of all threads take, in bytes.
+/// The most that the caches of all threads have taken, in bytes.
 #[derive(Default)]
 struct CacheSize(AtomicUsize);
 
 impl CacheSize {
-    /// The cache of one thread takes so much by now.
+    /// The cache of one thread takes so much by now. One that is of no use is dropped, and then takes nothing.
     fn update(&self, own: &mut usize, now: usize) {
-        self.0.fetch_add(now - *own, Ordering::Relaxed);
-        *own = now;
+        self.0.fetch_add(now.saturating_sub(*own), Ordering::Relaxed);
+        *own = now.max(*own);
     }
 }
 
