@@ -13,7 +13,7 @@ use callboard_sim::live::{PATIENCE, Simulation};
 use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::{Action, Scenario};
-use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::properties::ALWAYS;
 use callboard_sim::record::RecordKind;
 use callboard_sim::run::{self, MissingFact, Run};
@@ -302,7 +302,7 @@ fn scripted(is_clustered: bool, lines: &[(String, u64)]) -> Scenario {
     };
     let asked: Vec<RequestedAction> = lines.iter().map(at_its_moment).collect();
     let Chain { scenario, .. } = question(&text, &asked).unwrap().chain;
-    scenario
+    Scenario { horizon: SimTime::START + Millis::seconds(now + 400), ..scenario }
 }
 
 proptest! {

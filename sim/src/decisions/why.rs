@@ -1,6 +1,7 @@
 //! Why something is in the state it is in: what keeps it there, derived from the current world. What brought it there
 //! is in the trace.
 
+use crate::decisions::availability::GroupView;
 use crate::decisions::status::{self, GroupStatus};
 use crate::decisions::{quorum, ssis, start_failures};
 use crate::model::estate::Estate;
@@ -304,6 +305,13 @@ impl Reasons<'_> {
         holding.into_iter().for_each(|status| self.status(status));
         if self.cannot_start(resource) {
             return;
+        }
+        if let Some(group) = self.estate.availability_group(resource) {
+            let view = GroupView { estate: self.estate, world: self.world, group };
+            if let Err(reason) = view.may_come_online(view.owner()) {
+                let text = format!("it cannot come online on {}: {reason}", self.node_name(view.owner()));
+                self.because(self.world.view.contains(view.owner()), text, reason.rules());
+            }
         }
         let state = &self.world.resources[resource];
         self.because(!state.wanted, "it is set to stay offline (PersistentState 0)", &["wsfc:W-RES-11"]);

@@ -146,8 +146,36 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
         .chain(hosted_replicas)
         .chain(identifiers)
         .chain(affinity)
+        .chain(sql_server_links(estate))
         .chain([ssis])
         .collect()
+}
+
+/// Availability groups that share an instance of SQL Server, with the role of that instance if it is clustered. Without
+/// replicas, a group can be on any stand-alone instance.
+fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
+    let role = |resource: ResourceId| estate.resources[resource].group;
+    let (mut links, mut uses) = (Vec::new(), Vec::new());
+    for replica in estate.replicas.iter() {
+        match replica.instance {
+            Instance::StandAlone(service) => uses.push((service, role(replica.availability_group))),
+            Instance::Clustered(instance) => {
+                links.push(vec![role(instance), role(replica.availability_group)])
+            }
+        }
+    }
+    let lacks_replicas = |resource: &ResourceId| {
+        estate.resources[*resource].is_availability_group() && estate.availability_group(*resource).is_none()
+    };
+    let unstated: Vec<GroupId> = estate.resources.ids().filter(lacks_replicas).map(role).collect();
+    if let Some(first) = unstated.first().copied() {
+        let instances: Vec<ServiceId> =
+            estate.cluster.nodes.ids().flat_map(|node| estate.instances_on(node)).collect();
+        uses.extend(instances.iter().map(|service| (*service, first)));
+        links.extend((!instances.is_empty()).then_some(unstated));
+    }
+    links.extend(sharing(uses.into_iter()));
+    links
 }
 
 /// For each thing, the roles that have it.

@@ -7,6 +7,7 @@ pub mod owners;
 pub mod recovery;
 pub mod upgrade;
 
+use crate::decisions::quorum;
 use crate::model::availability_group::{AvailabilityGroup, Instance, ReplicaRole, SynchronizationState};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, NodeSet, ReplicaId};
@@ -134,13 +135,15 @@ impl<'a> GroupView<'a> {
                 < usize::from(self.group.required_synchronized_secondaries)
     }
 
-    /// Whether the primary can change the cluster database: it reaches every member, or nodes with a majority (`ag:AG-06`).
+    /// Whether the primary can change the cluster database (`ag:AG-06`). The witness counts only while no other side
+    /// can win it.
     pub(crate) fn can_write_to_cluster(self) -> bool {
         let (world, node) = (self.world, self.owner());
         let members = world.working_members().difference(world.links.frozen);
         let reached = world.links.reached(&self.estate.cluster, node, members).union(NodeSet::of(node));
+        let has_witness = reached == members && quorum::reach_witness(self.estate, world, reached);
         world.view.difference(world.leaving).difference(reached).is_empty()
-            || world.votes.held_by(reached, false) >= world.votes.needed()
+            || world.votes.held_by(reached, has_witness) >= world.votes.needed()
     }
 
     /// Whether the instance of the primary runs on a node that takes roles.

@@ -78,6 +78,17 @@ fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: 
     true
 }
 
+/// Sends the role of an availability group to its primary, if that is available. Whether it will go there.
+pub(crate) fn send_to_primary(cx: &mut StepContext<'_>, role: GroupId) -> bool {
+    let Some(group) = cx.estate.availability_group_in(role) else { return false };
+    let view = view(cx, group);
+    let goes = view.is_primary_available()
+        && super::drain::may_take(cx, role, view.node_of(view.primary()))
+        && !cx.world.availability_group(group.resource).needs_forced_failover;
+    cx.world.availability_group_mut(group.resource).returns_to_primary |= goes;
+    goes
+}
+
 fn note_return_of_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let is_available = view(cx, group).is_primary_available();
     let state = cx.world.availability_group_mut(group.resource);

@@ -2,7 +2,7 @@
 
 pub(crate) mod anti_affinity;
 pub(crate) mod attempts;
-mod availability;
+pub(crate) mod availability;
 pub(crate) mod cold_start;
 pub(crate) mod drain;
 pub(crate) mod failback;

@@ -4,7 +4,9 @@ use crate::decisions::placement;
 use crate::engine::context::News;
 use crate::engine::context::StepContext;
 use crate::engine::groups::ownership::owner_works;
-use crate::engine::groups::{anti_affinity, attempts, group_sets, moves, ownership, start_order};
+use crate::engine::groups::{
+    anti_affinity, attempts, availability, group_sets, moves, ownership, start_order,
+};
 use crate::engine::resources::{failure, offline, online};
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::Assumption;
@@ -96,7 +98,9 @@ pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
     if has_locked(cx, group) {
         return refuse(cx, Verb::Online, Object::Group(group), Reason::Locked);
     }
-    if !placement::possible_owners_now(cx.estate, cx.world, group).contains(cx.world.groups[group].owner) {
+    let may_own =
+        placement::possible_owners_now(cx.estate, cx.world, group).contains(cx.world.groups[group].owner);
+    if !may_own && !availability::send_to_primary(cx, group) {
         return refuse(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
     }
     place(cx, group);
@@ -104,6 +108,7 @@ pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
         release(cx, *resource);
     }
     match group_sets::providers_ready(cx, group) {
+        _ if !may_own => {}
         true => attempts::come_online(cx, group, Reason::OperatorOnline),
         false => start_order::enter(cx, group, StartStage::Sets),
     }

@@ -13,7 +13,8 @@ use crate::world::replicas::Session;
 
 /// Starts and ends sessions. Without an active primary nothing is committed, so readiness stays as it is (`ag:AG-06`).
 pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
-    let (primary, is_active) = (view(cx, group).primary(), view(cx, group).has_active_primary());
+    let (primary, owner) = (view(cx, group).primary(), view(cx, group).owner());
+    let is_active = view(cx, group).has_active_primary() && !cx.world.nodes[owner].cut_off;
     for replica in group.replicas.iter().copied() {
         if !view(cx, group).runs(replica) {
             cx.world.replica_mut(replica).was_stopped = true;
@@ -25,6 +26,8 @@ pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
                 follow_session(cx, group, replica);
                 store_readiness(cx, group, replica);
             }
+            // No commit was confirmed without a replica that is still ready, so it has missed nothing.
+            (false, false) if cx.world.replica(replica).is_failover_ready => connect(cx, replica),
             (false, false) if cx.world.replica(replica).session == Session::Connected => {}
             (false, false) => disconnect(cx, replica),
         }
@@ -35,7 +38,7 @@ pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
         if is_active {
             let required = group.required_synchronized_secondaries;
             let what = RecordKind::CommitsBlocked { resource: group.resource, blocked: blocks };
-            cx.record(Some(view(cx, group).owner()), what, Reason::RequiredSecondaries { required });
+            cx.record(Some(owner), what, Reason::RequiredSecondaries { required });
         }
     }
 }
@@ -45,8 +48,6 @@ fn follow_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: 
     match (state.session, view(cx, group).reaches_primary(replica)) {
         _ if state.is_suspended => {}
         (_, true) if state.was_stopped => catch_up(cx, replica),
-        // No commit was confirmed without it, so it has missed nothing.
-        (Session::Disconnected, true) if state.is_failover_ready => connect(cx, replica),
         (Session::Disconnected, true) => catch_up(cx, replica),
         (Session::Silent, true) => connect(cx, replica),
         (Session::Connected, false) => {
