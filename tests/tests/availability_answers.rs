@@ -202,6 +202,14 @@ fn what_nobody_has_read_about_replicas_is_unknown_where_it_decides() {
 }
 
 #[test]
+fn the_loss_of_a_partner_is_a_risk_if_nobody_has_read_that_another_is_ready() {
+    let partner = Replica { modes: ("SYNCHRONOUS_COMMIT", "AUTOMATIC"), state: "", admits_cluster: true };
+    let group = Group { replicas: vec![partner; 3], has_witness: true };
+    assert_eq!(what_if(&group.text(Read::Everything), "lose N2")["verdict"], "yes");
+    assert_eq!(what_if(&group.text(Read::NoStates), "lose N2")["verdict"], "yes-if");
+}
+
+#[test]
 fn clients_of_a_listener_are_told_apart() {
     let synchronous = [("\"ASYNCHRONOUS_COMMIT\"", "\"SYNCHRONOUS_COMMIT\"")];
     let delays = |text: &str, to: &str| {

@@ -426,7 +426,7 @@ fn the_address_of_the_other_subnet_is_offline_and_healthy() {
 #[test]
 fn a_name_that_changes_its_subnet_needs_dns() {
     let estate = Changed::of("two-subnets");
-    estate.says("what-if|move|Orders|to=DB3", "gets another address");
+    estate.says("what-if|move|Orders|to=DB3", "with MultiSubnetFailover=True connect at once");
     estate.says("what-if|dns-loss|then|move|Orders|to=DB3", "the new address was not registered");
     assert_eq!(
         ["DB3", "DB2"].map(|to| estate.verdict(&format!("dns-loss|then|move|Orders|to={to}"))),

@@ -14,7 +14,7 @@ use crate::model::availability_group::SynchronizationState;
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::dependency::{DependencyExpression, DependencyPart};
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NetworkId, NodeId, NodeSet, ResourceId};
+use crate::model::ids::{GroupId, NetworkId, NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::model::network::NetworkRole;
 use crate::model::object::Object;
 use crate::model::resource::{Resource, ResourceKind};
@@ -44,8 +44,8 @@ enum Value {
     VetoesMoves,
     NoRestarts,
     WitnessOffline,
-    /// The replicas of an availability group whose state was not read have not caught up.
-    NotSynchronized,
+    /// The replicas of an availability group whose state was not read have not caught up, except on these nodes.
+    SynchronizedOnlyOn(NodeSet),
     OwnedBy(NodeId),
     Prefers(NodeId),
     NoFailovers,
@@ -111,7 +111,17 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Value> {
         }
         (Object::Resource(_), "network") => vec![nowhere_else],
         (Object::Resource(_), "depends-on") => vec![Value::DependsOnAll],
-        (Object::Resource(_), SYNCHRONIZATION_STATE) => vec![Value::NotSynchronized],
+        (Object::Resource(_), SYNCHRONIZATION_STATE) => {
+            // The loss of a partner is a new risk only if it was the last one that had caught up.
+            let unread: NodeSet = estate
+                .replicas
+                .ids()
+                .filter(|one| is_unread_partner(estate, *one))
+                .flat_map(|one| estate.replica_nodes(one).iter())
+                .collect();
+            let last = nodes.intersection(unread).iter().filter(|_| unread.len() > 1).map(NodeSet::of);
+            [NodeSet::EMPTY].into_iter().chain(last).map(Value::SynchronizedOnlyOn).collect()
+        }
         (Object::Resource(_), "locked") => vec![Value::Locked],
         (Object::Resource(_), "vetoes-moves") => vec![Value::VetoesMoves],
         (Object::Resource(_), "restart-threshold") => vec![Value::NoRestarts],
@@ -135,6 +145,10 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Value> {
         (Object::Cluster, "cluster-enforced-anti-affinity") => vec![Value::EnforcedAntiAffinity],
         _ => Vec::new(),
     }
+}
+
+fn is_unread_partner(estate: &Estate, id: ReplicaId) -> bool {
+    estate.replicas[id].state_is_unknown && estate.replicas[id].modes.is_synchronous()
 }
 
 pub(super) fn is_unread(estate: &Estate, of: Object, key: &'static str) -> bool {
@@ -227,12 +241,15 @@ impl Value {
             Value::VetoesMoves => resource.vetoes_moves = true,
             Value::NoRestarts => resource.restart_threshold = 0,
             Value::WitnessOffline => (resource.starts_online, resource.persistent_state) = (false, false),
-            Value::NotSynchronized => {
-                let unread = estate
-                    .replicas
-                    .iter_mut()
-                    .filter(|one| one.availability_group == id && one.state_is_unknown);
-                unread.for_each(|one| one.synchronization_state = SynchronizationState::Synchronizing);
+            Value::SynchronizedOnlyOn(nodes) => {
+                for replica in estate.replicas.ids() {
+                    if estate.replicas[replica].availability_group == id
+                        && is_unread_partner(estate, replica)
+                        && estate.replica_nodes(replica).intersection(nodes).is_empty()
+                    {
+                        estate.replicas[replica].synchronization_state = SynchronizationState::Synchronizing;
+                    }
+                }
             }
             Value::DependsOnAll => depend_on_all(estate, id),
             _ => {}
