@@ -420,7 +420,7 @@ fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> 
                     }
                 }
             }
-            Some(key) if value.is_number() && matches!(form, Some(Form::Text(_))) => {
+            Some(key) if value.is_number() && key.name() == Key::NodeName.name() => {
                 table[key] = json!(value.to_string())
             }
             Some(key) => table[key] = value,

@@ -205,7 +205,9 @@ impl LiveCluster {
             (stated, _) if property.is_number() => {
                 return property.id().stored_number(stated).map(Value::Number);
             }
-            (stated, _) => return Some(Value::Text(stated.as_str()?.to_owned())),
+            (stated, _) => {
+                return Some(Value::Text(stated.as_str().map_or_else(|| stated.to_string(), str::to_owned)));
+            }
         };
         number.try_into().ok().map(Value::Number)
     }

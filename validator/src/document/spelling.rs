@@ -85,6 +85,7 @@ fn respell_in_scenario(key: &str, value: &mut Tree) {
 /// Respells the value of a key of an estate.
 pub(crate) fn respell_value(row: &Row, value: &mut Tree) {
     match row.form {
+        _ if value.text().is_some_and(|text| one_of(text, row.as_written).is_some()) => {}
         Form::Text(meaning) => respell_text(meaning, value),
         Form::Set(meaning) | Form::Sequence(meaning) => respell_list(meaning, value),
         Form::Word(synonyms) => keyword(value, synonyms),
@@ -92,7 +93,9 @@ pub(crate) fn respell_value(row: &Row, value: &mut Tree) {
             word(value, &|written| {
                 codes.iter().find_map(|(_, words)| one_of(written, words).map(|_| words[0]))
             });
-            number(value);
+            if codes.iter().all(|(_, words)| words[0].parse::<u32>().is_ok()) {
+                number(value);
+            }
         }
         Form::Hour => hour(value),
         _ if row.not_set.is_some() && value.node == Node::Integer(-1) => {

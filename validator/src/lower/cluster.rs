@@ -12,6 +12,7 @@ use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::version::WindowsVersion;
 
 use super::registry::Registry;
+use super::rows::default_duration;
 use super::{Lowering, in_id_order};
 use crate::document::keys::Key;
 use crate::survey::paths::canonical;
@@ -201,7 +202,12 @@ impl Lowering<'_, '_> {
     }
 
     fn witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
-        let delay = self.duration(Key::ArbitrationDelay, &self.survey.document.quorum.arbitration_delay);
+        // Older releases cannot set the delay, so a stated one is reported. It still stands for a slow witness.
+        let stated = self.survey.document.quorum.arbitration_delay.clone();
+        self.exists(Key::ArbitrationDelay, stated.place());
+        let delay = self
+            .duration_in_any_release(Key::ArbitrationDelay, &stated)
+            .unwrap_or(default_duration(Key::ArbitrationDelay));
         let written = self.survey.document.quorum.quorum_resource.located()?;
         let Some(resource) = self.survey.resource(written.value) else {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());

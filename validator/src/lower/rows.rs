@@ -37,9 +37,14 @@ impl Lowering<'_, '_> {
 
     /// A duration, if the estate states one that counts.
     pub(super) fn stated_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
-        let (unit, min, max) = time_form(key);
         let exists = self.exists(key, Some(field.place()?));
-        self.time(key, field, unit, min.into()..=max.into()).filter(|_| exists)
+        self.duration_in_any_release(key, field).filter(|_| exists)
+    }
+
+    /// A stated duration, also in a release that does not have its key.
+    pub(super) fn duration_in_any_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
+        let (unit, min, max) = time_form(key);
+        self.time(key, field, unit, min.into()..=max.into())
     }
 
     /// A number, or its default.

@@ -24,6 +24,8 @@ pub struct Row {
     pub types: &'static [ResourceType],
     /// Its type, unit and range.
     pub form: Form,
+    /// The words that keep the spelling in which they are written, because a stored state of `serve` has a hash of it.
+    pub(crate) as_written: &'static [&'static str],
     /// Its value where an estate leaves it out.
     pub default: DefaultValue,
     /// The meaning of [`NOT_SET`](super::NOT_SET), if that is more than a large number.
@@ -113,6 +115,7 @@ pub(super) const fn plain(form: Form) -> Row {
         windows_alias: None,
         types: &[],
         form,
+        as_written: &[],
         default: DefaultValue::Unstated,
         not_set: None,
         since: None,
@@ -181,6 +184,10 @@ impl Row {
 
     pub(super) const fn of(self, types: &'static [ResourceType]) -> Row {
         Row { types, ..self }
+    }
+
+    pub(super) const fn kept_as_written(self, words: &'static [&'static str]) -> Row {
+        Row { as_written: words, ..self }
     }
 
     pub(super) const fn default(self, number: u32) -> Row {

@@ -79,6 +79,7 @@ const PORT: Form = Number(0, 65_535);
 const ANY_MS: Form = Time(Milliseconds, 0, MAX);
 const ANY_SECONDS: Form = Time(Seconds, 0, MAX);
 const WORD: Form = Text(M::Other);
+const SQL_STATES: &[&str] = &["clean", "warning", "error"];
 const SQL_STATE: Form = Word(&[&["clean"], &["warning"], &["error"]]);
 
 const PRIORITIES: Codes = &[(0, &["NoAutoStart"]), (1000, &["Low"]), (2000, &["Medium"]), (3000, &["High"])];
@@ -164,7 +165,7 @@ keys! {
         GroupDependencyTimeout "group-dependency-timeout" => common("GroupDependencyTimeout", ANY_SECONDS).default(600).since(Ws2016),
         HangRecoveryAction "hang-recovery-action" => common("HangRecoveryAction", Number(0, 6))
             .default_is(OfCluster("3; 6 from 2019 on", |it| if it.windows.ends_hung_service() { 6 } else { 3 })),
-        ResiliencyLevel "resiliency-level" => common("ResiliencyLevel", Coded(RESILIENCY_LEVELS)).default(2).since(Ws2016),
+        ResiliencyLevel "resiliency-level" => common("ResiliencyLevel", Coded(RESILIENCY_LEVELS)).kept_as_written(&["1", "2"]).default(2).since(Ws2016),
         LowerQuorumPriorityNodeId "lower-quorum-priority-node-id" => common("LowerQuorumPriorityNodeId", NodeId).silent_default(0).since(Ws2012R2),
         EnforcedAntiAffinity "cluster-enforced-anti-affinity" => common("ClusterEnforcedAntiAffinity", Flag).default(0),
         IgnorePersistentStateOnStartup "ignore-persistent-state-on-startup" => common("IgnorePersistentStateOnStartup", Flag).default(0),
@@ -199,7 +200,7 @@ keys! {
         NodeName "name" => command(Text(Node)).read_by(L::Nodes).not_for_set(NO_NEW_NAME),
         NodeId "node-id" => maintained(PORT).windows("Id").default_is(Derived("its position in the file"))
             .not_for_set("a NodeID cannot change during a simulation"),
-        NodeState "state" => command(Word(&[&["Up"], &["Paused"], &["Down"]])).windows("State").default_is(word("Up"))
+        NodeState "state" => command(Word(&[&["Up"], &["Paused"], &["Down"]])).kept_as_written(&["Up", "Paused", "Down"]).windows("State").default_is(word("Up"))
             .not_for_set(ONLY_INITIAL_STATE),
         NodeWeight "node-weight" => common("NodeWeight", Flag).default(1),
         Subnet "subnet" => manual(Text(M::Host)).read_by(L::Interfaces),
@@ -226,8 +227,8 @@ keys! {
         DefaultOwner "default-owner" => maintained(NodeId).windows("DefaultOwner").not_set("none").silent_default(NOT_SET).since(Ws2012),
         FailoverThreshold "failover-threshold" => common("FailoverThreshold", COUNT).not_set("nodes - 1").silent_default(NOT_SET),
         FailoverPeriod "failover-period" => common("FailoverPeriod", Time(Hours, 0, 1193)).default(6),
-        Priority "priority" => common("Priority", Coded(PRIORITIES)).default(2000).since(Ws2012),
-        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_STARTS)).silent_default(0).since(Ws2016),
+        Priority "priority" => common("Priority", Coded(PRIORITIES)).kept_as_written(&["NoAutoStart", "Low", "Medium", "High"]).default(2000).since(Ws2012),
+        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_STARTS)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).silent_default(0).since(Ws2016),
         FailbackWindowStart "failback-window-start" => common("FailbackWindowStart", Hour).not_set("no window").silent_default(NOT_SET),
         FailbackWindowEnd "failback-window-end" => common("FailbackWindowEnd", Hour).not_set("no window").silent_default(NOT_SET),
         AutoFailbackType "auto-failback-type" => common("AutoFailbackType", Coded(FAILBACKS)).default(0),
@@ -311,11 +312,11 @@ keys! {
             .default_is(Derived("1 for Generic Application and IP Address, else 0")),
         VetoesMoves "vetoes-moves" => annotation(Flag).default(0),
         MsdbPackages "packages" => annotation(Set(M::Package)).of(SQL).not_for_set("use `client-save`"),
-        SqlSystemState "system-state" => annotation(SQL_STATE).of(SQL).default_is(word("clean")),
-        SqlResourceState "resource-state" => annotation(SQL_STATE).of(SQL).default_is(word("clean")),
-        SqlQueryProcessingState "query-processing-state" => annotation(SQL_STATE).of(SQL).default_is(word("clean")),
-        SqlIoSubsystemState "io-subsystem-state" => annotation(SQL_STATE).of(SQL).default_is(word("clean")),
-        SqlEventsState "events-state" => annotation(SQL_STATE).of(SQL).default_is(word("clean")),
+        SqlSystemState "system-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).of(SQL).default_is(word("clean")),
+        SqlResourceState "resource-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).of(SQL).default_is(word("clean")),
+        SqlQueryProcessingState "query-processing-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).of(SQL).default_is(word("clean")),
+        SqlIoSubsystemState "io-subsystem-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).of(SQL).default_is(word("clean")),
+        SqlEventsState "events-state" => annotation(SQL_STATE).kept_as_written(SQL_STATES).of(SQL).default_is(word("clean")),
     }
 
     Service ["service"] in L::Services {
@@ -360,7 +361,7 @@ keys! {
         GroupSetName "name" => plain(Text(M::Name)),
         GroupSetRoles "groups" => plain(Set(Role)).windows("GroupNames").not_served(NO_CMDLETS),
         GroupSetProviders "depends-on" => plain(Set(M::Name)).windows("ProviderNames").not_served(NO_CMDLETS),
-        StartupSetting "startup-setting" => plain(Word(&[&["Delay", "1"], &["Online", "2"]])).windows("StartupDelayTrigger").not_served(NO_CMDLETS).default_is(word("Delay")),
+        StartupSetting "startup-setting" => plain(Word(&[&["Delay", "1"], &["Online", "2"]])).kept_as_written(&["Delay", "Online"]).windows("StartupDelayTrigger").not_served(NO_CMDLETS).default_is(word("Delay")),
         StartupCount "startup-count" => plain(COUNT).windows("StartupCount").not_served(NO_CMDLETS).not_set("all").silent_default(NOT_SET),
         StartupDelay "startup-delay" => plain(ANY_SECONDS).windows("StartupDelay").not_served(NO_CMDLETS).default(20).omitted_at(NOT_SET),
     }
@@ -434,7 +435,7 @@ keys! {
         Forwardable "forwardable" => plain(Flag).default(1),
         CredentialGuard "credential-guard" => plain(Flag).default(0),
         ImpersonationLevel "impersonation-level" =>
-            plain(Word(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]]))
+            plain(Word(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]])).kept_as_written(&["anonymous"])
                 .default_is(word("delegate")),
     }
 
