@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{Key, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
@@ -181,6 +181,13 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                         .filter(is_used)
                         .any(|name| planned.get(name) != found.get(name))
                 }
+                // A share whose path was not read may be any share.
+                Setting::Witness => match [point, export].map(|cluster| cluster.read(setting)) {
+                    [Value::Witness(Witness::Share(one), _), Value::Witness(Witness::Share(other), _)] => {
+                        one.is_some() && other.is_some()
+                    }
+                    _ => true,
+                },
                 // Few listings have it, and it has no effect on other roles.
                 Setting::Property(_, property) if property.id() == Key::ResiliencyPeriod => {
                     point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)
