@@ -81,11 +81,9 @@ resource = [{ name = 'Data', type = 'Physical Disk', group = 'Files' }]
 END
 ask() { callboard what-if estate.toml "$@" --format brief | grep -e '^[a-z-]*:' -e 'start again'; }
 ask lose N1
-#> unknown: If N1 loses power, the result depends on a list that was not read (`[[resource]]`). What follows assumes the defaults.
-#> "Shop" must start again; without its resources it is unknown whether and when.
+#> unknown: If N1 loses power, "Shop" must start again; without its resources it is unknown whether and when.
 ask move Mail
-#> unknown: If you move role "Mail", the result depends on a list that was not read (`[[resource]]`). What follows assumes the defaults.
-#> "Mail" must start again; without its resources it is unknown whether and when.
+#> unknown: If you move role "Mail", "Mail" must start again; without its resources it is unknown whether and when.
 ask lose N3
 #> yes-if: If N3 loses power, no role is interrupted.
 # Without quorum nobody takes the role over, and its node is gone all the same.
@@ -188,6 +186,12 @@ ask() { callboard what-if estate.toml "$@" --fail-on unknown --format brief | gr
 ask witness-loss
 ask offline Witness
 ask fail Witness
-#> no: If the witness fails, the whole cluster stops: role "G" ("D") stays offline until somebody acts.
-#> no: If you take "Witness" offline, the whole cluster stops: role "G" ("D") stays offline until somebody acts.
-#> yes: If "Witness" fails, the whole cluster stops for lack of quorum, and runs again 15.9 s after the start.
+#> unknown: If the witness fails, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]
+#> unknown: If you take "Witness" offline, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]
+#> unknown: If "Witness" fails, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
+#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> [exit 1]

@@ -35,14 +35,14 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The way back/,$p' | grep -v '^$' | head -9
 #> ## The way back
-#> ### Undo step 9: no way back
-#> ### Undo step 8: no way back
-#> ### Undo step 7: back to Up
-#> Failover Cluster Manager: Nodes, N1, Resume, Do Not Fail Roles Back.
-#> ```powershell
-#> Get-ClusterNode -Name 'N1' | Resume-ClusterNode -Failback NoFailback
-#> ```
-#> ### Undo step 6: no way back
+#> - There is no way back from steps 2, 3, 5, 6, 8, 9: the plan does not know which updates were installed (--update names one).
+#> - Every other step can be undone: .\apply.ps1 -Undo. The commands are at the end of this list.
+#> ## Approval
+#> Cluster CLU. Hash to approve: `c2250b6172452e36ddcfdcbcf0f0fe872bf61c783c4a3b8895de80b89357c097`
+#> These are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.
+#> ## Before you start
+#> - [ ] You are logged on to a node, and Windows PowerShell (not PowerShell 7) runs as administrator.
+#> - [ ] Roles on N1 other than G is none.
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml

@@ -30,7 +30,7 @@ callboard explain state shipped:k2 SSIS --then file-edit 'S:\SSIS\MsDtsSrvr.ini.
 callboard explain placement shipped:m5 G --then set App property=possible-owners 'value=["N1", "N2"]' \
     --then network-cut between=N1,N3 at=1s --then lose N1 at=2s --at 3s | grep '^N'
 #> NODE  CHOICE   WHY
-#> N2    1        the cluster refuses `move`, because the Cluster service on its owner node is stopping or not responding
+#> N2    1
 #> N3    skipped  it is not a possible owner of App
 #> N4    skipped  it is not a possible owner of App
 #> N5    skipped  it is not a possible owner of App

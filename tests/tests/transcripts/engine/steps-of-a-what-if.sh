@@ -71,7 +71,7 @@ END
     callboard what-if estate.toml offline 'IP West' --format brief | head -1
 }
 estate "unknown = ['depends-on']"
-#> yes: If you take "IP West" offline, no role is interrupted.
+#> unknown: If you take "IP West" offline, the result depends on a fact that was not read (`depends-on` of "WEB"). What follows assumes the defaults.
 estate "depends-on = ['IP East']"
 #> no: If you take "IP West" offline, "IP West" in "Web" stays offline until somebody acts.
 

@@ -63,7 +63,7 @@ cluster.same-subnet-delay = 1
 node = [{ name = 'N1', capacity.cpu = 'many' }]
 END
 callboard validate estate.toml | grep '^error'
-#> error   SYN003   estate.toml:2: `1` is outside the range of this property
+#> error   SYN003   estate.toml:2: `1` is outside the range of `same-subnet-delay`
 #> error   SYN003   estate.toml:3: expected a whole number from 0 to 4294967295, found the text "many"
 
 ## A table may get its header after a table in it, but only once

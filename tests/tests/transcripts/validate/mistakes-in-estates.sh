@@ -150,8 +150,8 @@ change.timings.online = { 'Physical Disk' = '366d', 'IP Address' = '367d' }
 change.transfer = { package-size = '2 TB', link-speed = 10 }
 change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\Packages', grant = [{ to = 'Everyone', rights = ['Wirte'] }] }] }]
 END
-#> error   SYN003   s.toml:3: `2` is not a network role
-#>         fix      0 (not used), 1 (cluster only) or 3 (cluster and client)
+#> error   SYN003   s.toml:3: `2` is not a valid value for `role`
+#>         fix      one of: 0 (None), 1 (Cluster), 3 (ClusterAndClient)
 #> error   SYN003   s.toml:5: this is not a valid timing
 #>         fix      a number of milliseconds, "5s", { uniform = ["3s", "8s"] } or { exponential = "5s" }, at most a year
 #> error   SYN003   s.toml:6: `2 TB` is not a valid amount
