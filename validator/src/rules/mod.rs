@@ -64,6 +64,7 @@ mod registry_copies_disagree;
 mod registry_differs_between_nodes;
 mod registry_entry_misses_file;
 mod registry_export_syntax;
+mod rejected_replica;
 mod remote_client_without_dcom;
 mod replica_accounts_differ;
 mod required_provider_missing;
@@ -191,6 +192,7 @@ pub static RULES: &[&Rule] = &[
     &owners_set_by_hand::RULE,
     &replica_accounts_differ::RULE,
     &modes_contradict_promise::RULE,
+    &rejected_replica::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

@@ -119,7 +119,7 @@ rows! {
         "A replica that is a failover cluster instance has manual failover, and only its active node is a possible owner.";
     "AG-92" Derived Simulated []
         "The group comes online with its failover cluster instance on the new node.";
-    "AG-93" Documented Carried "a simulation goes on with both replicas on one node, and the primary counts"
+    "AG-93" Documented Checked []
         "No node may be a possible owner of a failover cluster instance and host another replica (19405).";
     "AG-100" Documented Simulated ["tests/tests/availability_groups.rs::patch_follows_the_rolling_upgrade"]
         "A rolling upgrade sets MANUAL, patches the secondaries, fails over, patches the old primary and sets AUTOMATIC again.";

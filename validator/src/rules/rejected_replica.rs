@@ -1,0 +1,89 @@
+//! CLU047: SQL Server should accept the replicas of an availability group.
+
+use callboard_sim::model::availability_group::ReplicaLimits;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::Survey;
+use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+use crate::survey::unknown::Table;
+
+pub(super) static RULE: Rule = Rule {
+    code: "CLU047",
+    name: "rejected-replica",
+    severity: Severity::Warning,
+    summary: "SQL Server should accept the replicas of an availability group",
+    grade: Grade::Documented,
+    sources: &["ag:AG-02", "ag:AG-93"],
+    page: include_str!("rejected_replica.md"),
+    harm: Harm::None("SQL Server refuses such a replica, or drops it"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    for replicas in survey.replicas.chunk_by(|one, other| one.availability_group == other.availability_group)
+    {
+        check_limits(survey, replicas, findings);
+        for replica in replicas {
+            check_shared_node(survey, replica, replicas, findings);
+        }
+    }
+}
+
+fn group_name<'a>(survey: &'a Survey, replica: &ReplicaFacts) -> &'a String {
+    &survey.resources[replica.availability_group].name.value
+}
+
+fn check_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
+    let limits = ReplicaLimits::of(survey.sql);
+    let release = survey.sql.map(|release| format!(" {release}")).unwrap_or_default();
+    let beyond = [
+        ("replicas", limits.replicas, replicas.get(limits.replicas)),
+        (
+            "synchronous replicas",
+            limits.synchronous,
+            replicas.iter().filter(|one| one.modes.is_synchronous()).nth(limits.synchronous),
+        ),
+        (
+            "replicas with automatic failover",
+            limits.automatic,
+            replicas.iter().filter(|one| one.modes.is_automatic()).nth(limits.automatic),
+        ),
+    ];
+    for (what, limit, replica) in beyond {
+        let Some(replica) = replica else { continue };
+        let group = group_name(survey, replica);
+        let message =
+            format!("`{group}` has more than {limit} {what}, which is the limit of SQL Server{release}");
+        findings
+            .report(group, Some(replica.name.place), message)
+            .help("correct the replicas, or `sql-server`");
+    }
+}
+
+/// A failover cluster instance must not be able to run on the node of another replica.
+fn check_shared_node(
+    survey: &Survey,
+    replica: &ReplicaFacts,
+    all: &[ReplicaFacts],
+    findings: &mut Findings<'_>,
+) {
+    let InstanceRef::Clustered(instance) = replica.instance else { return };
+    if survey.is_unknown(Table::Resource(instance), "possible-owners") {
+        return;
+    }
+    let own = survey.replica_nodes(replica);
+    let shared = all.iter().filter(|other| other.position != replica.position).find_map(|other| {
+        survey.replica_nodes(other).iter().find(|node| own.contains(node)).map(|node| (other, *node))
+    });
+    let Some((other, node)) = shared else { return };
+    let (group, node) = (group_name(survey, replica), &survey.nodes[node].name.value);
+    let message = format!(
+        "{node} is a possible owner for both replicas `{}` and `{}` of `{group}` (19405)",
+        replica.name.value, other.name.value
+    );
+    findings.report(group, Some(replica.name.place), message).help(format!(
+        "remove {node} from the possible owners of `{}`",
+        survey.resources[instance].name.value
+    ));
+}
