@@ -135,7 +135,7 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
             }
             // `flaws::add_new` names the error.
             MissingEvidence::NewError => {
-                clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned())
+                clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned());
             }
             MissingEvidence::Replicas(one) => unplaced.push(role(estate, estate.resources[one].group)),
             MissingEvidence::Resources(one) => restarted.push(role(estate, one)),

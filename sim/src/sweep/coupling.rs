@@ -160,7 +160,7 @@ fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
         match replica.instance {
             Instance::StandAlone(service) => uses.push((service, role(replica.availability_group))),
             Instance::Clustered(instance) => {
-                links.push(vec![role(instance), role(replica.availability_group)])
+                links.push(vec![role(instance), role(replica.availability_group)]);
             }
         }
     }

@@ -165,7 +165,7 @@ impl Description {
         for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {
             match top[kind.header()?].take() {
                 Json::Array(all) => {
-                    all.into_iter().for_each(|keys| description.insert(kind, Thing::new(keys)))
+                    all.into_iter().for_each(|keys| description.insert(kind, Thing::new(keys)));
                 }
                 single if !Kind::NAMED.contains(&kind) => *description.edit(kind, "") = single,
                 _ => {}
@@ -421,7 +421,7 @@ fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> 
                 }
             }
             Some(key) if value.is_number() && key.name() == Key::NodeName.name() => {
-                table[key] = json!(value.to_string())
+                table[key] = json!(value.to_string());
             }
             Some(key) => table[key] = value,
             None => table[&name.value] = value,

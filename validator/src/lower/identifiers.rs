@@ -35,7 +35,9 @@ impl Lowering<'_, '_> {
                     Some(ReservedBy::Node(_)) => resource.defect = Some(Defect::NameOfNode),
                     Some(ReservedBy::Cluster) => resource.defect = Some(Defect::NameOfCluster),
                     None => {
-                        resource.shared_identifiers.push(SharedIdentifier { kind, users: Arc::clone(&users) })
+                        resource
+                            .shared_identifiers
+                            .push(SharedIdentifier { kind, users: Arc::clone(&users) });
                     }
                 }
             }

@@ -94,17 +94,16 @@ impl Stored {
         }
         let export = export.with_keys_of(&[start, self.plan.end.description()]);
         let export = LiveCluster::new(export, Description::default())?;
-        Ok(position::of(&self.plan, &export).map_err(|differences| self.stale(&differences)).and_then(
-            |done| {
-                let Some(node) = position::blocking_restart(&self.plan, done, &pending_restarts) else {
-                    return Ok(done);
-                };
-                let line = format!(
-                    "{node} waits for a restart, and the plan relies on it. Restart it, and export again."
-                );
-                Err(self.refusal(Exit::Stale, &[line]))
-            },
-        ))
+        let done = match position::of(&self.plan, &export) {
+            Ok(done) => done,
+            Err(differences) => return Ok(Err(self.stale(&differences))),
+        };
+        let Some(node) = position::blocking_restart(&self.plan, done, &pending_restarts) else {
+            return Ok(Ok(done));
+        };
+        let line =
+            format!("{node} waits for a restart, and the plan relies on it. Restart it, and export again.");
+        Ok(Err(self.refusal(Exit::Stale, &[line])))
     }
 
     pub(super) fn progress(&self, done: usize) -> String {

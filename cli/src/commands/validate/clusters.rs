@@ -111,7 +111,7 @@ fn split(
 fn add(clusters: &mut Vec<Exports>, new: Exports, io: &Io<'_>) {
     match clusters.iter_mut().find(|known| known.is_same_cluster(&new)) {
         Some(known) => {
-            *known = Exports::of(&known.path, [std::mem::take(&mut known.files), new.files].concat(), io)
+            *known = Exports::of(&known.path, [std::mem::take(&mut known.files), new.files].concat(), io);
         }
         None => clusters.push(new),
     }

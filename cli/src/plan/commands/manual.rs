@@ -51,7 +51,7 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
             let old = with_volumes(then, from);
             let new: Vec<String> = targets.iter().map(|disk| with_volumes(then, disk)).collect();
             let new = if new.is_empty() { "another place".to_owned() } else { new.join(" and ") };
-            let (source, target) = if is_undo { (new, old) } else { (old.clone(), new) };
+            let (source, target) = if is_undo { (new, old) } else { (old, new) };
             let what = if is_undo { "the files that came from there" } else { "all files" };
             format!(
                 "Move {what} from {source} to {target}, with their rights: copy them (robocopy /E /COPYALL), compare, \

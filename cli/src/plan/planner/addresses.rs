@@ -38,7 +38,7 @@ pub(super) fn mask_of_network(cluster: &LiveCluster, address: &str) -> Option<St
 }
 
 pub(crate) fn text(value: Value) -> Option<String> {
-    (!value.means(&Value::None)).then(|| value.to_string())
+    Some(value).filter(|value| !value.means(&Value::None)).map(|value| value.to_string())
 }
 
 /// The network and the mask that are set together with a new address; none for what stays as it is.

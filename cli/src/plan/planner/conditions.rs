@@ -130,7 +130,7 @@ impl History {
             }
             // A node that is down would keep the old account.
             Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
-                all.before.extend(nodes_up(before, None))
+                all.before.extend(nodes_up(before, None));
             }
             Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
                 let letters = after.description().mount_points(name);

@@ -85,7 +85,7 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
         }
         Action::ResumeReplica { availability_group, node } => replicas::resume(cx, availability_group, node),
         Action::ModifyReplica { availability_group, node, change } => {
-            replicas::modify(cx, availability_group, node, change)
+            replicas::modify(cx, availability_group, node, change);
         }
     }
 }

@@ -56,7 +56,7 @@ impl Upgrade {
                     match change {
                         _ if !is_undone => {}
                         ModeChange::Failover(FailoverMode::Manual) => {
-                            upgrade.made_manual.push((availability_group, node))
+                            upgrade.made_manual.push((availability_group, node));
                         }
                         ModeChange::Availability(AvailabilityMode::SynchronousCommit) => {
                             upgrade.made_synchronous.push((availability_group, node));

@@ -49,7 +49,7 @@ pub(super) fn resolve<'a>(inventory: &'a Inventory, notes: &mut Notes) -> Vec<Re
     let resolved = groups.filter_map(|things| {
         let name = things[0].owner();
         let finding = |why: String| {
-            notes.find(&things[0].at, format!("the replicas of `{name}` are not imported: {why}"))
+            notes.find(&things[0].at, format!("the replicas of `{name}` are not imported: {why}"));
         };
         resolve_group(inventory, name, things).map_err(finding).ok()
     });

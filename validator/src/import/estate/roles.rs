@@ -169,7 +169,7 @@ impl<'a> Draft<'a> {
         match type_of(resource) {
             Some(ResourceType::PhysicalDisk) => self.add_volumes(resource, &mut section),
             Some(ResourceType::IpAddress) if self.is_outside_network(resource) => {
-                section.needs(&["network", "subnet-mask"])
+                section.needs(&["network", "subnet-mask"]);
             }
             Some(ResourceType::IpAddress) => section.needs(&["network"]),
             Some(ResourceType::NetworkName) => section.needs(&["dns-name"]),

@@ -133,7 +133,7 @@ pub(super) fn to_stop(all: &Differences<'_>, disks: &DiskWork) -> Vec<String> {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => open.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
-                open.push(name.clone())
+                open.push(name.clone());
             }
             Setting::Dependencies(name) if loses_alternative(all, name, to) => open.push(name.clone()),
             _ => {}
