@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-07", "ag:AG-26"],
     page: include_str!("lease_outlasts_heartbeats.md"),
-    harm: Harm::None("callboard does not simulate the replicas of an availability group"),
+    harm: Harm::None("callboard does not simulate the moment with two primary replicas"),
     checks: &[Check::Estate(check)],
 };
 

@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-04", "ag:AG-10"],
     page: include_str!("no_automatic_partner.md"),
-    harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
+    harm: Harm::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
     checks: &[Check::Estate(check)],
 };
 

@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     grade: Grade::Documented,
     sources: &["ag:AG-90"],
     page: include_str!("system_lacks_permissions.md"),
-    harm: Harm::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
+    harm: Harm::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
     checks: &[Check::Estate(check)],
 };
 
