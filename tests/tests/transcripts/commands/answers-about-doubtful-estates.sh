@@ -88,7 +88,7 @@ ask lose N3
 #> yes-if: If N3 loses power, no role is interrupted.
 # Without quorum nobody takes the role over, and its node is gone all the same.
 ask lose N2 --then lose N3 at=0s
-#> no: If N2 loses power and N3 loses power, the whole cluster stops: role "Files" ("Data") stays offline until somebody acts.
+#> no: If N2 loses power and N3 loses power at the same moment, the whole cluster stops: role "Files" ("Data") stays offline until somebody acts.
 #> "Mail" and "Shop" must start again; without their resources it is unknown whether and when.
 
 ## An unknown owner node decides what the loss of a node means, but not what a failure elsewhere does
@@ -131,7 +131,7 @@ END
 callboard what-if estate.toml lose N1 --format brief | head -1
 #> unknown: If N1 loses power, the result depends on a fact that was not read (`quorum` of the cluster). What follows assumes the defaults.
 callboard what-if estate.toml lose N1 --then lose N2 at=0s --format brief | head -1
-#> unknown: If N1 loses power and N2 loses power, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
+#> unknown: If N1 loses power and N2 loses power at the same moment, it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states.
 
 ## A sweep names first the unknown facts that decide whether roles come back
 cat > estate.toml <<'END'

@@ -7,6 +7,7 @@ callboard lesson
 #> owners            Possible owners and preferred owners
 #> budget            The failover threshold
 #> quorum            Quorum: which nodes keep running
+#> no-failover       Why the availability group did not fail over
 #>
 #> To start one: callboard lesson NAME
 

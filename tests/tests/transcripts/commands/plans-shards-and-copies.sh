@@ -38,7 +38,7 @@ callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The w
 #> - There is no way back from steps 2, 3, 5, 6, 8, 9: the plan does not know which updates were installed (--update names one).
 #> - Every other step can be undone: .\apply.ps1 -Undo. The commands are at the end of this list.
 #> ## Approval
-#> Cluster CLU. Hash to approve: `c2250b6172452e36ddcfdcbcf0f0fe872bf61c783c4a3b8895de80b89357c097`
+#> Cluster CLU. Hash to approve: `6e5d3634c42b1868860e2ab18bec4a9f22daa6e8fa38c077e17ca54bd3c3e117`
 #> These are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.
 #> ## Before you start
 #> - [ ] You are logged on to a node, and Windows PowerShell (not PowerShell 7) runs as administrator.

@@ -68,7 +68,7 @@ callboard validate scenariosestates/m3.toml
 
 ## A shipped folder leaves out the files that `validate` does not read
 callboard validate shipped:lessons --only CLU009 | head -1
-#> No errors. 0 warnings, 0 notes in 5 files.
+#> No errors. 0 warnings, 0 notes in 6 files.
 
 ## A folder of the project stands for its files, also under an earlier name
 callboard sweep scenarios | sed -E 's/[0-9]+ shipped/N shipped/; s/; name one.*//'

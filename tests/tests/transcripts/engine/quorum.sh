@@ -150,10 +150,10 @@ story
 nodes() { echo "windows-server = '2019'"; for n in $(seq $1); do printf "[[node]]\nname = 'N$n'\n"; done; }
 nodes 8 > eight.toml
 callboard what-if eight.toml lose N1 N2 N3 N4 --format brief | head -1
-#> unknown: If N1 loses power, N2 loses power, N3 loses power and N4 loses power, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and N4 loses power at the same moment, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
 nodes 10 > ten.toml
 callboard what-if ten.toml lose N1 N2 N3 N4 N5 --format brief | head -1
-#> unknown: If N1 loses power, N2 loses power, N3 loses power and 2 more steps follow, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
+#> unknown: If N1 loses power, N2 loses power, N3 loses power and 2 more steps follow at the same moment, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
 callboard what-if eight.toml lose $(seq -f N%g 8) then start N5 N6 N7 N8 --format brief | head -1
 #> unknown: If N1 loses power, N2 loses power, N3 loses power and 9 more steps follow, the whole cluster can stop for lack of quorum, and runs again 81.9 s after the start.
 

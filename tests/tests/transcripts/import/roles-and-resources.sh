@@ -134,7 +134,7 @@ grep -E '^(name|persistent-state) ' imported/estate.toml
 #> persistent-state = 0
 #> name = "Running"
 #> name = "Waiting"
-#> persistent-state = 0
+#> persistent-state = 1
 
 ## Without its state, a resource is offline only if it is meant to be
 cat > resources.csv <<'END'

@@ -150,7 +150,7 @@ callboard serve shipped:ag2 --state state > /dev/null <<'END'
 END
 callboard serve shipped:ag2 --state state --export now > /dev/null
 grep -E '^(file|folder)' now/estate.toml
-#> file = [{ from = "files/1.ini.xml", path = 'C:\Config\a.xml' }]
+#> file = [{ path = 'C:\Config\a.xml', from = "files/1.ini.xml" }]
 #> folder = [{ path = 'C:\Packages' }]
 
 ## An export keeps the folders that the estate lists, and its word that there are none

@@ -92,7 +92,7 @@ group = [{ name = 'Files' }]
 resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files' }]
 END
 callboard sweep estate.toml --only disks | grep what-if
-#>        Start with the first row: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
+#>        Start with the first fault that needs a person: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
 
 ## Three roles are "all 3" only if there is no fourth
 cat > estate.toml <<'END'
@@ -153,7 +153,7 @@ END
 callboard sweep estate.toml --only directory --show promises | grep 'kept\|tried'
 #> 1 of 2 promises in the file kept; 1 could not be fully tested; each covers only the faults that it names.
 #>   kept   Web is Online once at rest after any-faults
-#>   not tried (no loss of a node among the faults) Web is Online once at rest after any-losses
+#>   not tried (it covers none of these faults) Web is Online once at rest after any-losses
 
 ## A sweep that was cut short claims nothing about the faults that it did not try
 cat > estate.toml <<'END'

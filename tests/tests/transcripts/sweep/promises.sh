@@ -43,7 +43,7 @@ END
 callboard sweep estate.toml --only resources --show promises --show outages | grep 'kept \|BROKEN\|after fail'
 #>   kept   Site is Failed once at rest after any-one-fault
 #>   kept   Site is Online within 2h 0m 0s after any-one-fault
-#>   offline until repaired   Site             after fail Site [wsfc:W-HP-05]
+#>   1 h, until a retry       Site             after fail Site [wsfc:W-HP-05]
 
 ## A promise that one fault breaks is shown once, with that fault alone
 cat > estate.toml <<'END'

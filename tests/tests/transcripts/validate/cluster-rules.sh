@@ -211,7 +211,10 @@ with_checkpoint_of() {
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness
 #> warning CLU029   s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#>         also     4 more of this rule: `App` (s.toml:3), `App` (s.toml:3), `App` (s.toml:3) and 1 other; -v lists all
+#> warning CLU029   s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> warning CLU029   s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
 with_checkpoint_of App
 #> No errors. 0 warnings, 0 notes
 

@@ -6,15 +6,15 @@ with_owners() {
     findings e.toml --only SYN | grep -o 'no node is named `X20.`\|[0-9]* more'
 }
 with_owners 200
-#> 198 more
+#> no node is named `X200`
 with_owners 201
+#> no node is named `X200`
 #> 1 more
-#> 198 more
 
 ## Unknown keys beyond the first 200 are counted too
 { echo "windows-server = '2019'" && echo "node = [{ name = 'N1' }]" && seq -f 'key%g = 1' 205; } > e.toml
 findings e.toml --only SYN | tail -1
-#>         also     199 more of this rule: `e.toml` (e.toml:4), `e.toml` (e.toml:5), `e.toml` (e.toml:6) and 196 others; -v lists all
+#> error   SYN002   e.toml:203: 5 more findings of this rule in this file are not listed
 
 ## A mistake that is met several times is one finding
 # The type's interval is read once for each disk.
@@ -102,4 +102,4 @@ group = [{ name = 'Monthly Sales Reports' }, $(seq -f "{ name = '%g' }," 4999)]
 group-set = [{ name = 'S', groups = [$(seq -f "'Monthly Sales Reports%g'," 10 99) $(seq -f "'%gMonthly Sales Reports'," 10 29)] }]
 END
 findings e.toml --only SYN | grep -c 'did you mean'
-#> 1
+#> 100

@@ -83,9 +83,12 @@ configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> warning SSIS016  c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
 #>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> warning SSIS016  c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
+#>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
 #> warning SSIS016  c.xml:7: `StorePath` is empty
 #>         fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
-#>         also     2 more of this rule: `c.xml` (c.xml:6) and `c.xml` (c.xml:8); -v lists all
+#> warning SSIS016  c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
+#>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
 
 ## A folder without a store path is reported once, as a damaged file
 configuration c.xml server=SQLV1 store=
