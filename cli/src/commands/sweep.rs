@@ -186,7 +186,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         varied,
     };
     drop(progress);
-    let result = SweepV1::of(&swept);
+    let mut result = SweepV1::of(&swept);
+    answer::availability::sweep::add_advice(&mut result.availability_groups, &estate, &swept.groups);
     match args.format.of_answer() {
         None => render::sweep::lines(&swept, io.out)?,
         Some(format) => {

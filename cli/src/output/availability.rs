@@ -11,7 +11,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::reasons::cause_name;
-use crate::answer::availability::sweep::reason_and_to_do;
 
 /// An availability group that fails over, or waits for a failover. Of several failovers, the one with the worst loss.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -125,6 +124,7 @@ pub struct FaultSequenceV1 {
 }
 
 impl DowntimeV1 {
+    /// Without `to_do`, which is a sentence of the answer.
     pub(crate) fn of(estate: &Estate, downtime: &Downtime) -> DowntimeV1 {
         let sequence = |one: &FaultSequence| FaultSequenceV1 {
             faults: one.faults.iter().map(|fault| written::line(estate, fault)).collect(),
@@ -138,7 +138,7 @@ impl DowntimeV1 {
             cause: cause_name(&downtime.cause),
             loss: downtime.loss.name(),
             failover: downtime.failover.as_ref().map(|failover| DataLossV1::of(estate, failover)),
-            to_do: reason_and_to_do(estate, downtime).1,
+            to_do: String::new(),
         }
     }
 }

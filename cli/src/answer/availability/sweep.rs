@@ -12,6 +12,7 @@ use crate::answer::actions::phrase;
 use crate::answer::obstacles;
 use crate::answer::wording::node;
 use crate::output::answer::AnswerV1;
+use crate::output::availability::DowntimeV1;
 use crate::text::phrases::{agree, duration, list, sentence};
 use crate::text::plural;
 
@@ -102,7 +103,14 @@ pub(crate) fn in_full(estate: &Estate, found: &GroupSweep) -> Vec<String> {
     lines
 }
 
-pub(crate) fn reason_and_to_do(estate: &Estate, downtime: &Downtime) -> (String, String) {
+/// Gives each row of the JSON result what a person must do.
+pub(crate) fn add_advice(rows: &mut [DowntimeV1], estate: &Estate, found: &GroupSweep) {
+    for (row, downtime) in rows.iter_mut().zip(&found.downtimes) {
+        row.to_do = reason_and_to_do(estate, downtime).1;
+    }
+}
+
+fn reason_and_to_do(estate: &Estate, downtime: &Downtime) -> (String, String) {
     obstacles::of_role(
         estate,
         estate.resources[downtime.availability_group].group,
