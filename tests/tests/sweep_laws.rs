@@ -220,7 +220,7 @@ fn remembering_changes_nothing_among_health_checks_and_twins() {
     proptest!(cases(40), |(genes in genes(), limit in 0..90_000u64)| {
         let settings = Settings { faults: 2, mode: Mode::Settled, textbook: true, most_states: 300, ..Settings::default() };
         let estate = promising(&made_for_health_checks(&genes), &[limit, 0]);
-        assert_remembers(&estate, &FaultClass::ALL, &settings)?;
+        assert_remembers(&estate, &FaultClass::WITH_SITES, &settings)?;
     });
     proptest!(cases(60), |(genes in proptest::collection::vec(any::<u8>(), 90), textbook in any::<bool>(), faults in 2..4usize)| {
         let classes = [FaultClass::Nodes, FaultClass::Resources];
@@ -336,7 +336,7 @@ fn every_counter_example_breaks_its_promise_when_it_is_run() {
     COUNT.set([0; 3]);
     proptest!(cases(60), |(genes in genes(), limit in 0..90_000u64, storm in any::<bool>())| {
         let estate = promising(&made(&genes), &[limit, limit, 0, 0]);
-        let Some(scenario) = swept(&estate, &FaultClass::ALL) else { return Ok(()) };
+        let Some(scenario) = swept(&estate, &FaultClass::WITH_SITES) else { return Ok(()) };
         let mode = if storm { Mode::Stormy } else { Mode::Settled };
         let settings = Settings { faults: 2, most_states: 60, mode, ..Settings::default() };
         let found = of(&scenario, &settings);

@@ -84,11 +84,11 @@ struct FaultClassOption(FaultClass);
 
 impl ValueEnum for FaultClassOption {
     fn value_variants<'a>() -> &'a [Self] {
-        const ALL: [FaultClassOption; FaultClass::ALL.len()] = {
-            let mut all = [FaultClassOption(FaultClass::Nodes); FaultClass::ALL.len()];
+        const ALL: [FaultClassOption; FaultClass::WITH_SITES.len()] = {
+            let mut all = [FaultClassOption(FaultClass::Nodes); FaultClass::WITH_SITES.len()];
             let mut index = 0;
             while index < all.len() {
-                all[index] = FaultClassOption(FaultClass::ALL[index]);
+                all[index] = FaultClassOption(FaultClass::WITH_SITES[index]);
                 index += 1;
             }
             all
@@ -213,7 +213,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 fn classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
-    let all = FaultClass::ALL
+    let all = FaultClass::WITH_SITES
         .into_iter()
         .filter(|class| *class != FaultClass::Sites || !estate.cluster.sites.is_empty());
     all.filter(|class| args.only.is_empty() || args.only.contains(&FaultClassOption(*class))).collect()

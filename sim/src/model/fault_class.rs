@@ -28,8 +28,8 @@ pub enum FaultClass {
 }
 
 impl FaultClass {
-    /// Every class.
-    pub const ALL: [FaultClass; 10] = [
+    /// Every class but the loss of a site. Programs rely on its length.
+    pub const ALL: [FaultClass; 9] = [
         FaultClass::Nodes,
         FaultClass::Resources,
         FaultClass::Services,
@@ -39,8 +39,13 @@ impl FaultClass {
         FaultClass::Networks,
         FaultClass::Witness,
         FaultClass::Directory,
-        FaultClass::Sites,
     ];
+
+    /// Every class.
+    pub const WITH_SITES: [FaultClass; 10] = {
+        let [a, b, c, d, e, f, g, h, i] = Self::ALL;
+        [a, b, c, d, e, f, g, h, i, FaultClass::Sites]
+    };
 
     /// Its name in options and reports.
     pub fn name(self) -> &'static str {
@@ -60,7 +65,7 @@ impl FaultClass {
 
     /// The class of that name.
     pub fn named(name: &str) -> Option<FaultClass> {
-        Self::ALL.into_iter().find(|class| class.name() == name)
+        Self::WITH_SITES.into_iter().find(|class| class.name() == name)
     }
 
     /// The rules that say what such a fault is.

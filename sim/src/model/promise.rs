@@ -46,20 +46,25 @@ pub struct After {
 }
 
 impl After {
-    /// Every value.
-    pub const ALL: [After; 7] = [
+    /// Every value but the loss of a site. Programs rely on its length.
+    pub const ALL: [After; 6] = [
         After { word: "any-one-loss", only_losses: true, most: Some(1), site_loss: false },
         After { word: "any-two-losses", only_losses: true, most: Some(2), site_loss: false },
         After { word: "any-losses", only_losses: true, most: None, site_loss: false },
         After { word: "any-one-fault", only_losses: false, most: Some(1), site_loss: false },
         After { word: "any-two-faults", only_losses: false, most: Some(2), site_loss: false },
         After { word: "any-faults", only_losses: false, most: None, site_loss: false },
-        After { word: "site-loss", only_losses: false, most: Some(1), site_loss: true },
     ];
+
+    /// Every value.
+    pub const WITH_SITES: [After; 7] = {
+        let [a, b, c, d, e, f] = Self::ALL;
+        [a, b, c, d, e, f, After { word: "site-loss", only_losses: false, most: Some(1), site_loss: true }]
+    };
 
     /// The value of that name.
     pub fn named(word: &str) -> Option<After> {
-        Self::ALL.into_iter().find(|after| after.word == word)
+        Self::WITH_SITES.into_iter().find(|after| after.word == word)
     }
 
     /// Whether a promise covers this many faults, of which none is the loss of a site. It never covers zero.
@@ -81,6 +86,6 @@ mod tests {
         assert!(covers("any-one-loss", 1, true) && !covers("any-one-loss", 1, false));
         assert!(!covers("any-one-loss", 2, true) && covers("any-two-losses", 2, true));
         assert!(covers("any-faults", 9, false) && covers("any-one-fault", 1, true));
-        assert!(After::ALL.iter().all(|after| !after.covers(0, true)));
+        assert!(After::WITH_SITES.iter().all(|after| !after.covers(0, true)));
     }
 }

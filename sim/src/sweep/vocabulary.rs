@@ -54,7 +54,7 @@ pub fn for_sequences(
 
 /// Every fault of some classes that lasts, however many there are.
 pub fn lasting(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
-    let all = FaultClass::ALL.into_iter().filter(|class| classes.contains(class));
+    let all = FaultClass::WITH_SITES.into_iter().filter(|class| classes.contains(class));
     all.flat_map(|class| of_class(estate, class)).collect()
 }
 

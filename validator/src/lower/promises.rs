@@ -134,8 +134,8 @@ impl Lowering<'_, '_> {
             self.promise_needs("`after`", place);
             return None;
         };
-        let words = After::ALL.map(|after| after.word);
-        self.promised_word(written, &words).map(|index| After::ALL[index])
+        let words = After::WITH_SITES.map(|after| after.word);
+        self.promised_word(written, &words).map(|index| After::WITH_SITES[index])
     }
 
     fn promised_word(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {

@@ -72,7 +72,7 @@ pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMa
 }
 
 fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
-    let faults = vocabulary::lasting(estate, &FaultClass::ALL);
+    let faults = vocabulary::lasting(estate, &FaultClass::WITH_SITES);
     let faults = faults.into_iter().map(|fault| (written::line(estate, &fault), Some(fault)));
     [(NOTHING.to_owned(), None)].into_iter().chain(faults).collect()
 }

@@ -161,7 +161,7 @@ fn sweeps(estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) -> (Vec<Explo
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
         &[FaultClass::Nodes]
     } else {
-        &FaultClass::ALL
+        &FaultClass::WITH_SITES
     };
     let faults = if estate.promises.iter().all(|promise| promise.after.most == Some(1)) { 1 } else { 2 };
     let Ok((mut scenario, _)) = vocabulary::for_sequences(estate, classes, faults) else {

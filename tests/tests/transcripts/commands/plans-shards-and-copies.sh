@@ -33,7 +33,7 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 #> yes-if: Ready: 1 step. Set the dependencies of SHOP to none. Nothing is interrupted.
 
 ## A check list has no commands to undo a step that has no way back
-callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The way back/,$p' | grep -v '^$' | head -9
+callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The undo, step by step/,$p' | grep -v '^$' | head -9
 #> ## The way back
 #> - There is no way back from steps 2, 3, 5, 6, 8, 9: the plan does not know which updates were installed (--update names one).
 #> - Every other step can be undone: .\apply.ps1 -Undo. The commands are at the end of this list.
