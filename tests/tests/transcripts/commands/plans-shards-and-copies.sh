@@ -34,15 +34,15 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The undo, step by step/,$p' | grep -v '^$' | head -9
-#> ## The way back
-#> - There is no way back from steps 2, 3, 5, 6, 8, 9: the plan does not know which updates were installed (--update names one).
-#> - Every other step can be undone: .\apply.ps1 -Undo. The commands are at the end of this list.
-#> ## Approval
-#> Cluster CLU. Hash to approve: `6e5d3634c42b1868860e2ab18bec4a9f22daa6e8fa38c077e17ca54bd3c3e117`
-#> These are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.
-#> ## Before you start
-#> - [ ] You are logged on to a node, and Windows PowerShell (not PowerShell 7) runs as administrator.
-#> - [ ] Roles on N1 other than G is none.
+#> ## The undo, step by step
+#> ### Undo step 9: no way back
+#> - [ ] Check first. Roles on N1 other than G: none
+#> ### Undo step 8: no way back
+#> - [ ] Check first. Roles on N1: none
+#> ### Undo step 7: back to Up
+#> Failover Cluster Manager: Nodes, N1, Resume, Do Not Fail Roles Back.
+#> ```powershell
+#> Get-ClusterNode -Name 'N1' | Resume-ClusterNode -Failback NoFailback
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
