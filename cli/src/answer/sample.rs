@@ -2,6 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
+use crate::analysis::sampling::subject::StoredSubject;
 use crate::output::answer::{AnswerV1, TableV1};
 use crate::output::sample::{CauseV1, IntervalV1, LifeV1, RareV1, SampleV1};
 use crate::text::phrases::{duration, list, name};
@@ -110,12 +111,12 @@ pub(crate) fn of_run(run: &LifeV1, parts: u16) -> AnswerV1 {
 }
 
 fn estimate(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
-    let what = match (of, of.strip_prefix("any of ")) {
-        ("quorum", _) => "for the cluster".to_owned(),
-        ("nodes", _) => "for a node".to_owned(),
-        (_, Some(names)) => format!("for {} at once", list(names.split(" or ").map(name), "and")),
-        _ if of.matches(" and ").count() > 2 => "in which at least one role is offline".to_owned(),
-        _ => format!("for {}", list(of.split(" and ").map(name), "or")),
+    let what = match StoredSubject::parse(of) {
+        StoredSubject::Quorum => "for the cluster".to_owned(),
+        StoredSubject::Nodes => "for a node".to_owned(),
+        StoredSubject::Any(names) => format!("for {} at once", list(names.into_iter().map(name), "and")),
+        StoredSubject::All(names) if names.len() > 3 => "in which at least one role is offline".to_owned(),
+        StoredSubject::All(names) => format!("for {}", list(names.into_iter().map(name), "or")),
     };
     // Two digits beyond the nines.
     let digits =

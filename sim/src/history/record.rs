@@ -255,11 +255,6 @@ pub enum RecordKind {
         /// Which node.
         node: NodeId,
     },
-    /// A node has booted, and Windows has not started its Cluster service.
-    ClusterServiceNotStarted {
-        /// Which node.
-        node: NodeId,
-    },
     /// A node may not form: others have a newer database.
     StaleDatabase {
         /// Which node.
@@ -503,6 +498,11 @@ pub enum RecordKind {
         nodes: NodeSet,
         /// By whom.
         by: NodeSet,
+    },
+    /// A node has booted, and Windows has not started its Cluster service.
+    ClusterServiceNotStarted {
+        /// Which node.
+        node: NodeId,
     },
     /// An availability group has come online by a failover.
     PrimaryChanged {

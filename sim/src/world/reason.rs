@@ -169,20 +169,11 @@ reasons! {
     DiskMissing ("the node has no path to the disk") &["wsfc:W-DISK-03"], &[(Failed, &[1034])];
     FileSystemCorrupt ("the file system on the disk is damaged") &["wsfc:W-DISK-03"], &[(Failed, &[1037])];
     AddressInUse ("another computer uses the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
-    AddressOfAnotherResource ("another resource is online with the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
-    AddressInvalid ("its IP address is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1047])];
-    SubnetMaskInvalid ("its subnet mask is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1046])];
-    AddressOutsideNetwork ("its IP address is not a host address of its network") &["wsfc:W-IP-01"], &[(Failed, &[1360])];
-    DependencyMissing { kind: &'static str } ("it depends on no {kind}, which its type requires") &["wsfc:W-DEP-08"];
-    NameOfNode ("its DNS name is the name of a node") &["wsfc:W-NN-01"], &[(Failed, &[1050])];
-    NameInUse ("its DNS name is already in use in the cluster") &["wsfc:W-NN-01"], &[(Failed, &[1052])];
-    VolumeInUse ("another disk on this node has the same drive letter or mount point") &["wsfc:W-DISK-03"], &[(Failed, &[1035])];
     NoDomainController ("no writable domain controller answers")
         &["wsfc:W-NN-01"], &[(Failed, &[1211, 1212])];
     NoDnsServer ("no DNS server answers") &["wsfc:W-NN-01"];
     OperatorMaintenance ("MaintenanceMode was changed") &["wsfc:W-RES-14"];
     Locked ("it is locked (ERROR_CLUSTER_RESOURCE_LOCKED_STATUS)") &["wsfc:W-RES-13"], &[(Refused, &[1071])];
-    HasLockedResource ("one of its resources is locked") &["wsfc:W-RES-13"];
     WrongType ("this fault does not apply to this resource type") &[];
     ServiceNotInstalled ("the specified service does not exist as an installed service (1060)")
         &["wsfc:W-GS-02", "ssis:S-02", "ssis:S-05"], &[(Failed, &[1040])];
@@ -221,14 +212,10 @@ reasons! {
     WitnessUnreachable ("no node can reach the witness")
         &["wsfc:W-Q-20"],
         &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (WitnessNotStarted(WitnessKind::Cloud), &[1658]), (NotFormed, &[1573])];
-    ShareHostDown ("the node or role that hosts the witness share is down")
-        &["wsfc:W-Q-20", "wsfc:W-Q-26"], &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (NotFormed, &[1573])];
     ResourceGaveUp ("a resource reached its restart threshold on this node")
         &["wsfc:W-FO-01", "wsfc:W-FO-02", "wsfc:W-RST-06"];
     NoEligibleNode ("no other node that is up is a possible owner of all its resources")
         &["wsfc:W-PLC-02", "wsfc:W-PLC-07"];
-    OtherOwnersPaused ("every other possible owner that is up is paused") &["wsfc:W-PLC-02", "wsfc:W-NODE-06"];
-    AntiAffinityElsewhere ("enforced anti-affinity keeps it off every other node that could own it") &["wsfc:W-PLC-10"];
     EligibleNodeJoined ("a possible owner joined or was resumed") &["wsfc:W-PLC-02"];
     OperatorMove ("an administrator moves it") &["wsfc:W-MOVE-01"];
     NodeShutsDown ("its node is stopping") &["wsfc:W-NODE-07"];
@@ -311,11 +298,24 @@ reasons! {
     ConnectionClosed ("its Cluster service ended, which closed the connection") &["wsfc:W-NODE-12", "observed:O-014"];
     ClusterServiceEnded ("the Cluster service crashed") &["wsfc:W-NODE-12", "observed:O-014"];
     ClusterServiceDisabled ("its Cluster service is disabled") &["wsfc:W-NODE-03"];
-    ClusterServiceManual ("its Cluster service has the startup type Manual, so Windows does not start it at boot") &["wsfc:W-NODE-03"];
     OtherSideHasQuorum ("the other side has quorum without it") &["wsfc:W-Q-14", "wsfc:W-Q-15"];
     NoAnswerInRegroup ("no answer in the regroup") &["wsfc:W-NODE-04", "observed:O-001"];
     LeaseExpired ("SQL Server did not renew its lease in time") &["observed:O-026"], &[(SqlServerReports, &[19407])];
     DiskIsOffline ("no node has the disk online") &[];
+    AddressOfAnotherResource ("another resource is online with the same IP address") &["wsfc:W-IP-01"], &[(Failed, &[1049])];
+    AddressInvalid ("its IP address is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1047])];
+    SubnetMaskInvalid ("its subnet mask is invalid") &["wsfc:W-IP-01"], &[(Failed, &[1046])];
+    AddressOutsideNetwork ("its IP address is not a host address of its network") &["wsfc:W-IP-01"], &[(Failed, &[1360])];
+    DependencyMissing { kind: &'static str } ("it depends on no {kind}, which its type requires") &["wsfc:W-DEP-08"];
+    NameOfNode ("its DNS name is the name of a node") &["wsfc:W-NN-01"], &[(Failed, &[1050])];
+    NameInUse ("its DNS name is already in use in the cluster") &["wsfc:W-NN-01"], &[(Failed, &[1052])];
+    VolumeInUse ("another disk on this node has the same drive letter or mount point") &["wsfc:W-DISK-03"], &[(Failed, &[1035])];
+    HasLockedResource ("one of its resources is locked") &["wsfc:W-RES-13"];
+    ShareHostDown ("the node or role that hosts the witness share is down")
+        &["wsfc:W-Q-20", "wsfc:W-Q-26"], &[(WitnessNotStarted(WitnessKind::FileShare), &[1563]), (NotFormed, &[1573])];
+    OtherOwnersPaused ("every other possible owner that is up is paused") &["wsfc:W-PLC-02", "wsfc:W-NODE-06"];
+    AntiAffinityElsewhere ("enforced anti-affinity keeps it off every other node that could own it") &["wsfc:W-PLC-10"];
+    ClusterServiceManual ("its Cluster service has the startup type Manual, so Windows does not start it at boot") &["wsfc:W-NODE-03"];
     InstanceDoesNotRun ("SQL Server is not running there, and the cluster does not start it") &["ag:AG-31"];
     NoReplica ("the availability group has no replica there") &["ag:AG-01"];
     SystemLacksPermissions ("NT AUTHORITY\\SYSTEM lacks permissions on the instance (41131)")

@@ -23,6 +23,29 @@ pub struct Subject {
     pub text: String,
 }
 
+const ANY_OF: &str = "any of ";
+
+/// A subject as results and shards store it: the inverse of [`Subject::text`].
+pub(crate) enum StoredSubject<'a> {
+    Quorum,
+    Nodes,
+    /// One of these must be online.
+    Any(Vec<&'a str>),
+    /// All of these must be online.
+    All(Vec<&'a str>),
+}
+
+impl<'a> StoredSubject<'a> {
+    pub(crate) fn parse(text: &'a str) -> Self {
+        match (text, text.strip_prefix(ANY_OF)) {
+            (QUORUM, _) => StoredSubject::Quorum,
+            (NODES, _) => StoredSubject::Nodes,
+            (_, Some(names)) => StoredSubject::Any(names.split(" or ").collect()),
+            _ => StoredSubject::All(text.split(" and ").collect()),
+        }
+    }
+}
+
 /// Groups and resources by name, `quorum` or `nodes`; without a name every group but the core group. With `any` one of
 /// them is enough.
 pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, Error> {
@@ -43,7 +66,7 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
             .collect::<Result<_, _>>()?,
     };
     let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) = parts.into_iter().unzip();
-    let (glue, kind) = if any { (" or ", "any of ") } else { (" and ", "") };
+    let (glue, kind) = if any { (" or ", ANY_OF) } else { (" and ", "") };
     let text = match named.len() {
         0 => NODES.to_owned(),
         1 => named[0].clone(),
