@@ -7,8 +7,8 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use callboard::io::Io;
-use callboard::output::findings::FindingsV1;
-use callboard::output::write_json;
+use callboard::json::findings::FindingsV1;
+use callboard::json::write_json;
 use callboard::render;
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::scenario::Scenario;

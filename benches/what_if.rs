@@ -6,7 +6,7 @@
 
 use std::hint::black_box;
 
-use callboard::{output, render};
+use callboard::{json, render};
 use callboard_sim::chain;
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
@@ -55,7 +55,7 @@ fn phases(problem: &Problem, rounds: usize) {
             table.turn("playing", || chain::play(&chain, &mut Nominal)).expect("one verb overtakes none");
         table.turn("telling", || {
             let mut out = Vec::with_capacity(1 << 16);
-            let told = output::what_if::asked(&asked, &chain, &played);
+            let told = json::what_if::asked(&asked, &chain, &played);
             render::what_if::render(&chain, &told, &played, &mut out).expect("memory is writable");
             black_box(out)
         });

@@ -6,10 +6,10 @@ use callboard_validator::check;
 use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED};
 use callboard_validator::source::text::decode;
 
+use crate::cluster_exports;
 use crate::disk::write::{self, Interrupted};
 use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, whole, wildcards};
 use crate::error::Error;
-use crate::exports;
 use crate::io::Io;
 use crate::library::{self, Named};
 use crate::text::{plural, printable};
@@ -110,7 +110,7 @@ pub(crate) fn expanded(paths: &[PathBuf]) -> Vec<PathBuf> {
 /// The name of the estate that a path stands for: a file, an export, or a folder of exports.
 pub(crate) fn estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     let imported = match wildcards::expand(path).as_slice() {
-        [one] => exports::as_estate(one, io)?,
+        [one] => cluster_exports::as_estate(one, io)?,
         _ => None,
     };
     imported.map_or_else(|| file(path, io), Ok)

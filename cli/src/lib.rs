@@ -22,7 +22,7 @@ pub mod commands;
 mod server;
 
 // Text from data: for other programs, and for people.
-pub mod export;
+pub mod formats;
 pub mod render;
 
 // The short answer to each question.
@@ -32,17 +32,17 @@ mod answer;
 mod plan;
 
 // The data of every answer, as JSON has it.
-pub mod output;
+pub mod json;
 
 // What is asked of the simulator, and what is known without it.
 mod analysis;
 mod reference;
 
 // What everything may use.
+mod cluster_exports;
 pub mod disk;
 pub mod error;
 pub mod exit;
-mod exports;
 mod inputs;
 pub mod io;
 pub mod library;
@@ -52,13 +52,20 @@ mod text;
 // The names under which programs know what lies in folders.
 pub use analysis::{counter_example, difference, lessons, outcome};
 pub use commands::options::selection;
-pub use output::comparison::table as comparison;
+pub use json::comparison::table as comparison;
 pub use reference::{coverage, fidelity, messages, source_page as seed};
+
+#[deprecated = "renamed to `formats`"]
+#[doc(hidden)]
+pub use formats as export;
+#[deprecated = "renamed to `json`"]
+#[doc(hidden)]
+pub use json as output;
 
 /// Samples: many runs, and what they add up to.
 pub mod sampling {
     pub use crate::analysis::sampling::*;
-    pub use crate::output::shard as line;
+    pub use crate::json::shard as line;
 }
 
 use callboard_validator::files::Files;

@@ -5,8 +5,8 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use callboard::io::Io;
-use callboard::output::findings::FindingsV1;
-use callboard::output::write_json;
+use callboard::json::findings::FindingsV1;
+use callboard::json::write_json;
 use callboard::render;
 use callboard_validator::check;
 use callboard_validator::files::Files;

@@ -1,6 +1,6 @@
 //! Texts that mean something to a terminal, a spreadsheet, XML, a workflow runner or a template.
 
-use callboard::export::{self, Checked, FindingsFormat};
+use callboard::formats::{self, Checked, FindingsFormat};
 use callboard::io::Io;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity, SkipReason};
@@ -106,7 +106,7 @@ pub fn exported(format: FindingsFormat, name: &str, report: &Report) -> String {
         rules: RULES,
         fail_on: Severity::Error,
     };
-    export::write(format, checked, &mut Io::captured(&mut out, &mut err)).expect("memory can be written");
+    formats::write(format, checked, &mut Io::captured(&mut out, &mut err)).expect("memory can be written");
     String::from_utf8(out).expect("the program prints UTF-8")
 }
 

@@ -100,7 +100,7 @@ pub fn program() -> &'static str {
         // With the profile and the features of the tests, whose build is used again: they run from `PROFILE/deps`.
         let test = std::env::current_exe().expect("the test is a file");
         let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");
-        let profile = if folder == "debug" { "dev" } else { folder };
+        let profile = if folder == "debug" { "test" } else { folder };
         let built = Command::new(env!("CARGO"))
             .current_dir(workspace())
             .args([

@@ -4,9 +4,9 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::Measured;
 
 use super::wording::{simulated_from, yes_or_no};
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::comparison::table::Column;
-use crate::output::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::comparison::table::Column;
+use crate::json::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
 use crate::text::phrases::{duration, list, name};
 
 /// For each row of the result, and the one that is added here: its heading, and what it means to be best at it.

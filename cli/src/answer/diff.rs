@@ -6,8 +6,8 @@ use super::availability::data_loss;
 use super::wording::{simulated_from, states, yes_or_no};
 use crate::analysis::difference::comparison::Item;
 use crate::analysis::difference::summary::{ChangeRow, Condition, Direction, Summary};
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::diff::{DiffV1, SettingV1};
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::diff::{DiffV1, SettingV1};
 use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 

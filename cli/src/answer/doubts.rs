@@ -1,6 +1,6 @@
 //! Sentences for what keeps a verdict open: random choices, unread facts, and what is not simulated.
 
-use crate::output::reasons::{ReasonKind, ReasonV1};
+use crate::json::reasons::{ReasonKind, ReasonV1};
 use callboard_sim::model::decision::Site;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
@@ -14,7 +14,7 @@ use super::impact::Simulated;
 use super::wording::{self, node, resource, role};
 use super::{flaws, obstacles, unknown};
 use crate::analysis::findings;
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list, sentence};
 
 const MAX_SUSPECTS: usize = 2;

@@ -9,10 +9,10 @@ use callboard_sim::verdict::{Assessment, Effects, Influence, OrderCause, Takeove
 
 use super::wording::{self, simulated_from, states};
 use super::{doubts, obstacles, unknown};
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::placement::{ConsideredV1, PlacementV1};
-use crate::output::reasons::ReasonV1;
-use crate::output::state::StatesV1;
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::placement::{ConsideredV1, PlacementV1};
+use crate::json::reasons::ReasonV1;
+use crate::json::state::StatesV1;
 use crate::text::phrases::{duration, host, name};
 
 const MOST_ROWS: usize = 16;

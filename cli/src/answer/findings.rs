@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
-use crate::output::answer::{AnswerV1, TableV1};
+use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::phrases::agree;
 use crate::text::phrases::list;
 use crate::text::plural;

@@ -5,8 +5,8 @@ use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 
 use crate::analysis::findings::{self, FindingChanges};
-use crate::output::answer::AnswerV1;
-use crate::output::diff::DiffV1;
+use crate::json::answer::AnswerV1;
+use crate::json::diff::DiffV1;
 use crate::text::phrases::{argument, list, name};
 use crate::text::plural;
 

@@ -6,8 +6,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
 
 use super::wording::{refusal, simulated_from, yes_or_no};
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::hops::{HopV1, HopsV1};
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::hops::{HopV1, HopsV1};
 use crate::text::phrases::{cut, host, list, sentence};
 
 const MOST_ROWS: usize = 10;

@@ -20,8 +20,8 @@ use callboard_validator::finding::Finding;
 use super::availability::{data_loss, notes, upgrade};
 use super::wording::{self, node, resource, role};
 use super::{actions, doubts, membership, obstacles, risks, standing, timeline};
-use crate::output::answer::{AnswerV1, RoleV1, TableV1};
-use crate::output::reasons::ReasonV1;
+use crate::json::answer::{AnswerV1, RoleV1, TableV1};
+use crate::json::reasons::ReasonV1;
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
 

@@ -2,8 +2,8 @@
 
 use callboard_validator::import::Imported;
 
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::import::ImportV1;
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::import::ImportV1;
 use crate::text::phrases::{agree, argument, cut, host, list, sentence};
 use crate::text::plural;
 

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::impact::Simulated;
 use super::wording::{nodes, resource, role};
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{duration, list};
 
 pub(super) fn add_overlaps(of: &Simulated<'_>, answer: &mut AnswerV1) {

@@ -6,10 +6,10 @@ use callboard_sim::verdict::{Influence, Unread};
 use callboard_validator::change::Setting;
 
 use super::{risks, unknown};
-use crate::output::answer::{AnswerV1, RoleV1, TableV1};
-use crate::output::availability::DataLossV1;
-use crate::output::plan::{PlanV1, StepV1};
-use crate::output::reasons::{ReasonKind, ReasonV1};
+use crate::json::answer::{AnswerV1, RoleV1, TableV1};
+use crate::json::availability::DataLossV1;
+use crate::json::plan::{PlanV1, StepV1};
+use crate::json::reasons::{ReasonKind, ReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
 use crate::text::phrases::{agree, cut, duration, list, name};

@@ -1,7 +1,7 @@
 //! The answer of `redact`: what can be handed on, and what must not.
 
-use crate::output::answer::AnswerV1;
-use crate::output::redact::RedactV1;
+use crate::json::answer::AnswerV1;
+use crate::json::redact::RedactV1;
 use crate::text::phrases::{argument, list};
 use crate::text::plural;
 

@@ -10,7 +10,7 @@ use callboard_validator::written;
 
 use super::actions::connection;
 use super::wording::{node, nodes, resource, role};
-use crate::output::answer::RiskV1;
+use crate::json::answer::RiskV1;
 use crate::text::phrases::{agree, list};
 
 /// A sentence for each stretch of the run that has risks. `until` says what ends those that last, where no node is missing.

@@ -9,7 +9,7 @@ use callboard_validator::finding::{Report, Severity};
 use super::impact::Simulated;
 use super::wording::{simulated_from, states};
 use crate::analysis::outcome::{Course, Outcome, Played};
-use crate::output::answer::{AnswerV1, TableV1};
+use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::phrases::{agree, cut};
 use crate::text::plural;
 

@@ -3,8 +3,8 @@
 use callboard_sim::model::time::Millis;
 
 use crate::analysis::sampling::subject::StoredSubject;
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::sample::{CauseV1, IntervalV1, LifeV1, RareV1, SampleV1};
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::sample::{CauseV1, IntervalV1, LifeV1, RareV1, SampleV1};
 use crate::text::phrases::{duration, list, name};
 use crate::text::plural;
 

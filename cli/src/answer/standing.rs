@@ -11,7 +11,7 @@ use callboard_validator::finding::Report;
 
 use super::wording::{configuration, resource};
 use super::{flaws, unknown};
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list};
 
 /// Adds the errors of an estate, and what doesn't work in it as it stands.

@@ -10,8 +10,8 @@ use super::actions::{phrase, sequence};
 use super::wording::{self, role};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{Harm, Row, SingleFaults};
-use crate::output::answer::{AnswerV1, TableV1};
-use crate::output::sweep::SweepV1;
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::sweep::SweepV1;
 use crate::text::phrases::{agree, argument, duration, list};
 use crate::text::plural;
 

@@ -14,7 +14,7 @@ use callboard_validator::keys::reading_command;
 
 use super::availability::READ_REPLICAS;
 use super::wording::{node, resource};
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{list, name};
 
 pub(super) const SHARE_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster loses its vote too; \

@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 use super::flaws;
 use super::impact::Simulated;
 use super::wording::nodes;
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{argument, name};
 
 pub(crate) fn of(

@@ -12,9 +12,9 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::answer::AnswerV1;
-use crate::output::comparison::ColumnsV1;
-use crate::output::comparison::table::{Column, table};
+use crate::json::answer::AnswerV1;
+use crate::json::comparison::ColumnsV1;
+use crate::json::comparison::table::{Column, table};
 use crate::render;
 
 /// Compare SSIS in the SQL Server role with SSIS in a separate role

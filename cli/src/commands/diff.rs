@@ -25,8 +25,8 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::diff::DiffV1;
-use crate::output::runs::RunsV1;
+use crate::json::diff::DiffV1;
+use crate::json::runs::RunsV1;
 use crate::render;
 
 const SECTIONS: &[&str] = &["settings", "differences"];

@@ -14,9 +14,9 @@ use crate::disk::{name_of, path_of};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::import::ImportV1;
+use crate::json::import::ImportV1;
 use crate::progress::Progress;
-use crate::{answer, exports, inputs, render};
+use crate::{answer, cluster_exports, inputs, render};
 
 /// Make an estate from the exports of a real cluster
 ///
@@ -130,7 +130,7 @@ fn files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Erro
             .is_some_and(|(written, file)| file.starts_with(written))
     };
     let mut all: Vec<(String, Origin)> =
-        inputs::expanded(paths).iter().flat_map(|path| exports::files_of(path)).collect();
+        inputs::expanded(paths).iter().flat_map(|path| cluster_exports::files_of(path)).collect();
     all.retain(|(name, origin)| *origin == Origin::Typed || !is_written(name));
     if all.is_empty() {
         Err(Error::NothingFound { name: name_of(&paths[0]), what: "export" })

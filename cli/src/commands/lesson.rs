@@ -10,9 +10,9 @@ use crate::disk::STANDARD_INPUT;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
+use crate::json::lesson::LessonV1;
+use crate::json::write_json;
 use crate::library::Library;
-use crate::output::lesson::LessonV1;
-use crate::output::write_json;
 use crate::render;
 
 /// Learn how a cluster behaves: predict a result, then see it simulated

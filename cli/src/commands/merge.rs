@@ -16,8 +16,8 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::sample::SampleV1;
-use crate::output::shard::{SCHEMA, ShardV1, StudyV1};
+use crate::json::sample::SampleV1;
+use crate::json::shard::{SCHEMA, ShardV1, StudyV1};
 use crate::render;
 
 /// Combine the parts of a sample that ran on several computers

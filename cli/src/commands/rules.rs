@@ -9,7 +9,7 @@ use super::Format;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::write_json;
+use crate::json::write_json;
 use crate::reference::coverage;
 use crate::reference::fidelity;
 use crate::render;

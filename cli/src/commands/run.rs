@@ -17,10 +17,10 @@ use super::FailOn;
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::export::junit_of_runs;
+use crate::formats::junit_of_runs;
 use crate::inputs::{self, InFolder, Input};
 use crate::io::Io;
-use crate::output::runs::RunsV1;
+use crate::json::runs::RunsV1;
 use crate::render;
 
 /// Simulate scenarios and check their expected results

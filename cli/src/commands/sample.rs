@@ -22,12 +22,12 @@ use crate::answer;
 use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::export::lines;
+use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::sample::{LifeV1, RareV1, SampleV1};
-use crate::output::shard::{ShardV1, StudyV1, per_mille};
-use crate::output::write_json_line;
+use crate::json::sample::{LifeV1, RareV1, SampleV1};
+use crate::json::shard::{ShardV1, StudyV1, per_mille};
+use crate::json::write_json_line;
 use crate::render;
 
 /// The most records that `--run` shows.

@@ -10,7 +10,7 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::write_json_line;
+use crate::json::write_json_line;
 use crate::server::{Server, module};
 use crate::text::phrases::argument;
 use crate::text::printable;

@@ -22,7 +22,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::sweep::SweepV1;
+use crate::json::sweep::SweepV1;
 use crate::progress::Progress;
 use crate::render;
 use callboard_sim::verdict::availability::GroupSweep;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::output::plan::{ByHandV1, ChangeV1, FactV1, PlanV1, StepV1, WarningV1};
+use crate::json::plan::{ByHandV1, ChangeV1, FactV1, PlanV1, StepV1, WarningV1};
 use crate::text::phrases::agree;
 use crate::text::printable;
 

@@ -1,6 +1,6 @@
 //! `apply.ps1`, which is the runner with one plan in it, and the Ansible task that starts it.
 
-use crate::output::plan::{ChangeV1, FactV1, PlanV1, StepV1};
+use crate::json::plan::{ChangeV1, FactV1, PlanV1, StepV1};
 use crate::text::powershell::{comment, literal};
 
 const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");

@@ -9,8 +9,8 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
-use crate::output::answer::AnswerV1;
-use crate::output::plan::{Call, OriginV1, PlanV1};
+use crate::json::answer::AnswerV1;
+use crate::json::plan::{Call, OriginV1, PlanV1};
 use crate::text::sha256;
 
 /// Why a file is not accepted as a plan.

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::Layout;
-use crate::output::answer::{AnswerV1, TableV1, Verdict};
+use crate::json::answer::{AnswerV1, TableV1, Verdict};
 use crate::text::phrases::cut;
 use crate::text::plural;
 

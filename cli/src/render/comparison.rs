@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
-use crate::output::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
+use crate::json::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
 use crate::text::phrases::duration;
 use crate::text::printable;
 

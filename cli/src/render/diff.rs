@@ -6,7 +6,7 @@ use callboard_sim::model::time::Millis;
 
 use crate::answer::diff::setting;
 use crate::answer::wording::states;
-use crate::output::diff::{AwayV1, ChangeV1, DiffV1, DifferenceV1};
+use crate::json::diff::{AwayV1, ChangeV1, DiffV1, DifferenceV1};
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use crate::answer::wording::yes_or_no;
-use crate::output::hops::{CellV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
+use crate::json::hops::{CellV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
 use crate::text::printable;
 
 /// What `--show` can name.

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::output::import::ImportV1;
+use crate::json::import::ImportV1;
 use crate::text::printable;
 
 pub(crate) const SECTIONS: &[&str] = &["files", "findings", "not-understood"];

@@ -6,7 +6,7 @@ use clap::builder::styling::Style;
 use unicode_width::UnicodeWidthStr;
 
 use crate::io::Io;
-use crate::output::answer::TableV1;
+use crate::json::answer::TableV1;
 use crate::text::printable;
 use crate::text::prose::wrapped;
 

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use callboard_sim::model::time::SimTime;
 
 use crate::answer::wording::states;
-use crate::output::graded::in_brackets;
-use crate::output::placement::{ConsideredV1, OtherwiseV1, PlacementV1};
+use crate::json::graded::in_brackets;
+use crate::json::placement::{ConsideredV1, OtherwiseV1, PlacementV1};
 use crate::text::printable;
 
 /// The nodes, what made their order, and what would be otherwise.

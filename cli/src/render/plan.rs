@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use crate::output::answer::AnswerV1;
-use crate::output::plan::{ChangeV1, PlanV1, StepV1};
+use crate::json::answer::AnswerV1;
+use crate::json::plan::{ChangeV1, PlanV1, StepV1};
 use crate::text::printable;
 
 pub(crate) const SECTIONS: &[&str] = &["steps", "failures", "order", "gate", "limits"];

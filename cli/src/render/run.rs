@@ -17,7 +17,7 @@ use callboard_validator::finding::{Finding, Grade, Severity};
 use super::status::{setting, status};
 use super::trace;
 use crate::io::Io;
-use crate::output::runs::not_modelled;
+use crate::json::runs::not_modelled;
 use crate::text::printable;
 
 /// What `--show` can name.

@@ -7,8 +7,8 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::tally::LifeTally;
 
-use crate::output::sample::{IntervalV1, RareV1, SampleV1};
-use crate::output::shard::StudyV1;
+use crate::json::sample::{IntervalV1, RareV1, SampleV1};
+use crate::json::shard::StudyV1;
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 

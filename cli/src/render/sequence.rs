@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::output::hops::{HopV1, StepV1};
+use crate::json::hops::{HopV1, StepV1};
 use crate::text::is_hidden;
 
 /// Draws one way.

@@ -6,8 +6,8 @@ use callboard_sim::model::time::SimTime;
 
 use super::in_brackets;
 use crate::answer::wording::states;
-use crate::output::graded;
-use crate::output::state::{StateV1, StatesV1};
+use crate::json::graded;
+use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;
 
 /// Everything of the name that was asked for.

@@ -9,7 +9,7 @@ use callboard_sim::telling;
 
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{availability, wording};
-use crate::output::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
+use crate::json::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 

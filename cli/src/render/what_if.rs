@@ -16,8 +16,8 @@ use super::in_brackets;
 use super::run::outages;
 use super::run::section_of_run;
 use crate::answer::wording::states;
-use crate::output::answer::RiskV1;
-use crate::output::what_if::AskedV1;
+use crate::json::answer::RiskV1;
+use crate::json::what_if::AskedV1;
 use crate::text::printable;
 
 /// What `--show` can name.

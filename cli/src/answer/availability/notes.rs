@@ -10,8 +10,8 @@ use callboard_sim::verdict::{Effects, MissingEvidence};
 
 use super::{data_loss, group, recovery};
 use crate::answer::wording::{nodes, resource};
-use crate::output::answer::AnswerV1;
-use crate::output::availability::{DataLossV1, ListenerV1};
+use crate::json::answer::AnswerV1;
+use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::text::phrases::{duration, list};
 
 /// Adds those sentences, and the same for programs.

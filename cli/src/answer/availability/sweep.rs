@@ -11,8 +11,8 @@ use super::{READ_REPLICAS, group};
 use crate::answer::actions::phrase;
 use crate::answer::obstacles;
 use crate::answer::wording::node;
-use crate::output::answer::AnswerV1;
-use crate::output::availability::DowntimeV1;
+use crate::json::answer::AnswerV1;
+use crate::json::availability::DowntimeV1;
 use crate::text::phrases::{agree, duration, list, sentence};
 use crate::text::plural;
 

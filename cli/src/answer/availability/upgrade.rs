@@ -9,7 +9,7 @@ use callboard_sim::verdict::availability::Upgrade;
 
 use super::group;
 use crate::answer::wording::{node, nodes};
-use crate::output::answer::AnswerV1;
+use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list};
 use crate::text::{plural, tsql};
 

@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::io::Io;
-use crate::output::apply::ApplyV1;
-use crate::output::plan::PlanV1;
+use crate::json::apply::ApplyV1;
+use crate::json::plan::PlanV1;
 use crate::text::phrases::cut;
 use crate::text::printable;
 

@@ -9,13 +9,13 @@ use crate::commands::described;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::apply::{ApplyV1, DifferenceV1};
-use crate::output::plan::PlanV1;
+use crate::json::apply::{ApplyV1, DifferenceV1};
+use crate::json::plan::PlanV1;
 use crate::plan::planner::position::{self, Difference};
 use crate::plan::planner::{Plan, other_cluster};
 use crate::plan::stored::{Command, Defect, Deviation, StoredPlan};
 use crate::text::phrases::{argument, list};
-use crate::{exports, inputs};
+use crate::{cluster_exports, inputs};
 
 /// In place of a value that may hold a password.
 const HIDDEN: &str = "not shown";
@@ -76,7 +76,7 @@ impl Stored {
         let Some(export) = export else { return Ok(Ok(0)) };
         let mut pending_restarts = Vec::new();
         for path in inputs::expanded(&[export.to_owned()]) {
-            let notes = exports::notes(&path, io)?;
+            let notes = cluster_exports::notes(&path, io)?;
             pending_restarts.extend(notes.pending_restarts);
             if let Some(doubt) = notes.doubts.first() {
                 let first =

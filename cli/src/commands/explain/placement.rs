@@ -10,7 +10,7 @@ use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::placement::PlacementV1;
+use crate::json::placement::PlacementV1;
 use crate::render;
 
 /// Show which node would take over a role, and why the others would not

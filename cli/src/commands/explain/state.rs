@@ -10,7 +10,7 @@ use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::output::state::StatesV1;
+use crate::json::state::StatesV1;
 use crate::render;
 
 /// Show why a node, a role or a resource is in its state

@@ -19,7 +19,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::hops::HopsV1;
+use crate::json::hops::HopsV1;
 use crate::render;
 
 /// Which ways are followed.

@@ -11,8 +11,8 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::verify::VerifyV1;
-use crate::output::write_json;
+use crate::json::verify::VerifyV1;
+use crate::json::write_json;
 use crate::render;
 
 /// Simulate recorded delegation cases and compare the results with the record

@@ -15,7 +15,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::library::WithLibrary;
-use crate::{exports, inputs};
+use crate::{cluster_exports, inputs};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Files")]
@@ -79,7 +79,9 @@ impl FileOptions {
         if let Some(file) =
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > mark.len())
         {
-            if output_was_read.into_inner() && file.replaces.as_deref().is_some_and(exports::is_recognized) {
+            if output_was_read.into_inner()
+                && file.replaces.as_deref().is_some_and(cluster_exports::is_recognized)
+            {
                 io.out.write_all(&result)?;
                 let why = "it is one of the exports, and a result never replaces that: name another file"
                     .to_owned();

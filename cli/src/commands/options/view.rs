@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use crate::error::Error;
 use crate::io::Io;
-use crate::output::answer::{AnswerV1, Answered};
-use crate::output::write_json;
+use crate::json::answer::{AnswerV1, Answered};
+use crate::json::write_json;
 use crate::render::layout::Layout;
 use crate::render::{self, Section};
 

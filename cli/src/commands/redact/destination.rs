@@ -9,7 +9,7 @@ use crate::disk::write::{self, NewContent};
 use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
 use crate::inputs;
-use crate::output::write_json;
+use crate::json::write_json;
 
 pub(super) struct Destination {
     pub(super) folder: PathBuf,

@@ -15,7 +15,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::redact::RedactV1;
+use crate::json::redact::RedactV1;
 use destination::Destination;
 
 /// Copy an estate without your names, to show it to others

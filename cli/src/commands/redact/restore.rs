@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::output::write_json;
+use crate::json::write_json;
 use crate::text::{printable, printable_lines};
 
 /// Prints an answer about a redacted copy with the original names.

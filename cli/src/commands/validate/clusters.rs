@@ -7,9 +7,9 @@ use callboard_validator::files::Origin;
 use callboard_validator::import::{self, Imported};
 use callboard_validator::words::names::same_name;
 
+use crate::cluster_exports;
 use crate::disk::{files_below, path_of};
 use crate::error::Error;
-use crate::exports;
 use crate::io::Io;
 
 type Files = Vec<(String, Origin)>;
@@ -24,7 +24,7 @@ pub(super) struct Exports {
 
 impl Exports {
     fn of(path: &Path, files: Files, io: &Io<'_>) -> Exports {
-        Exports { path: path.to_owned(), imported: exports::import_in_memory(&files, io), files }
+        Exports { path: path.to_owned(), imported: cluster_exports::import_in_memory(&files, io), files }
     }
 
     /// The import, if it lists nodes and roles and so is a cluster without any other file.
@@ -47,7 +47,7 @@ impl Exports {
 
 /// Every export below a folder is in exactly one of the results.
 pub(super) fn below(folder: &Path, io: &Io<'_>) -> Vec<Exports> {
-    let files = exports::files_of(folder);
+    let files = cluster_exports::files_of(folder);
     let is_export = |(name, origin): &(String, Origin)| import::is_export(io.files.as_ref(), name, *origin);
     let files: Vec<_> = files.into_iter().map(|file| (is_export(&file), file)).collect();
     split(folder, files, &files_below(folder, &["toml"]), io)

@@ -19,7 +19,7 @@ use crate::commands::options::view::{View, sections};
 use crate::disk::identity;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::export::{self, Checked, FindingsFormat};
+use crate::formats::{self, Checked, FindingsFormat};
 use crate::inputs::{self, InFolder};
 use crate::io::Io;
 use crate::progress::Progress;
@@ -86,7 +86,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         drop_repetitions(&mut reports);
     }
     let checked = Checked { names: &names, reports: &reports, rules: &rules, fail_on };
-    export::write(args.format, checked, io)?;
+    formats::write(args.format, checked, io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(

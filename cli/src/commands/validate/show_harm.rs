@@ -8,9 +8,9 @@ use crate::commands::{Format, explain, run};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
+use crate::json::runs::RunsV1;
+use crate::json::write_json;
 use crate::library::Library;
-use crate::output::runs::RunsV1;
-use crate::output::write_json;
 
 /// Simulates the smallest scenario in which a rule's finding does harm, or says why there is none.
 pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {

@@ -10,7 +10,7 @@ use callboard_validator::suggestion::{Corrected, corrected};
 use crate::disk::write::{self, CHANGED, NewContent};
 use crate::disk::{STANDARD_INPUT, identity, path_of};
 use crate::error::Error;
-use crate::export::patch;
+use crate::formats::patch;
 use crate::inputs;
 use crate::io::Io;
 use crate::text::phrases::agree;

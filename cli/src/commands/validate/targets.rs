@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use callboard_validator::import::{Imported, Note};
 
 use super::clusters::{self, Exports};
+use crate::cluster_exports;
 use crate::disk::{files_below, name_of, path_of};
 use crate::error::Error;
-use crate::exports;
 use crate::inputs::{self, Input};
 use crate::io::Io;
 use crate::text::printable;
@@ -33,7 +33,7 @@ impl Targets {
             let on_disk = path_of(&name_of(path));
             if on_disk.is_dir() {
                 targets.add_folder(path, &on_disk, io)?;
-            } else if let Some((name, imported)) = exports::imported(path, io)? {
+            } else if let Some((name, imported)) = cluster_exports::imported(path, io)? {
                 targets.add_cluster(&name, imported, io)?;
             } else {
                 targets.add_files(path, true, io)?;
@@ -47,7 +47,7 @@ impl Targets {
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
             self.add_files(path, found.is_empty(), io)?;
         } else {
-            let artefacts = exports::artefacts_beside(path, io);
+            let artefacts = cluster_exports::artefacts_beside(path, io);
             self.in_folders.extend(artefacts.iter().cloned());
             self.beside.extend(artefacts);
         }
@@ -75,7 +75,7 @@ impl Targets {
     }
 
     fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<(), Error> {
-        let (estate, notes) = exports::mount(name, imported, io)?;
+        let (estate, notes) = cluster_exports::mount(name, imported, io)?;
         if !self.asked.contains(&estate) {
             self.notes.push((estate.clone(), notes.beyond_estate()));
             self.asked.push(estate);

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::output::plan::{Argument, Call};
+use crate::json::plan::{Argument, Call};
 use crate::text::powershell::literal;
 
 impl Argument {

@@ -3,7 +3,7 @@
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 
 use super::{Transition, of_service};
-use crate::output::plan::Call;
+use crate::json::plan::Call;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service, instance_of};
 

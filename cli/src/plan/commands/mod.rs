@@ -13,7 +13,7 @@ use callboard_validator::files::Files;
 use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 
-use crate::output::plan::{Argument, Call, OriginV1};
+use crate::json::plan::{Argument, Call, OriginV1};
 use crate::plan::planner::conditions::roles_on;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use callboard_validator::change::{Kind, Setting, Value};
 
 use super::{all_of, changes, procedure};
-use crate::output::plan::{Argument, Call, FactV1, OriginV1};
+use crate::json::plan::{Argument, Call, FactV1, OriginV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
 use crate::plan::planner::conditions::{Condition, roles_on};

@@ -15,7 +15,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
-use crate::output::plan::{
+use crate::json::plan::{
     EngineV1, GateV1, InterruptionV1, LineageV1, OriginV1, OutageV1, PlanV1, StepV1, WarningV1,
 };
 use crate::plan::planner::Plan;

@@ -5,7 +5,7 @@ use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
-use crate::output::plan::{EstateV1, OriginV1};
+use crate::json::plan::{EstateV1, OriginV1};
 use crate::plan::planner::{self, Goal, Plan};
 
 const UTF_16: &str = "\u{feff}";

@@ -3,7 +3,7 @@
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::output::plan::{PhaseV1, StepV1};
+use crate::json::plan::{PhaseV1, StepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::order::LostEdit;
 use crate::plan::planner::step::Change;

@@ -5,7 +5,7 @@ use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 
 use super::all_of;
-use crate::output::plan::{GateReasonV1, GateV1, WarningV1};
+use crate::json::plan::{GateReasonV1, GateV1, WarningV1};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::failures::Mishap;
 use crate::plan::planner::gate::Gate;

@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
 
-use crate::output::plan::SourceV1;
+use crate::json::plan::SourceV1;
 use crate::plan::planner::step::Change;
 
 const SETUP: (&str, &str) = (

@@ -7,7 +7,7 @@ use callboard_validator::change::{Kind, ReplicaOperation, Setting, Value};
 use callboard_validator::finding::Severity;
 
 use super::{all_of, facts, reasons, seconds, sources};
-use crate::output::plan::{ByHandV1, Call, ChangeV1, OriginV1, SideEffectV1, StepV1};
+use crate::json::plan::{ByHandV1, Call, ChangeV1, OriginV1, SideEffectV1, StepV1};
 use crate::plan::commands::{self, Transition, by_hand};
 use crate::plan::planner::conditions::Condition;
 use crate::plan::planner::failures::{Failure, Way};

@@ -92,7 +92,7 @@ pub enum Evidence {
     Rule(&'static str),
     /// A scenario of the library, by its file.
     Scenario(String),
-    /// A test of `tests/tests/seed.rs`.
+    /// A test of `tests/tests/suites/manual/seed.rs`.
     Test(&'static str),
     /// An entry of `explain MESSAGE`, by its id.
     Message(&'static str),
@@ -135,7 +135,7 @@ pub fn awaited() -> &'static [(&'static str, StatementKind, &'static str)] {
     &[]
 }
 
-/// Tests of `tests/tests/seed.rs`, a name a line.
+/// Tests of `tests/tests/suites/manual/seed.rs`, a name a line.
 const TESTS: &str = include_str!("tests.txt");
 
 /// A statement, tension, piece of advice or clustering rule, as findings name it.

@@ -82,7 +82,7 @@ fn link(evidence: &Evidence) -> String {
             let name = path.trim_start_matches("scenarios/lessons/").trim_end_matches(".toml");
             format!("[lesson {name}](../{path})")
         }
-        Evidence::Test(name) => format!("[{name}](../tests/tests/seed.rs)"),
+        Evidence::Test(name) => format!("[{name}](../tests/tests/suites/manual/seed.rs)"),
         Evidence::Message(id) => format!("`callboard explain {id}`"),
         Evidence::Awaited(command) => format!("waits for `callboard {command}`"),
     }

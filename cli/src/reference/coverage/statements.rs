@@ -2,7 +2,7 @@
 
 use super::{Statement, StatementKind};
 
-/// `tests/tests/coverage.rs` compares the numbers and kinds.
+/// `tests/tests/suites/manual/coverage.rs` compares the numbers and kinds.
 pub(super) const STATEMENTS: &[Statement] = &[
     Statement { id: "seed:001", kinds: &[StatementKind::Meta], says: "The page's title" },
     Statement {

@@ -97,17 +97,17 @@ rows! {
         "A replica is RESOLVING while the role is not online, or its node has no quorum.";
     "AG-80" Documented Simulated []
         "A listener needs an address in the subnet of the primary (19456). Its other addresses are offline.";
-    "AG-81" Documented Simulated ["tests/tests/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-81" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "With RegisterAllProvidersIP 1, DNS holds all addresses of the listener. With 0 it holds the one that is online.";
-    "AG-82" Documented Simulated ["tests/tests/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-82" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "Clients can keep an address for HostRecordTTL.";
-    "AG-83" Documented Simulated ["tests/tests/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-83" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "A client with MultiSubnetFailover=True tries all registered addresses at once.";
-    "AG-84" Documented Simulated ["tests/tests/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-84" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "Any other client waits 21 s for a registered address that is offline, at any time.";
-    "AG-85" Documented Simulated ["tests/tests/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-85" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "With RegisterAllProvidersIP 0, a client looks for the old address for up to HostRecordTTL after a failover to another subnet.";
-    "AG-86" Documented Simulated ["tests/tests/availability_groups.rs::settings_of_the_listener_count_from_its_next_start"]
+    "AG-86" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::settings_of_the_listener_count_from_its_next_start"]
         "Both settings count from the next time that the listener comes online.";
     "AG-87" Observed Simulated []
         "The group goes offline with its listener, and does not come back with it.";
@@ -121,11 +121,11 @@ rows! {
         "The group comes online with its failover cluster instance on the new node.";
     "AG-93" Documented Checked []
         "No node may be a possible owner of a failover cluster instance and host another replica (19405).";
-    "AG-100" Documented Simulated ["tests/tests/availability_groups.rs::patch_follows_the_rolling_upgrade"]
+    "AG-100" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::patch_follows_the_rolling_upgrade"]
         "A rolling upgrade sets MANUAL, patches the secondaries, fails over, patches the old primary and sets AUTOMATIC again.";
     "AG-101" Documented OutOfScope "an estate has one release of SQL Server, and no builds"
         "A newer primary cannot send to an older secondary.";
-    "AG-110" Documented Simulated ["tests/tests/availability_groups.rs::ssisdb_needs_more_than_a_failover"]
+    "AG-110" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::ssisdb_needs_more_than_a_failover"]
         "Packages of the SSIS catalog that run during a failover are lost.";
     "AG-111" Documented Carried "an estate does not state master keys"
         "The master key of SSISDB must be encrypted by the service master key of each instance.";

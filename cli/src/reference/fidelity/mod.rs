@@ -31,7 +31,7 @@ pub struct Claim {
 }
 
 /// How a rule is covered. Evidence is a scenario without folder and ending (`failures-and-recovery/group-with-one-host`) or
-/// a test with its file (`tests/tests/laws.rs::the_order_of_declaration_decides_nothing`).
+/// a test with its file (`tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
 #[derive(Debug, Clone, Copy)]
 pub enum RuleCoverage {
     /// The engine behaves so.

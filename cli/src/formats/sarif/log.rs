@@ -1,0 +1,187 @@
+//! The part of SARIF 2.1.0 that is written, with its own names.
+
+use serde::Serialize;
+
+#[derive(Debug, Serialize)]
+pub(in crate::formats) struct Log {
+    #[serde(rename = "$schema")]
+    pub(super) schema: &'static str,
+    pub(super) version: &'static str,
+    pub(super) runs: [Run; 1],
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Run {
+    pub(super) tool: Tool,
+    pub(super) invocations: [Invocation; 1],
+    pub(super) artifacts: Vec<Artifact>,
+    pub(super) results: Vec<Outcome>,
+    pub(super) column_kind: &'static str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Tool {
+    pub(super) driver: Driver,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Driver {
+    pub(super) name: &'static str,
+    pub(super) version: &'static str,
+    pub(super) semantic_version: &'static str,
+    pub(super) rules: Vec<Descriptor>,
+}
+
+/// A `reportingDescriptor`.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Descriptor {
+    pub(super) id: &'static str,
+    pub(super) name: &'static str,
+    pub(super) short_description: Text,
+    pub(super) full_description: Text,
+    pub(super) help: Help,
+    pub(super) default_configuration: Configuration,
+    pub(super) properties: RuleProperties,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Help {
+    pub(super) text: String,
+    pub(super) markdown: &'static str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Configuration {
+    pub(super) level: &'static str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct RuleProperties {
+    pub(super) grade: &'static str,
+    pub(super) sources: &'static [&'static str],
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Text {
+    pub(super) text: String,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Invocation {
+    pub(super) execution_successful: bool,
+    pub(super) tool_execution_notifications: Vec<Notification>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Notification {
+    pub(super) associated_rule: RuleReference,
+    pub(super) level: &'static str,
+    pub(super) message: Text,
+    pub(super) locations: [Location; 1],
+    pub(super) properties: NotificationProperties,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct NotificationProperties {
+    pub(super) why: &'static str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct RuleReference {
+    pub(super) id: &'static str,
+    pub(super) index: usize,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Artifact {
+    pub(super) location: ArtifactLocation,
+    pub(super) roles: [&'static str; 1],
+}
+
+/// A `result`.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Outcome {
+    pub(super) rule_id: &'static str,
+    pub(super) rule_index: usize,
+    pub(super) kind: &'static str,
+    pub(super) level: &'static str,
+    pub(super) message: Text,
+    pub(super) locations: [Location; 1],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) related_locations: Vec<Location>,
+    pub(super) partial_fingerprints: Fingerprints,
+    pub(super) occurrence_count: usize,
+    /// Present on every result, so that an empty list says "not suppressed".
+    pub(super) suppressions: Vec<Suppression>,
+    pub(super) properties: ResultProperties,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Fingerprints {
+    #[serde(rename = "finding/v1")]
+    pub(super) finding: String,
+    /// The same, under the only name that GitHub reads.
+    #[serde(rename = "primaryLocationLineHash")]
+    pub(super) line: String,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Suppression {
+    pub(super) kind: &'static str,
+    pub(super) status: &'static str,
+    pub(super) justification: String,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ResultProperties {
+    pub(super) object: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) help: Option<String>,
+    pub(super) grade: &'static str,
+    pub(super) sources: Vec<&'static str>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Location {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) id: Option<usize>,
+    pub(super) physical_location: PhysicalLocation,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) logical_locations: Vec<LogicalLocation>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) message: Option<Text>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct PhysicalLocation {
+    pub(super) artifact_location: ArtifactLocation,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) region: Option<Region>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ArtifactLocation {
+    pub(super) uri: String,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Region {
+    pub(super) start_line: usize,
+    pub(super) start_column: usize,
+    pub(super) end_line: usize,
+    pub(super) end_column: usize,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct LogicalLocation {
+    pub(super) name: String,
+}

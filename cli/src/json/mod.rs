@@ -1,0 +1,31 @@
+//! Output contracts: structs of their own, so that internals are free to change. Additions only.
+
+pub mod answer;
+pub(crate) mod apply;
+pub mod availability;
+pub mod comparison;
+pub mod diff;
+mod due;
+pub mod explain;
+pub mod findings;
+pub mod graded;
+pub mod hops;
+pub(crate) mod import;
+pub mod lesson;
+pub mod overlaps;
+pub mod placement;
+pub(crate) mod plan;
+pub mod reasons;
+pub(crate) mod redact;
+pub mod runs;
+pub mod sample;
+pub mod shard;
+pub mod state;
+pub mod status;
+pub mod sweep;
+pub mod verify;
+pub mod what_if;
+mod write;
+
+pub use write::write_json;
+pub(crate) use write::write_json_line;

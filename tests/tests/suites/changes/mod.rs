@@ -1,0 +1,10 @@
+//! `plan`, `apply`, `gate` and `serve`, and the PowerShell that callboard prints.
+
+mod change_script;
+mod key_laws;
+mod plan;
+pub(crate) mod plan_laws;
+mod plan_procedures;
+mod plan_replicas;
+mod printed_commands;
+pub(crate) mod serve;

@@ -1,0 +1,6 @@
+//! `import` and `redact`.
+
+mod import;
+mod import_replicas;
+mod redact;
+mod redact_laws;

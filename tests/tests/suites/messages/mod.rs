@@ -1,0 +1,4 @@
+//! `explain` of rules, messages and logs.
+
+mod explain;
+mod explain_answers;

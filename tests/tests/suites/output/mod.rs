@@ -1,0 +1,8 @@
+//! Output formats, schemas and wording.
+
+mod formats;
+mod outcomes;
+mod outputs;
+mod plain_english;
+mod sarif;
+mod texts;

@@ -1,0 +1,10 @@
+//! The answers of `what-if`, `diff` and `compare`.
+
+mod answers;
+mod availability_answers;
+mod compare;
+mod diff;
+mod diff_settings;
+mod explain_estate;
+mod verdict_laws;
+mod what_if;
