@@ -157,7 +157,7 @@ impl Setting {
         let back = TargetService::sql_server("svc-sql", BACK_SPN);
         (
             Directory { accounts },
-            Hop { negotiates: client.first_hop == FirstHop::Negotiate, client, front, back, method: None },
+            Hop { negotiates: client.first_hop == FirstHop::Negotiate, ..Hop::new(client, front, back) },
         )
     }
 }
@@ -224,6 +224,6 @@ pub fn programs() -> impl Iterator<Item = Hop> {
         });
         let back = TargetService { same_machine, ..TargetService::sql_server("svc-sql", BACK_SPN) };
         let method = digit(5).checked_sub(1).map(|number| Mechanism::ALL[number]);
-        Hop { negotiates: client.first_hop == FirstHop::Negotiate, client, front, back, method }
+        Hop { negotiates: client.first_hop == FirstHop::Negotiate, method, ..Hop::new(client, front, back) }
     })
 }

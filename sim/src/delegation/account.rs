@@ -1,5 +1,6 @@
 //! What the directory holds of an account that matters to delegation.
 
+use super::encryption::{Cipher, EncTypes};
 use super::mode::Mode;
 
 /// `userAccountControl` (`delegation:D-60`).
@@ -108,6 +109,12 @@ pub struct Account {
     pub protected: bool,
     /// The other groups it is a member of; the access check of `delegation:D-22` counts them.
     pub groups: Vec<String>,
+    /// `msDS-SupportedEncryptionTypes`, if it is set (`chains:C-80`).
+    pub enc_types: Option<EncTypes>,
+    /// False if the password was last set before the domain supported AES (`chains:C-82`).
+    pub has_aes_keys: bool,
+    /// Whether any service may read the user's `tokenGroupsGlobalAndUniversal`, as S4U2Self requires (`chains:C-72`).
+    pub token_groups_readable: bool,
 }
 
 impl Account {
@@ -126,7 +133,15 @@ impl Account {
             allowed_to_act: Vec::new(),
             protected: false,
             groups: vec![group.to_owned()],
+            enc_types: kind.is_computer().then_some(EncTypes::AES_AND_RC4),
+            has_aes_keys: true,
+            token_groups_readable: true,
         }
+    }
+
+    /// Whether the directory holds a key of this type for the account.
+    pub fn has_key(&self, cipher: Cipher) -> bool {
+        cipher == Cipher::Rc4 || self.has_aes_keys
     }
 
     /// Whether tickets can be issued for it: it needs an SPN (`delegation:D-13`), except for computer accounts on

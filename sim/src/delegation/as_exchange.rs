@@ -61,6 +61,9 @@ impl Kdc<'_> {
             }
             .into();
         }
+        if let Err(refusal) = self.check_logon_key(account) {
+            return refusal.into();
+        }
         let decision = forwardable(account, asks_forwardable);
         let flags = TicketFlags {
             forwardable: decision == Forwardable::Yes,

@@ -1,5 +1,7 @@
 //! A double hop that is to be tried: who comes from where, over which service, to what.
 
+use super::policy::DomainPolicy;
+
 /// How the client comes to the front service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FirstHop {
@@ -189,12 +191,14 @@ pub struct Hop {
     /// Whether NTLM is used where Windows would use it, however the client comes (`delegation:D-41`, `D-64`). Recorded
     /// cases simulate the exchanges alone.
     pub negotiates: bool,
+    /// The settings of the domain in which the hop is made.
+    pub policy: DomainPolicy,
 }
 
 impl Hop {
     /// As Windows makes it.
     pub fn new(client: Client, front: MiddleService, back: TargetService) -> Self {
-        Hop { client, front, back, method: None, negotiates: true }
+        Hop { client, front, back, method: None, negotiates: true, policy: DomainPolicy::default() }
     }
 
     /// Straight to a service with the user's own credentials: what is in front of the user's computer is the service.

@@ -3,16 +3,19 @@
 use super::account::Account;
 use super::directory::{Directory, Owner};
 use super::mode::Mode;
+use super::policy::DomainPolicy;
 use super::refusal::{KrbError, Refusal};
 use super::ticket::Ticket;
 
 /// The KDC of a domain.
 #[derive(Debug, Clone, Copy)]
 pub struct Kdc<'a> {
-    /// What it knows.
+    /// The accounts of the domain.
     pub directory: &'a Directory,
-    /// How it decides.
+    /// The implementation to simulate.
     pub mode: Mode,
+    /// The domain-wide settings.
+    pub policy: DomainPolicy,
 }
 
 /// The answer of an exchange.
@@ -42,6 +45,11 @@ impl From<Refusal> for Reply {
 }
 
 impl<'a> Kdc<'a> {
+    /// A KDC with the default policy.
+    pub fn new(directory: &'a Directory, mode: Mode) -> Self {
+        Kdc { directory, mode, policy: DomainPolicy::default() }
+    }
+
     /// The account that a ticket for `name` is issued for.
     pub fn service(self, name: &str) -> Result<&'a Account, Refusal> {
         let unknown = |why, rules| Err(Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules));

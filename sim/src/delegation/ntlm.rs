@@ -3,6 +3,8 @@
 
 use super::directory::Directory;
 use super::hop::{Client, ImpersonationLevel, MiddleService};
+use super::kdc::Kdc;
+use super::policy::NtlmPolicy;
 use super::refusal::{ErrorCode, Refusal};
 
 /// The account that a server sees when a service connects without credentials.
@@ -28,6 +30,21 @@ pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
         }),
         _ => NtlmReply::Accepted,
     }
+}
+
+impl Kdc<'_> {
+    /// Decides an NTLM logon from another computer, by the domain's policy and the user's account.
+    pub fn ntlm(self, user: &str) -> NtlmReply {
+        match self.policy.ntlm {
+            NtlmPolicy::Blocked => NtlmReply::Refused(blocked()),
+            NtlmPolicy::Allowed => authenticate(self.directory, user),
+        }
+    }
+}
+
+/// The refusal of NTLM in a domain that blocks it.
+pub fn blocked() -> Refusal {
+    Refusal::of_unknown_code("the connection needs NTLM, which the domain blocks", &["chains:C-90"])
 }
 
 /// The next server refuses somebody without a name (`delegation:D-41`).

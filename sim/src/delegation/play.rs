@@ -10,6 +10,7 @@ use super::local::{Local, local};
 use super::mode::Mode;
 use super::ntlm::{self, ANONYMOUS_LOGON, Impersonation, NtlmReply, impersonation};
 use super::played::{Arrival, Played};
+use super::policy::NtlmPolicy;
 use super::refusal::{ErrorCode, KrbError, Refusal};
 use super::s4u2proxy::S4u2Proxy;
 use super::step::{HopStep, StepKind, StepResult};
@@ -17,7 +18,8 @@ use super::ticket::Ticket;
 
 /// Simulates `hop` with what `directory` holds, by the rules of `mode`.
 pub fn play(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
-    let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
+    let mut playing =
+        HopInProgress { kdc: Kdc { directory, mode, policy: hop.policy }, hop, played: nothing_played() };
     match playing.go() {
         Ok(arrival) => playing.played.arrival = arrival,
         Err(Stop) => playing.after_the_end(),
@@ -27,7 +29,8 @@ pub fn play(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
 
 /// Simulates a connection that stays on the user's own machine.
 pub fn play_local(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
-    let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
+    let mut playing =
+        HopInProgress { kdc: Kdc { directory, mode, policy: hop.policy }, hop, played: nothing_played() };
     let user = playing.user();
     if let Ok(true) = playing.stays_on_the_machine(&user) {
         playing.played.arrival = Arrival::As(user);
@@ -38,7 +41,8 @@ pub fn play_local(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
 /// Simulates a single hop: the user's own credentials go from the user's computer to the service that `hop` has in
 /// front.
 pub fn play_single(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
-    let mut playing = HopInProgress { kdc: Kdc { directory, mode }, hop, played: nothing_played() };
+    let mut playing =
+        HopInProgress { kdc: Kdc { directory, mode, policy: hop.policy }, hop, played: nothing_played() };
     if playing.first_hop().is_ok() {
         playing.played.arrival = Arrival::As(playing.user());
     }
@@ -138,7 +142,7 @@ impl HopInProgress<'_> {
     fn come_by_ntlm(&mut self, rules: &[&'static str]) -> Result<ClientLogon, Stop> {
         let (user, spn) = (self.user(), self.hop.front.spn.clone());
         let who = [user.as_str(), spn.as_str(), user.as_str()];
-        match ntlm::authenticate(self.kdc.directory, &user) {
+        match self.kdc.ntlm(&user) {
             NtlmReply::Accepted => {
                 self.push(StepKind::ClientNtlm, who, StepResult::Accepted, rules.to_vec());
                 self.played.ended_at = None;
@@ -270,7 +274,8 @@ impl HopInProgress<'_> {
     fn after_the_end(&mut self) {
         let second_hop = |kind| kind > StepKind::BackLocal && kind < StepKind::BackAccept;
         let kind = self.played.failed().map(|step| step.kind);
-        let goes_on = self.hop.negotiates && self.hop.front.impersonates;
+        let goes_on =
+            self.hop.negotiates && self.hop.front.impersonates && self.kdc.policy.ntlm == NtlmPolicy::Allowed;
         if !goes_on || !kind.is_some_and(second_hop) {
             return;
         }

@@ -14,10 +14,11 @@ pub enum KrbError {
     KRB_AP_ERR_BAD_INTEGRITY = 31,
     KRB_AP_ERR_BADMATCH = 36,
     KRB_AP_ERR_MODIFIED = 41,
+    KDC_ERR_ETYPE_NOSUPP = 14,
 }
 
 impl KrbError {
-    /// Every one of them.
+    /// The errors of delegation. [`KrbError::all`] also has those of encryption types.
     pub const ALL: [KrbError; 8] = [
         KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN,
         KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN,
@@ -28,6 +29,11 @@ impl KrbError {
         KrbError::KRB_AP_ERR_BADMATCH,
         KrbError::KRB_AP_ERR_MODIFIED,
     ];
+
+    /// Iterates over every variant.
+    pub fn all() -> impl Iterator<Item = KrbError> {
+        Self::ALL.into_iter().chain([KrbError::KDC_ERR_ETYPE_NOSUPP])
+    }
 
     /// The number on the wire.
     pub fn code(self) -> u32 {
@@ -45,6 +51,7 @@ impl KrbError {
             KrbError::KRB_AP_ERR_BAD_INTEGRITY => "KRB_AP_ERR_BAD_INTEGRITY",
             KrbError::KRB_AP_ERR_BADMATCH => "KRB_AP_ERR_BADMATCH",
             KrbError::KRB_AP_ERR_MODIFIED => "KRB_AP_ERR_MODIFIED",
+            KrbError::KDC_ERR_ETYPE_NOSUPP => "KDC_ERR_ETYPE_NOSUPP",
         }
     }
 }

@@ -37,7 +37,7 @@ pub struct DelegationRule {
 
 /// The rule of that id.
 pub fn by_id(id: &str) -> Option<&'static DelegationRule> {
-    RULES.iter().find(|rule| rule.id == id)
+    RULES.iter().chain(DIRECTORY_RULES).find(|rule| rule.id == id)
 }
 
 const fn rule(id: &'static str, mark: Mark, standing: Standing, says: &'static str) -> DelegationRule {
@@ -106,4 +106,19 @@ pub const RULES: [DelegationRule; 56] = [
     rule("delegation:D-75", Inferred, Holds, "the limit comes from the SSIS service and its defaults, not from Kerberos"),
     rule("delegation:D-76", Documented, Carried, "constrained delegation to a remote msdb might work, but is unconfirmed and unsupported"),
     rule("delegation:D-77", Inferred, Holds, "the KDC can allow what Microsoft does not support"),
+];
+
+/// The rules about encryption types, hardening updates and read access to users.
+#[rustfmt::skip]
+pub const DIRECTORY_RULES: &[DelegationRule] = &[
+    rule("chains:C-72", Documented, Decides, "S4U2Self needs read access to the user's tokenGroupsGlobalAndUniversal"),
+    rule("chains:C-80", Documented, Decides, "msDS-SupportedEncryptionTypes of the account that owns the SPN limits the encryption type of its tickets"),
+    rule("chains:C-81", Documented, Decides, "the KDC uses the account's encryption types, else DefaultDomainSupportedEncTypes, else RC4 before April 2026 and AES since; its policy then removes types"),
+    rule("chains:C-82", Documented, Decides, "an account has no AES keys if its password was last set before the domain supported AES"),
+    rule("chains:C-83", Documented, Decides, "without an allowed encryption type for which the account has a key, the KDC answers KDC_ERR_ETYPE_NOSUPP"),
+    rule("chains:C-84", Documented, Holds, "DefaultDomainSupportedEncTypes with RC4 keeps RC4 tickets after the update of April 2026"),
+    rule("chains:C-85", Documented, Holds, "the update of April 2026 changes service tickets, not logons"),
+    rule("chains:C-86", Documented, Carried, "after KDC_ERR_ETYPE_NOSUPP, some clients continue with NTLM and the next server sees ANONYMOUS LOGON"),
+    rule("chains:C-87", Documented, Carried, "each domain controller decides by its own update level, so a connection can work and fail by turns"),
+    rule("chains:C-90", Inferred, Decides, "if the domain blocks NTLM, a connection without a Kerberos ticket fails instead of falling back"),
 ];

@@ -64,6 +64,12 @@ impl<'a> Kdc<'a> {
     /// In the order that decides which message is seen: the name, the user's ticket, the policy, the flag.
     fn allows(self, request: S4u2Proxy<'_>) -> Result<(&'a Account, Policy), Refusal> {
         let target = self.service(request.spn)?;
+        // Samba checks the encryption type first. The order of Windows is not documented; there the missing right to
+        // delegate is reported first.
+        let cipher = self.ticket_cipher(target);
+        if self.mode.is_samba() {
+            cipher?;
+        }
         if !request.evidence.is_made_out_to(&request.own.client) {
             return Err(self.foreign_evidence());
         }
@@ -77,6 +83,7 @@ impl<'a> Kdc<'a> {
         if !request.evidence.flags.forwardable {
             return Err(self.not_forwardable(request.resource_based));
         }
+        cipher?;
         Ok((target, policy))
     }
 

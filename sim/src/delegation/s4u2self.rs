@@ -6,6 +6,9 @@ use super::mode::Mode;
 use super::refusal::{KrbError, Refusal};
 use super::ticket::{Target, Ticket, TicketFlags};
 
+/// The built-in group whose members may read the group list of every user (`chains:C-72`).
+pub const AUTHORIZATION_ACCESS_GROUP: &str = "Windows Authorization Access Group";
+
 /// Whether the ticket is forwardable: the table of `delegation:D-15`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forwardable {
@@ -99,6 +102,14 @@ impl<'a> Kdc<'a> {
             let why = "a service can request an S4U2Self ticket only for itself";
             return Err(Refusal::kerberos(KrbError::KRB_AP_ERR_BADMATCH, why, &["delegation:D-13"]));
         }
+        if self.mode == Mode::Windows
+            && !user.token_groups_readable
+            && !service.answers_to(AUTHORIZATION_ACCESS_GROUP)
+        {
+            let why = "the service account may not read the user's groups (tokenGroupsGlobalAndUniversal)";
+            return Err(Refusal::of_unknown_code(why, &["chains:C-72"]));
+        }
+        self.ticket_cipher(service)?;
         Ok((service, user))
     }
 

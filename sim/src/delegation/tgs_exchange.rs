@@ -12,6 +12,9 @@ impl Kdc<'_> {
             Ok(service) => service,
             Err(refusal) => return refusal.into(),
         };
+        if let Err(mismatch) = self.ticket_cipher(service) {
+            return Refusal::from(mismatch).into();
+        }
         if asks_forwardable && !tgt.flags.forwardable {
             // RFC 4120 3.3.3 lets a KDC refuse this. What Windows does is not established; it is shown refusing too.
             let why = "a forwardable ticket needs a forwardable TGT";

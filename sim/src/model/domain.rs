@@ -4,6 +4,8 @@ use std::sync::OnceLock;
 
 use crate::delegation::account::{AccountKind, UserAccountControl};
 use crate::delegation::directory::Directory;
+use crate::delegation::encryption::EncTypes;
+use crate::delegation::policy::DomainPolicy;
 
 /// The domain of the estate.
 #[derive(Debug, Clone, Default)]
@@ -12,6 +14,8 @@ pub struct Domain {
     pub dns_name: Option<String>,
     /// The accounts that the estate states.
     pub stated: Vec<StatedAccount>,
+    /// The settings of its domain controllers.
+    pub policy: DomainPolicy,
     known: OnceLock<Known>,
 }
 
@@ -34,6 +38,12 @@ pub struct StatedAccount {
     pub protected: bool,
     /// The other groups it is stated to be in.
     pub groups: Vec<String>,
+    /// `msDS-SupportedEncryptionTypes`, when stated; 0 means that it is not set.
+    pub enc_types: Option<EncTypes>,
+    /// Whether it has AES keys, when stated.
+    pub has_aes_keys: Option<bool>,
+    /// Whether any service may read its group list, when stated.
+    pub token_groups_readable: Option<bool>,
 }
 
 /// Everything that is known of the accounts.
@@ -48,7 +58,7 @@ pub struct Known {
 impl Domain {
     /// A domain with some stated accounts.
     pub fn new(dns_name: Option<String>, stated: Vec<StatedAccount>) -> Self {
-        Domain { dns_name, stated, known: OnceLock::new() }
+        Domain { dns_name, stated, policy: DomainPolicy::default(), known: OnceLock::new() }
     }
 
     /// All that is known, made by `make` when nobody has asked before.

@@ -58,6 +58,9 @@ fn stated_account(stated: &StatedAccount, like: Option<&Expected>) -> Account {
     account.allowed_to_act.clone_from(&stated.allowed_to_act);
     account.protected = stated.protected;
     account.groups.extend_from_slice(&stated.groups);
+    account.enc_types = stated.enc_types.or(account.enc_types);
+    account.has_aes_keys = stated.has_aes_keys.unwrap_or(true);
+    account.token_groups_readable = stated.token_groups_readable.unwrap_or(true);
     account
 }
 

@@ -90,8 +90,9 @@ fn way_to(
     let back = back(estate, world, target, node)?;
     let client = &estate.clients[answer.client];
     let directory = domain::directory(estate);
+    let policy = estate.domain.policy;
     if client.node == Some(node) {
-        let hop = Hop::single(client.credentials.clone(), back);
+        let hop = Hop { policy, ..Hop::single(client.credentials.clone(), back) };
         let (kind, played) = match hop.back.same_machine {
             Some(_) => (CredentialPathKind::OneMachine, play_local(directory, mode, &hop)),
             None => (CredentialPathKind::FromTheHost, play_single(directory, mode, &hop)),
@@ -100,7 +101,7 @@ fn way_to(
     }
     let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
     let front = front(estate, world, answer.client, node, typed)?;
-    let hop = Hop::new(client.credentials.clone(), front, back);
+    let hop = Hop { policy, ..Hop::new(client.credentials.clone(), front, back) };
     let played = play(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
         CredentialPathKind::OneMachine

@@ -106,7 +106,7 @@ fn on_the_host(denied: Denied<'_>) -> Option<Remedy> {
 fn local_service(denied: Denied<'_>) -> Option<Remedy> {
     let Target::Msdb(_) = denied.target else { return None };
     let way = denied.followed.way.as_ref().filter(|way| way.kind != CredentialPathKind::FromTheHost)?;
-    let hop = Hop::single(way.hop.client.clone(), way.hop.back.clone());
+    let hop = Hop { policy: way.hop.policy, ..Hop::single(way.hop.client.clone(), way.hop.back.clone()) };
     let played = play_single(domain::directory(denied.estate), denied.mode, &hop);
     let computer = &denied.estate.clients[denied.client].computer;
     let change =

@@ -574,6 +574,14 @@ pub struct ClientDocument {
 pub struct DirectoryDocument {
     /// The DNS name of the domain. Without it hosts have short names only.
     pub domain: Field<String>,
+    /// The newest Windows update on any domain controller, as year and month: "2025-12". Default: the newest that callboard knows.
+    pub kdc_update: Field<String>,
+    /// DefaultDomainSupportedEncTypes in the registry of the domain controllers. Default: not set.
+    pub default_domain_supported_enc_types: Field<u32>,
+    /// The policy "Configure encryption types allowed for Kerberos" of the domain controllers, as a number: 24 is AES only. Default: all types.
+    pub kdc_supported_enc_types: Field<u32>,
+    /// Whether the domain accepts NTLM: "allowed" or "blocked". Default: "allowed".
+    pub ntlm: Field<String>,
     /// Accounts.
     pub account: Vec<Located<AccountDocument>>,
 }
@@ -596,6 +604,12 @@ pub struct AccountDocument {
     pub ms_ds_allowed_to_act_on_behalf_of_other_identity: Field<Vec<Located<String>>>,
     /// memberOf: groups, such as "Protected Users".
     pub member_of: Field<Vec<Located<String>>>,
+    /// msDS-SupportedEncryptionTypes: 4 is RC4, 24 is AES, 28 is both, 0 is not set. Default: 28 for computers and managed service accounts, not set for users.
+    pub ms_ds_supported_encryption_types: Field<u32>,
+    /// Whether it has AES keys. It has none if its password was last set before the domain supported AES. Default: true.
+    pub has_aes_keys: Field<Flag>,
+    /// Whether any service may read this user's tokenGroupsGlobalAndUniversal. If not, protocol transition needs membership in the Windows Authorization Access Group. Default: true.
+    pub token_groups_readable: Field<Flag>,
 }
 
 /// How long things take. Bare numbers are milliseconds; a spread is { uniform = [low, high] } or { exponential = mean }.

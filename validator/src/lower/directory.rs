@@ -3,12 +3,14 @@
 use std::collections::HashSet;
 
 use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
+use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
+use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
 use callboard_sim::model::domain::{Domain, StatedAccount};
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::Lowering;
-use crate::document::estate::{AccountDocument, ClientDocument, ResourceDocument};
+use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument, ResourceDocument};
 use crate::source::Located;
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
@@ -30,6 +32,9 @@ const KINDS: [(&str, Option<AccountKind>); 4] = [
     ("virtual-computer-object", Some(AccountKind::VirtualComputerObject)),
     ("managed-service-account", Some(AccountKind::ManagedServiceAccount)),
 ];
+
+const NTLM_POLICIES: [(&str, NtlmPolicy); 2] =
+    [("allowed", NtlmPolicy::Allowed), ("blocked", NtlmPolicy::Blocked)];
 
 const PROTECTED_USERS: &str = "Protected Users";
 
@@ -96,7 +101,30 @@ impl Lowering<'_, '_> {
         for account in &mut stated {
             account.protected |= users.contains(&folded(&account.name));
         }
-        Domain::new(dns_name.filter(|name| !name.is_empty()), stated)
+        let mut domain = Domain::new(dns_name.filter(|name| !name.is_empty()), stated);
+        domain.policy = self.domain_policy(document);
+        domain
+    }
+
+    fn domain_policy(&mut self, document: &DirectoryDocument) -> DomainPolicy {
+        DomainPolicy {
+            kdc_update: self.kdc_update(&document.kdc_update),
+            default_enc_types: enc_types(&document.default_domain_supported_enc_types),
+            allowed_enc_types: enc_types(&document.kdc_supported_enc_types),
+            ntlm: self.word(&document.ntlm, &NTLM_POLICIES, NtlmPolicy::Allowed),
+        }
+    }
+
+    fn kdc_update(&mut self, field: &Field<String>) -> Option<KdcUpdate> {
+        let written = field.located()?;
+        match written.value.parse::<KdcUpdate>() {
+            Ok(update) => Some(update),
+            Err(help) => {
+                let message = format!("`{}` is not a valid value for `kdc-update`", written.value);
+                self.reader.report("SYN003", written.value, written.place, message).help(help);
+                None
+            }
+        }
     }
 
     fn account(
@@ -132,6 +160,9 @@ impl Lowering<'_, '_> {
             allowed_to_act: may_act.iter().map(|name| account_name(name)).collect(),
             protected: !protected.is_empty(),
             groups,
+            enc_types: enc_types(&document.ms_ds_supported_encryption_types),
+            has_aes_keys: document.has_aes_keys.value().map(|flag| flag.0),
+            token_groups_readable: document.token_groups_readable.value().map(|flag| flag.0),
         })
     }
 
@@ -162,6 +193,10 @@ fn account_name(written: &str) -> String {
         NetworkIdentity::Account(account) => account,
         NetworkIdentity::Machine => written.trim().to_owned(),
     }
+}
+
+fn enc_types(field: &Field<u32>) -> Option<EncTypes> {
+    field.value().copied().map(EncTypes::from_bits)
 }
 
 fn list(field: &Field<Vec<Located<String>>>) -> Vec<String> {

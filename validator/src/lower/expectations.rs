@@ -312,7 +312,7 @@ impl ExpectationReader<'_, '_> {
             Some(connect) => Some(self.one_of(connect, &CONNECTS)?),
             None => None,
         };
-        let errors = KrbError::ALL.map(KrbError::name);
+        let errors: Vec<&str> = KrbError::all().map(KrbError::name).collect();
         let answers = [&[words::ALLOWED, words::REFUSED, words::NOT_ASKED], errors.as_slice()].concat();
         let kdc = match document.kdc.located() {
             Some(kdc) => Some(self.one_of(kdc, &answers)?),

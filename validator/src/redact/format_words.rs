@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::model::assumptions::{AllowedValues, KNOBS};
 use callboard_sim::model::verb::VERBS;
 use jiff::civil::Date;
@@ -101,6 +102,7 @@ pub(super) fn is_setting(key: &str, text: &str) -> bool {
         Some(Key::AcknowledgedRule) => {
             rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some()
         }
+        Some(Key::KdcUpdate) => text.parse::<KdcUpdate>().is_ok(),
         // It takes a NodeID or a name, and a name may look like anything else.
         Some(Key::DefaultOwner) => text.parse::<u32>().is_ok(),
         None if key == "unknown" => is_key(text),

@@ -397,6 +397,10 @@ keys! {
 
     Directory ["directory"] {
         Domain "domain" => plain(Text(M::Domain)),
+        KdcUpdate "kdc-update" => plain(WORD).default_is(Derived("the newest that callboard knows")),
+        DefaultEncTypes "default-domain-supported-enc-types" => plain(COUNT),
+        KdcEncTypes "kdc-supported-enc-types" => plain(COUNT),
+        Ntlm "ntlm" => plain(Word(&[&["allowed"], &["blocked"]])),
         Accounts "account" => plain(Table(T::Account)),
     }
 
@@ -410,6 +414,10 @@ keys! {
             .windows("msDS-AllowedToActOnBehalfOfOtherIdentity").not_served(NO_DIRECTORY),
         MemberOf "member-of" => plain(Set(Account)).windows("memberOf").not_served(NO_DIRECTORY)
             .not_collected("it matters for users, and the collector reads only the accounts of services and nodes"),
+        EncryptionTypes "ms-ds-supported-encryption-types" => plain(COUNT).windows("msDS-SupportedEncryptionTypes").not_served(NO_DIRECTORY)
+            .default_is(Derived("28 for computers and managed service accounts")),
+        HasAesKeys "has-aes-keys" => plain(Flag).default(1),
+        TokenGroupsReadable "token-groups-readable" => plain(Flag).default(1),
     }
 
     Ssis ["ssis"] {

@@ -1,0 +1,197 @@
+//! The encryption type of a service ticket (`chains:C-80` to `C-85`, KB5073381).
+//!
+//! The KDC takes the types of the account that owns the SPN, or the domain's default if the account has none. It drops
+//! the types that its policy forbids, and uses the strongest remaining type for which the account has a key.
+
+use super::account::Account;
+use super::kdc::Kdc;
+use super::policy::KdcUpdate;
+use super::refusal::{KrbError, Refusal};
+
+/// A bit set in the format of `msDS-SupportedEncryptionTypes` ([MS-KILE] 2.2.7).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct EncTypes(u32);
+
+impl EncTypes {
+    /// RC4 only: 4.
+    pub const RC4: Self = Self(0x04);
+    /// AES128 and AES256: 24.
+    pub const AES: Self = Self(0x18);
+    /// The value that Windows computers and managed service accounts have: 28.
+    pub const AES_AND_RC4: Self = Self(0x1C);
+    /// The bits for DES, RC4 and AES tickets. The higher ones announce other features.
+    const TICKET_TYPES: u32 = 0x1F;
+
+    /// Wraps the value of the attribute, registry value or policy.
+    pub fn from_bits(bits: u32) -> Self {
+        Self(bits)
+    }
+
+    /// The number that Windows stores.
+    pub fn bits(self) -> u32 {
+        self.0
+    }
+
+    /// Whether the set includes a cipher.
+    pub fn has(self, cipher: Cipher) -> bool {
+        self.0 & cipher as u32 != 0
+    }
+
+    /// The union of two sets.
+    #[must_use]
+    pub fn with(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+
+    /// Whether it names any type for tickets. Windows treats other values, such as 0, as not set.
+    pub fn is_set(self) -> bool {
+        self.0 & Self::TICKET_TYPES != 0
+    }
+}
+
+/// An encryption type for tickets, with its bit. DES is left out because no supported Windows enables it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub enum Cipher {
+    /// RC4-HMAC, whose key is the NT hash of the password.
+    Rc4 = 0x04,
+    /// AES128-CTS-HMAC-SHA1-96.
+    Aes128 = 0x08,
+    /// AES256-CTS-HMAC-SHA1-96.
+    Aes256 = 0x10,
+}
+
+impl Cipher {
+    const STRONGEST_FIRST: [Cipher; 3] = [Cipher::Aes256, Cipher::Aes128, Cipher::Rc4];
+
+    /// The short name that Microsoft's pages use.
+    pub fn name(self) -> &'static str {
+        match self {
+            Cipher::Rc4 => "RC4",
+            Cipher::Aes128 => "AES128",
+            Cipher::Aes256 => "AES256",
+        }
+    }
+}
+
+/// The reason why the KDC has no encryption type for an account.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mismatch {
+    /// Only AES may be used, and the account has no AES keys. Setting its password again creates them.
+    NoAesKeys,
+    /// The policy of the domain controllers forbids every type of the account.
+    NoAllowedType,
+}
+
+impl From<Mismatch> for Refusal {
+    fn from(mismatch: Mismatch) -> Refusal {
+        let (why, rules): (_, &'static [&'static str]) = match mismatch {
+            Mismatch::NoAesKeys => (
+                "the ticket must use AES, and the account has no AES keys because its password is too old",
+                &["chains:C-81", "chains:C-82", "chains:C-83"],
+            ),
+            Mismatch::NoAllowedType => (
+                "the domain controller allows none of the encryption types of the account",
+                &["chains:C-80", "chains:C-81", "chains:C-83"],
+            ),
+        };
+        Refusal::kerberos(KrbError::KDC_ERR_ETYPE_NOSUPP, why, rules)
+    }
+}
+
+impl Kdc<'_> {
+    /// Chooses the encryption type of service tickets for an account.
+    pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, Mismatch> {
+        let types =
+            service.enc_types.filter(|types| types.is_set()).unwrap_or_else(|| self.default_enc_types());
+        let mut allowed = self.allowed_ciphers().filter(|cipher| types.has(*cipher)).peekable();
+        if allowed.peek().is_none() {
+            return Err(Mismatch::NoAllowedType);
+        }
+        // Samba prefers an RC4 ticket to a refusal, even if the account's types exclude RC4.
+        let fallback =
+            || self.allowed_ciphers().find(|cipher| self.mode.is_samba() && *cipher == Cipher::Rc4);
+        allowed.find(|cipher| service.has_key(*cipher)).or_else(fallback).ok_or(Mismatch::NoAesKeys)
+    }
+
+    /// Checks that a client has a key to log on with. Only the policy restricts this, not the default (`chains:C-85`).
+    pub(super) fn check_logon_key(self, client: &Account) -> Result<(), Refusal> {
+        if self.allowed_ciphers().any(|cipher| client.has_key(cipher)) {
+            return Ok(());
+        }
+        let why =
+            "the account cannot log on, because it has no key of a type that the domain controller allows";
+        Err(Refusal::kerberos(KrbError::KDC_ERR_ETYPE_NOSUPP, why, &["chains:C-81", "chains:C-82"]))
+    }
+
+    /// The types of an account that has none of its own (`chains:C-81`, `C-84`).
+    fn default_enc_types(self) -> EncTypes {
+        let has_update = |update| self.policy.update() >= update;
+        let is_configurable = self.mode.is_samba() || has_update(KdcUpdate::CONFIGURABLE_DEFAULT);
+        match self.policy.default_enc_types.filter(|types| is_configurable && types.is_set()) {
+            Some(configured) => configured,
+            None if !self.mode.is_samba() && has_update(KdcUpdate::AES_BY_DEFAULT) => EncTypes::AES,
+            None => EncTypes::RC4,
+        }
+    }
+
+    fn allowed_ciphers(self) -> impl Iterator<Item = Cipher> {
+        let policy = self.policy.allowed_enc_types.filter(|types| types.is_set());
+        Cipher::STRONGEST_FIRST
+            .into_iter()
+            .filter(move |cipher| policy.is_none_or(|types| types.has(*cipher)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::delegation::account::AccountKind;
+    use crate::delegation::directory::Directory;
+    use crate::delegation::mode::Mode;
+    use crate::delegation::policy::DomainPolicy;
+
+    fn cipher(policy: DomainPolicy, has_aes_keys: bool, attribute: Option<u32>) -> Result<Cipher, Mismatch> {
+        let enc_types = attribute.map(EncTypes);
+        let account = Account { enc_types, has_aes_keys, ..Account::new("svc", AccountKind::User) };
+        Kdc { directory: &Directory::default(), mode: Mode::Windows, policy }.ticket_cipher(&account)
+    }
+
+    fn at(update: &str) -> DomainPolicy {
+        DomainPolicy { kdc_update: update.parse().ok(), ..DomainPolicy::default() }
+    }
+
+    #[test]
+    fn c_83_windows_before_and_since_april_2026() {
+        let (rc4, aes, refused) = (Ok(Cipher::Rc4), Ok(Cipher::Aes256), Err(Mismatch::NoAesKeys));
+        for (has_aes_keys, attribute, before, since) in [
+            (true, None, rc4, aes),
+            (true, Some(0), rc4, aes),
+            (true, Some(0x5_0000), rc4, aes),
+            (false, None, rc4, refused),
+            (true, Some(4), rc4, rc4),
+            (false, Some(24), refused, refused),
+            (false, Some(28), rc4, rc4),
+            (true, Some(28), aes, aes),
+        ] {
+            assert_eq!(cipher(at("2026-03"), has_aes_keys, attribute), before, "{attribute:?}");
+            assert_eq!(cipher(at("2026-04"), has_aes_keys, attribute), since, "{attribute:?}");
+        }
+    }
+
+    #[test]
+    fn c_84_the_registry_value_replaces_the_default_of_the_update() {
+        let with = |bits, update| DomainPolicy { default_enc_types: Some(EncTypes(bits)), ..at(update) };
+        assert_eq!(cipher(with(0x27, "2026-07"), false, None), Ok(Cipher::Rc4));
+        assert_eq!(cipher(with(0x18, "2025-12"), false, None), Err(Mismatch::NoAesKeys));
+        assert_eq!(cipher(with(0x18, "2022-10"), false, None), Ok(Cipher::Rc4));
+    }
+
+    #[test]
+    fn c_81_the_policy_removes_types() {
+        let aes_only = |update| DomainPolicy { allowed_enc_types: Some(EncTypes(0x7FFF_FFF8)), ..at(update) };
+        assert_eq!(cipher(aes_only("2026-04"), true, Some(4)), Err(Mismatch::NoAllowedType));
+        assert_eq!(cipher(aes_only("2026-04"), false, Some(28)), Err(Mismatch::NoAesKeys));
+        assert_eq!(cipher(aes_only("2025-12"), true, None), Err(Mismatch::NoAllowedType));
+        assert_eq!(cipher(aes_only("2026-04"), true, None), Ok(Cipher::Aes256));
+    }
+}
