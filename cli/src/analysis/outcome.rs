@@ -149,7 +149,7 @@ impl Outcome {
 
 fn play(rehearsal: Rehearsal, seed: Option<u64>) -> Played {
     let run = match seed {
-        None => rehearsal.play(),
+        None => rehearsal.simulate(),
         Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
     };
     Played { rehearsal, run }

@@ -7,7 +7,7 @@ fn main() {
     let (report, rehearsal) = check::scenario(&callboard::files(), name);
     let Some(rehearsal) = rehearsal else { panic!("{name} cannot be simulated: {:?}", report.findings) };
 
-    let run = rehearsal.play();
+    let run = rehearsal.simulate();
     for record in &run.trace {
         println!("{} {}", record.at, telling::sentence(&rehearsal.scenario.estate, record));
     }

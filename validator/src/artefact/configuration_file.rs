@@ -1,4 +1,4 @@
-//! A service configuration file with what is wrong with it.
+//! A parsed SSIS configuration file together with its problems.
 
 use std::sync::Arc;
 
@@ -6,28 +6,28 @@ use super::service_configuration::{self, Folder, FolderKind, ServiceConfiguratio
 use super::{Problem, ProblemClass, declared_encoding};
 use crate::source::{Place, Source, SourceId};
 
-/// A service configuration file, read.
+/// The result of parsing an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConfigurationFile {
-    /// The name it was read under.
+    /// The name under which the file was read.
     pub name: String,
-    /// Its source.
+    /// The id of the file, for source locations.
     pub source: SourceId,
-    /// What it says; `None` when the service would reject it.
+    /// The parsed settings. `None` if the SSIS service would reject the file.
     pub configuration: Option<Arc<ServiceConfiguration>>,
-    /// What is wrong with it.
+    /// The errors and warnings that parsing found.
     pub problems: Arc<[Problem]>,
 }
 
 impl ConfigurationFile {
-    /// Reads a file's text.
+    /// Parses the text of an SSIS configuration file.
     pub fn read(name: &str, source: SourceId, text: &str) -> Self {
         let (configuration, problems) = service_configuration::read(source, text);
         let configuration = configuration.map(Arc::new);
         ConfigurationFile { name: name.to_owned(), source, configuration, problems: problems.into() }
     }
 
-    /// Reads a file the way it is stored.
+    /// Parses a file, and also checks that its encoding matches its XML declaration.
     pub(crate) fn of(id: SourceId, source: &Source) -> Self {
         let mut file = ConfigurationFile::read(&source.name, id, &source.text);
         if let Some(problem) = declared_encoding::problem(id, source) {
@@ -37,8 +37,9 @@ impl ConfigurationFile {
         file
     }
 
-    /// A file that is something else altogether, said at the place that names it.
-    pub(crate) fn foreign(name: &str, source: SourceId, place: Place) -> Self {
+    /// Creates the result for a file that is not an SSIS configuration at all. The error is located at the
+    /// reference to it.
+    pub(crate) fn not_a_configuration(name: &str, source: SourceId, place: Place) -> Self {
         let message = format!("`{name}` is not a configuration file of the SSIS service");
         let help = Some(
             "use a copy of `MsDtsSrvr.ini.xml`, whose root element is `<DtsServiceConfiguration>`".to_owned(),
@@ -47,13 +48,13 @@ impl ConfigurationFile {
         ConfigurationFile { name: name.to_owned(), source, configuration: None, problems }
     }
 
-    /// Why the service would reject it.
+    /// Returns the message of the first problem that makes the SSIS service reject the file.
     pub fn rejected_because(&self) -> Option<&str> {
         let fatal = self.problems.iter().find(|problem| problem.class.is_refused());
         fatal.map(|problem| problem.message.as_str())
     }
 
-    /// Its folders of a kind.
+    /// Iterates over the configured package folders of one kind.
     pub fn folders(&self, kind: FolderKind) -> impl Iterator<Item = &Folder> {
         self.configuration
             .iter()
@@ -61,7 +62,7 @@ impl ConfigurationFile {
             .filter(move |folder| folder.kind == kind)
     }
 
-    /// The place of the whole file.
+    /// Returns the source location for findings about the file as a whole.
     pub fn place(&self) -> Place {
         self.configuration.as_ref().map_or(Place::new(self.source, 0..0), |configuration| configuration.root)
     }

@@ -1,4 +1,5 @@
-//! Whether .NET can read an XML file the way it is stored (XML 1.0, section 4.3.3).
+//! Checks that the encoding of an XML file matches its declaration, as .NET requires (XML 1.0, section
+//! 4.3.3).
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
@@ -7,12 +8,12 @@ use super::{Problem, ProblemClass};
 use crate::source::text::{Encoding, declared_encoding};
 use crate::source::{Place, Source, SourceId};
 
-/// Names that browsers know, and .NET does not.
+/// Encoding names that browsers accept, but .NET does not.
 const WEB_ONLY: [&str; 5] = ["utf8", "unicode11utf8", "unicode20utf8", "cp1252", "iso88591"];
-/// The reverse: code pages of the console.
+/// Console code pages that .NET accepts, but browsers do not.
 const DOTNET_ONLY: [&str; 6] = ["ibm437", "cp437", "ibm850", "cp850", "ibm852", "cp852"];
 
-/// What keeps the service from reading the file at all.
+/// Returns the encoding error that would keep the SSIS service from reading the file, if any.
 pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
     let is_utf16 = matches!(source.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
     let span = declared_encoding(&source.text);

@@ -1,7 +1,8 @@
-//! Readers of the files a node holds: registry exports and the configuration file of the SSIS service.
+//! Parsers for the files that are collected from nodes ("artefacts"): registry exports and SSIS configuration
+//! files.
 //!
-//! Every reader takes decoded text and returns what it understood plus [`Problem`]s; none of them touches a
-//! disk. What the contents mean for a cluster is decided by the rules, not here.
+//! Each parser takes decoded text, and returns what it could parse plus a list of [`Problem`]s. The rules
+//! decide what the contents mean for a cluster.
 
 pub mod configuration_file;
 mod declared_encoding;
@@ -17,27 +18,27 @@ use crate::source::Place;
 
 pub use crate::source::text;
 
-/// What is wrong with an artefact, and where.
+/// An error or warning in a registry export or SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Problem {
-    /// How bad it is, and for whom.
+    /// How Windows or the SSIS service would react to the problem.
     pub class: ProblemClass,
-    /// The offending text.
+    /// The source location of the offending text.
     pub place: Place,
-    /// The fact, as a sentence fragment.
+    /// The message that describes the problem.
     pub message: String,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     pub help: Option<String>,
 }
 
 impl ProblemClass {
-    /// Whether the file is not used at all.
+    /// Whether a problem of this class makes Windows or the SSIS service reject the whole file.
     pub fn is_refused(self) -> bool {
         matches!(self, ProblemClass::Malformed | ProblemClass::Invalid)
     }
 }
 
-/// Who stumbles over a [`Problem`].
+/// How Windows or the SSIS service would react to a [`Problem`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ProblemClass {
     /// The syntax is wrong: the service, or `reg.exe`, cannot read the file.
@@ -45,12 +46,14 @@ pub enum ProblemClass {
     /// Well-formed, but the .NET `XmlSerializer` would reject it, so the service logs event 273 and uses its
     /// built-in defaults. Inferred from the serializer, not documented for SSIS.
     Invalid,
-    /// Accepted silently, and what the service needs is not there. Inferred like [`ProblemClass::Invalid`].
+    /// The file is accepted, but lacks something that the service needs. Inferred like
+    /// [`ProblemClass::Invalid`].
     Incomplete,
-    /// Accepted silently, but surely not what was meant. Inferred like [`ProblemClass::Invalid`].
+    /// The file is accepted, but almost certainly has a mistake. Inferred like [`ProblemClass::Invalid`].
     Suspicious,
 }
 
-/// The former name.
+/// The former name of [`ProblemClass`].
 #[deprecated = "use `ProblemClass`"]
+#[doc(hidden)]
 pub use ProblemClass as Class;

@@ -1,4 +1,4 @@
-//! The list that readers report into, and how pieces of a file are quoted in messages.
+//! A bounded list of parse problems, and safe quoting of file content in messages.
 
 use std::fmt;
 use std::ops::Range;
@@ -7,8 +7,8 @@ use super::{Problem, ProblemClass};
 use crate::source::{Place, SourceId};
 use crate::words::names::is_invisible;
 
-/// A hostile or binary file can be wrong on every line; nobody reads more than this, and memory stays bounded.
-pub(super) const MOST_PROBLEMS: usize = 200;
+/// The maximum number of problems per file. A binary or malicious file can have one on every line.
+pub(super) const MAX_PROBLEMS: usize = 200;
 
 /// Collects the problems of one file.
 pub(super) struct Problems {
@@ -22,7 +22,7 @@ impl Problems {
         Problems { source, found: Vec::new(), refused: false }
     }
 
-    /// Whether anything was reported that keeps the file from being used.
+    /// Whether any reported problem makes the whole file unusable.
     pub(super) fn refused(&self) -> bool {
         self.refused
     }
@@ -44,12 +44,12 @@ impl Problems {
         help: fmt::Arguments<'_>,
     ) {
         self.refused |= class.is_refused();
-        if self.found.len() > MOST_PROBLEMS {
+        if self.found.len() > MAX_PROBLEMS {
             return;
         }
         let place = self.place(span);
-        let problem = if self.found.len() == MOST_PROBLEMS {
-            let message = format!("more than {MOST_PROBLEMS} problems; the rest are not listed");
+        let problem = if self.found.len() == MAX_PROBLEMS {
+            let message = format!("more than {MAX_PROBLEMS} problems; the rest are not listed");
             Problem { class, place, message, help: None }
         } else {
             Problem { class, place, message: message.to_string(), help: Some(help.to_string()) }
@@ -58,14 +58,14 @@ impl Problems {
     }
 }
 
-/// Quotes a piece of a file: cut when long, and without characters that would disturb a terminal.
+/// Displays file content in a message, truncated and with control and invisible characters escaped.
 pub(super) struct Excerpt<'a>(pub(super) &'a str);
 
 impl fmt::Display for Excerpt<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const LONGEST: usize = 60;
+        const MAX_EXCERPT_LEN: usize = 60;
         for (count, character) in self.0.chars().enumerate() {
-            if count == LONGEST {
+            if count == MAX_EXCERPT_LEN {
                 return formatter.write_str("…");
             }
             if character.is_control() || is_invisible(character) {
@@ -84,7 +84,7 @@ mod tests {
     use crate::source::Sources;
 
     #[test]
-    fn the_list_is_bounded_and_says_so() {
+    fn problems_past_the_limit_are_summarized() {
         let mut problems = Problems::new(Sources::default().add("x", ""));
         for byte in 0..10_000 {
             problems.report(ProblemClass::Suspicious, byte..byte, format_args!("m"), format_args!("h"));
@@ -93,8 +93,8 @@ mod tests {
         problems.report(ProblemClass::Invalid, 0..0, format_args!("m"), format_args!("h"));
         assert!(problems.refused(), "also counts what is no longer listed");
         let found = problems.into_found();
-        assert_eq!(found.len(), MOST_PROBLEMS + 1);
-        assert!(found[MOST_PROBLEMS].message.starts_with("more than 200 problems"));
+        assert_eq!(found.len(), MAX_PROBLEMS + 1);
+        assert!(found[MAX_PROBLEMS].message.starts_with("more than 200 problems"));
     }
 
     #[test]

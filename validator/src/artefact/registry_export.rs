@@ -10,12 +10,12 @@ use super::problems::{Excerpt, Problems};
 use super::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
-/// What a `.reg` file says.
+/// A parsed Windows `.reg` file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RegistryExport {
-    /// The format its first line names; version 5 when the line is missing.
+    /// The format version in the header line. Version 5 if the header is missing.
     pub version: HeaderVersion,
-    /// Its keys, in the order of the file; a key that is named twice is here twice.
+    /// The registry keys in file order, including repeated ones.
     pub keys: Vec<ExportedKey>,
 }
 
@@ -28,42 +28,42 @@ pub enum HeaderVersion {
     Regedit4,
 }
 
-/// One `[key]` and the values below it.
+/// A `[key]` section of a `.reg` file, with its values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExportedKey {
-    /// The text between the brackets, without the `-` of a deletion.
+    /// The path of the registry key, without the brackets and the `-` of a deletion.
     pub path: Located<String>,
     /// Whether importing deletes the key: `[-key]`.
     pub deleted: bool,
-    /// Its values, in the order of the file.
+    /// The values of the key, in file order.
     pub values: Vec<ExportedValue>,
 }
 
-/// One `name=data` line.
+/// A `name=data` line of a `.reg` file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExportedValue {
-    /// The name without escapes, placed at its quotes; `None` for `@`, the default value.
+    /// The unescaped name of the value. `None` for `@`, the default value.
     pub name: Option<Located<String>>,
-    /// What stands right of the `=`.
+    /// The data to the right of the `=`.
     pub data: Located<ExportedData>,
 }
 
-/// The data of a value.
+/// The typed data of a registry value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ExportedData {
     /// `REG_SZ`, written in quotes or as `hex(1):`.
     Sz(String),
     /// `REG_EXPAND_SZ`: variables such as `%ProgramFiles%` are expanded by whoever reads it.
     ExpandSz(String),
-    /// `REG_DWORD`.
+    /// `REG_DWORD`, a 32-bit number.
     Dword(u32),
-    /// `REG_MULTI_SZ`.
+    /// `REG_MULTI_SZ`, a list of strings.
     MultiSz(Vec<String>),
     /// Bytes of any other type.
     Binary {
         /// The number of the registry type; 3 is `REG_BINARY`.
         kind: u32,
-        /// The bytes.
+        /// The raw content of the value.
         bytes: Vec<u8>,
     },
     /// `-`: importing deletes the value.
@@ -72,27 +72,27 @@ pub enum ExportedData {
 
 /// Reads a `.reg` file; a line that cannot be read is reported and left out.
 pub fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
-    let mut reading = ExportParser {
+    let mut parser = ExportParser {
         text,
         lines: Lines { text, next: 0 },
         problems: Problems::new(source),
         export: RegistryExport { version: HeaderVersion::Version5, keys: Vec::new() },
-        under_key: UnderKey::None,
+        current_key: CurrentKey::None,
     };
-    reading.header();
-    while let Some(line) = reading.lines.next() {
-        reading.line(line);
+    parser.header();
+    while let Some(line) = parser.lines.next() {
+        parser.line(line);
     }
-    (reading.export, reading.problems.into_found())
+    (parser.export, parser.problems.into_found())
 }
 
-/// Where the values that follow belong.
-enum UnderKey {
+/// The key that the following value lines belong to.
+enum CurrentKey {
     /// No key was seen yet.
     None,
-    /// To the last key of the export.
+    /// The most recently parsed key.
     Last,
-    /// To a key that could not be read: it was reported, its values are read and dropped.
+    /// A malformed key, whose values are parsed and then dropped.
     Unreadable,
 }
 
@@ -101,7 +101,7 @@ struct ExportParser<'a> {
     lines: Lines<'a>,
     problems: Problems,
     export: RegistryExport,
-    under_key: UnderKey,
+    current_key: CurrentKey,
 }
 
 impl ExportParser<'_> {
@@ -111,7 +111,7 @@ impl ExportParser<'_> {
         let Some(line) = self.lines.next() else {
             return self.malformed(0..0, format_args!("the file is empty"), ADVICE);
         };
-        match self.text[line.clone()].trim_end_matches(BLANKS) {
+        match self.text[line.clone()].trim_end_matches(WHITESPACE) {
             VERSION_5 => {}
             VERSION_4 => self.export.version = HeaderVersion::Regedit4,
             "" => {
@@ -128,7 +128,7 @@ impl ExportParser<'_> {
                     ADVICE,
                 );
                 // A file whose header is merely missing starts with a comment, a key or a blank line.
-                if other.trim_start_matches(BLANKS).starts_with(['[', ';', '"', '@']) {
+                if other.trim_start_matches(WHITESPACE).starts_with(['[', ';', '"', '@']) {
                     self.lines.next = after_header;
                 }
             }
@@ -140,7 +140,8 @@ impl ExportParser<'_> {
         let content = &self.text[line.clone()];
         match content.as_bytes().first() {
             None | Some(b';') => {}
-            // `copy a.reg+b.reg` joins exports with their headers, and ends with Ctrl-Z. An import passes over both.
+            // `copy a.reg+b.reg` leaves repeated headers and a final Ctrl-Z in the file. Windows ignores both
+            // on import.
             _ if matches!(content.trim_start_matches('\u{feff}'), VERSION_5 | VERSION_4 | "\u{1a}") => {}
             Some(b'[') => self.key(line),
             Some(b'@') => self.value(None, line.start + 1, line),
@@ -159,7 +160,7 @@ impl ExportParser<'_> {
     }
 
     fn key(&mut self, line: Range<usize>) {
-        self.under_key = UnderKey::Unreadable;
+        self.current_key = CurrentKey::Unreadable;
         let content = &self.text[line.clone()];
         // A key name may hold `]`, so the last one closes.
         let Some(close) = content.rfind(']') else {
@@ -177,7 +178,7 @@ impl ExportParser<'_> {
             );
         }
         let rest = trimmed(self.text, line.start + close + 1..line.end);
-        if !self.ends_at(&rest) {
+        if !self.is_end_of_line(&rest) {
             let message = format_args!("unexpected `{}` after the key", Excerpt(&self.text[rest.clone()]));
             self.malformed(rest, message, "write nothing after the `]`");
         }
@@ -186,10 +187,10 @@ impl ExportParser<'_> {
             self.problems.place(path),
         );
         self.export.keys.push(ExportedKey { path, deleted, values: Vec::new() });
-        self.under_key = UnderKey::Last;
+        self.current_key = CurrentKey::Last;
     }
 
-    /// Reads on at `after`, which is just right of the name.
+    /// Parses the rest of a value line, starting at the offset `after` just past the name.
     fn value(&mut self, name: Option<Located<String>>, after: usize, line: Range<usize>) {
         let rest = trimmed(self.text, after..line.end);
         if !self.text[rest.clone()].starts_with('=') {
@@ -198,12 +199,12 @@ impl ExportParser<'_> {
         }
         let named = line.start..rest.start + 1;
         let right = trimmed(self.text, rest.start + 1..line.end);
-        // Also read without a key, because the data may run on over the next lines.
+        // The data is parsed even without a key, because it may continue on the next lines.
         let data = self.data(named.clone(), right);
-        let key = match self.under_key {
-            UnderKey::Unreadable => return,
-            UnderKey::Last => self.export.keys.last_mut(),
-            UnderKey::None => None,
+        let key = match self.current_key {
+            CurrentKey::Unreadable => return,
+            CurrentKey::Last => self.export.keys.last_mut(),
+            CurrentKey::None => None,
         };
         match (key, data) {
             (None, _) => self.malformed(
@@ -216,7 +217,7 @@ impl ExportParser<'_> {
         }
     }
 
-    /// A string in quotes at the start of `span`, placed from quote to quote.
+    /// Parses a quoted string at the start of `span`. Its location includes the quotes.
     fn string(&mut self, span: Range<usize>) -> Option<Located<String>> {
         let mut value = String::new();
         let mut from = span.start + 1;
@@ -252,9 +253,9 @@ impl ExportParser<'_> {
         }
     }
 
-    /// A string's span with the lines that continue it: an export writes a line break as it is. A quote in the middle of a later
-    /// line belongs to another value.
-    fn with_further_lines(&mut self, span: Range<usize>) -> Range<usize> {
+    /// Extends the span of a string over further lines, because exports do not escape line breaks. A quote in
+    /// the middle of a later line belongs to another value.
+    fn extend_multiline_string(&mut self, span: Range<usize>) -> Range<usize> {
         let mut is_escaped = false;
         let closing = self.text[span.start + 1..].bytes().position(|byte| {
             let closes = byte == b'"' && !is_escaped;
@@ -273,7 +274,7 @@ impl ExportParser<'_> {
     }
 
     /// Whether nothing but a comment is left in a trimmed span.
-    fn ends_at(&self, rest: &Range<usize>) -> bool {
+    fn is_end_of_line(&self, rest: &Range<usize>) -> bool {
         rest.is_empty() || self.text.as_bytes()[rest.start] == b';'
     }
 
@@ -285,16 +286,16 @@ impl ExportParser<'_> {
 pub(crate) const VERSION_5: &str = "Windows Registry Editor Version 5.00";
 pub(crate) const VERSION_4: &str = "REGEDIT4";
 
-const BLANKS: [char; 3] = [' ', '\t', '\r'];
+const WHITESPACE: [char; 3] = [' ', '\t', '\r'];
 
-/// `span` without the blanks around it.
+/// Shrinks `span` to exclude leading and trailing whitespace.
 fn trimmed(text: &str, span: Range<usize>) -> Range<usize> {
-    let content = text[span.clone()].trim_end_matches(BLANKS);
+    let content = text[span.clone()].trim_end_matches(WHITESPACE);
     let end = span.start + content.len();
-    end - content.trim_start_matches(BLANKS).len()..end
+    end - content.trim_start_matches(WHITESPACE).len()..end
 }
 
-/// Hands out lines without their line feed.
+/// An iterator over the byte ranges of lines, without their line feeds.
 struct Lines<'a> {
     text: &'a str,
     next: usize,

@@ -1,4 +1,4 @@
-//! The values that a registry export leaves in a registry.
+//! Computes the registry values that result from importing a `.reg` file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
@@ -10,15 +10,15 @@ use crate::source::Place;
 /// A registry value of one node, relative to `HKEY_LOCAL_MACHINE`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RegistryValue {
-    /// The key.
+    /// The path of the registry key.
     pub key: Arc<str>,
     /// The value's name; empty for the default value.
     pub name: String,
-    /// Its data as text.
+    /// The data of the value, formatted as text.
     pub data: String,
-    /// Whether they are text in the registry too (REG_SZ, REG_EXPAND_SZ).
+    /// Whether the value has a string type (REG_SZ or REG_EXPAND_SZ).
     pub is_text: bool,
-    /// Where the data stand.
+    /// The source location of the data.
     pub place: Place,
 }
 
@@ -31,7 +31,7 @@ impl RegistryValue {
 
 const HIVES: [&str; 2] = [r"HKEY_LOCAL_MACHINE\", r"HKLM\"];
 
-/// The key relative to `HKEY_LOCAL_MACHINE`, when it is below that hive.
+/// Strips the hive from a key below `HKEY_LOCAL_MACHINE`. Returns `None` for other keys.
 pub fn relative_to_hklm(key: &str) -> Option<&str> {
     HIVES.iter().find_map(|hive| {
         let start = key.get(..hive.len())?;
@@ -43,12 +43,12 @@ pub fn relative_to_hklm(key: &str) -> Option<&str> {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RegistryValues {
     values: Arc<Vec<RegistryValue>>,
-    /// Every key, also one without values, in lower case.
+    /// The lowercase paths of all keys, including those without values.
     keys: Arc<BTreeSet<String>>,
 }
 
 impl RegistryValues {
-    /// Whether a key exists; `None` when the export holds no key around it, and so can't tell.
+    /// Whether a key exists. `None` if the export includes no parent of the key, so that it cannot tell.
     pub(crate) fn has_key(&self, key: &str) -> Option<bool> {
         let key = key.to_ascii_lowercase();
         if self.keys.contains(&key) || self.keys.range(format!("{key}\\")..format!("{key}]")).next().is_some()
@@ -61,6 +61,7 @@ impl RegistryValues {
 
 /// The former name of [`RegistryValues`].
 #[deprecated = "use `RegistryValues`"]
+#[doc(hidden)]
 pub type Values = RegistryValues;
 
 impl Deref for RegistryValues {
@@ -86,7 +87,8 @@ impl<'a> IntoIterator for &'a RegistryValues {
     }
 }
 
-/// The values of an export that exist below `HKEY_LOCAL_MACHINE`; later lines win, as on import.
+/// Collects the values below `HKEY_LOCAL_MACHINE` from an export. Later lines override earlier ones, as on
+/// import.
 pub fn values(export: &RegistryExport) -> RegistryValues {
     let mut values: BTreeMap<String, BTreeMap<String, (usize, RegistryValue)>> = BTreeMap::new();
     let mut line = 0;
@@ -158,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn later_lines_win_and_a_deletion_takes_what_is_below() {
+    fn later_lines_win_and_deleting_a_key_deletes_its_subkeys() {
         let set = "[HKLM\\A]\n\"x\"=\"1\"\n\"y\"=\"2\"\n[hklm\\a\\B]\n@=\"3\"\n[HKLM\\A-C]\n@=\"4\"\n[HKLM\\AB]\n@=\"5\"\n";
         assert_eq!(
             shown(&format!("{set}[HKLM\\a]\n\"X\"=\"6\"\n\"Y\"=-\n")),

@@ -5,19 +5,19 @@
 
 mod folder;
 mod nearest;
-mod reading;
+mod parser;
 #[cfg(test)]
 mod tests;
 
 use super::Problem;
 use super::xml::XmlReader;
 use crate::source::{Located, Place, SourceId};
-use reading::ConfigurationParser;
+use parser::ConfigurationParser;
 
-/// What the file configures.
+/// The settings in an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ServiceConfiguration {
-    /// The start tag of the root element.
+    /// The source location of the root element's start tag.
     pub root: Place,
     /// Whether stopping the service stops running packages; the service takes `true` when it is not given.
     pub stop_executing_packages_on_shutdown: Option<Located<bool>>,
@@ -25,20 +25,20 @@ pub struct ServiceConfiguration {
     pub folders: Vec<Folder>,
 }
 
-/// One top-level folder.
+/// A package folder that the SSIS service shows to users.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Folder {
-    /// The start tag.
+    /// The source location of the folder's start tag.
     pub place: Place,
-    /// Where its packages are.
+    /// Whether the packages are stored in SQL Server or in the file system.
     pub kind: FolderKind,
     /// The name that users see; may be empty.
     pub name: Option<Located<String>>,
-    /// `ServerName` or `StorePath`, by the kind; may be empty.
+    /// The `ServerName` or `StorePath`, depending on `kind`. It may be empty.
     pub location: Option<Located<String>>,
 }
 
-/// Where the packages of a folder are.
+/// The kind of storage that holds the packages of an SSIS folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FolderKind {
     /// In the msdb database of the instance that `ServerName` names.
@@ -48,10 +48,10 @@ pub enum FolderKind {
 }
 
 impl FolderKind {
-    /// Every kind.
+    /// Both kinds of folder.
     pub const ALL: [FolderKind; 2] = [FolderKind::SqlServer, FolderKind::FileSystem];
 
-    /// Its `xsi:type`.
+    /// Returns the `xsi:type` attribute value for this kind of folder.
     pub fn type_name(self) -> &'static str {
         match self {
             FolderKind::SqlServer => "SqlServerFolder",
@@ -59,7 +59,7 @@ impl FolderKind {
         }
     }
 
-    /// The element that holds its location.
+    /// Returns the name of the XML element that holds the location of such a folder.
     pub fn location_element(self) -> &'static str {
         match self {
             FolderKind::SqlServer => "ServerName",
@@ -68,15 +68,16 @@ impl FolderKind {
     }
 }
 
-/// Reads the file. `None` when the service would refuse it, log event 273 and use its built-in defaults.
+/// Parses an SSIS configuration file. Returns no configuration if the service would reject the file, log
+/// event 273 and use its built-in defaults.
 pub fn read(source: SourceId, text: &str) -> (Option<ServiceConfiguration>, Vec<Problem>) {
-    let mut reading = ConfigurationParser::new(source);
+    let mut parser = ConfigurationParser::new(source);
     let mut xml = XmlReader::new(text);
     loop {
         match xml.next() {
-            Ok(Some(event)) => reading.event(event),
-            Ok(None) => return reading.finish(),
-            Err(fault) => reading.fault(fault),
+            Ok(Some(event)) => parser.event(event),
+            Ok(None) => return parser.finish(),
+            Err(error) => parser.error(error),
         }
     }
 }

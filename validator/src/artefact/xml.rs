@@ -1,8 +1,8 @@
-//! A strict XML reader with places, on top of quick-xml.
+//! A strict XML reader with source locations, on top of quick-xml.
 //!
-//! quick-xml finds the borders of markup and is lenient inside it; this module adds the well-formedness rules
-//! that the .NET reader enforces. It refuses document types and every entity that is not predefined, so nothing
-//! is ever expanded or fetched, and it limits depth, so nothing recurses.
+//! quick-xml splits the markup but checks little of it, so this module adds the well-formedness rules that
+//! .NET enforces. It rejects document types and custom entities, so nothing is expanded or fetched, and it
+//! limits the nesting depth.
 
 mod characters;
 mod markup;
@@ -17,33 +17,34 @@ use std::ops::Range;
 use quick_xml::{Reader, events};
 
 use super::problems::Excerpt;
+pub(super) use characters::WHITESPACE;
 use namespaces::Namespaces;
 pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE};
 
 /// Elements nested deeper than this are refused. The configuration file needs four levels.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 const ONE_ROOT: &str = "an XML file must have one root element, with only comments around it";
 
-/// What the help says wherever a backslash stands before a `<`.
+/// The help text for a backslash before a `<`, which results from copying Markdown source.
 pub(crate) const ESCAPED_BRACKETS: &str = "remove the `\\` before each `<`: the example in the Microsoft \
     documentation shows Markdown escapes that do not belong to the file";
 
-/// One piece of a document.
+/// An event of the XML pull parser.
 #[derive(Debug)]
 pub(super) enum Event<'a> {
     /// A start tag; an empty-element tag is followed by its own [`Event::End`].
     Start(Element<'a>),
-    /// The end of the last open element, placed at its end tag.
+    /// The end of the innermost open element, with the span of its end tag.
     End(Range<usize>),
     /// Text, a CDATA section or a reference inside an element.
     Text(Cow<'a, str>, Range<usize>),
 }
 
-/// A start tag.
+/// The start tag of an XML element, with namespaces resolved.
 #[derive(Debug)]
 pub(super) struct Element<'a> {
-    /// As written, with its prefix.
+    /// The qualified name, including any prefix.
     pub(super) name: &'a str,
     pub(super) local: &'a str,
     pub(super) namespace: Namespace,
@@ -66,7 +67,7 @@ pub(super) struct XmlError {
     pub(super) at: Range<usize>,
     pub(super) message: String,
     pub(super) help: String,
-    /// Whether what follows can still be read.
+    /// Whether parsing can continue after this error.
     recoverable: bool,
 }
 
@@ -80,25 +81,25 @@ impl XmlError {
     }
 }
 
-/// Hands out the events of one document.
+/// A pull parser for one XML document.
 pub(super) struct XmlReader<'a> {
     text: &'a str,
     reader: Reader<&'a [u8]>,
-    /// The first character that XML does not allow anywhere.
+    /// The offset of the first character that XML forbids, if any.
     forbidden: Option<usize>,
     open: Vec<(&'a str, Range<usize>)>,
     namespaces: Namespaces<'a>,
-    /// Where the end of an empty-element tag is still to be handed out.
+    /// The offset of a pending end event for an empty-element tag such as `<a/>`.
     ends_at: Option<usize>,
     root_seen: bool,
-    faulty: bool,
+    has_error: bool,
     finished: bool,
 }
 
 impl<'a> XmlReader<'a> {
     pub(super) fn new(text: &'a str) -> Self {
         let mut reader = Reader::from_str(text);
-        // End tags are compared here, where the place of the start tag is known.
+        // This reader matches end tags itself, because it knows the location of the start tag.
         reader.config_mut().check_end_names = false;
         reader.config_mut().allow_unmatched_ends = true;
         XmlReader {
@@ -109,12 +110,12 @@ impl<'a> XmlReader<'a> {
             namespaces: Namespaces::default(),
             ends_at: None,
             root_seen: false,
-            faulty: false,
+            has_error: false,
             finished: false,
         }
     }
 
-    /// The next event; `None` at the end, and after a fault that leaves nothing to read.
+    /// Returns the next event. `None` at the end of the document, and after an unrecoverable error.
     pub(super) fn next(&mut self) -> Result<Option<Event<'a>>, XmlError> {
         if self.finished {
             return Ok(None);
@@ -123,9 +124,9 @@ impl<'a> XmlReader<'a> {
         match &next {
             Ok(Some(_)) => {}
             Ok(None) => self.finished = true,
-            Err(fault) => {
-                self.faulty = true;
-                self.finished = !fault.recoverable;
+            Err(error) => {
+                self.has_error = true;
+                self.finished = !error.recoverable;
             }
         }
         next
@@ -136,7 +137,8 @@ impl<'a> XmlReader<'a> {
             self.close();
             return Ok(Some(Event::End(end..end)));
         }
-        // quick-xml would skip a mark without counting its bytes. The decoder took one off already.
+        // quick-xml would skip a byte order mark without counting its bytes. Decoding already removed the
+        // first one.
         if self.text.starts_with('\u{feff}') {
             return Err(XmlError::new(0..3, "a second byte order mark", "save the file again as UTF-8"));
         }
@@ -144,8 +146,8 @@ impl<'a> XmlReader<'a> {
             let start = self.position();
             let event = self.reader.read_event();
             let at = start..self.position();
-            self.only_allowed_characters(&at)?;
-            let event = event.map_err(|error| markup::explained(&error, self.text, at.start))?;
+            self.check_allowed_characters(&at)?;
+            let event = event.map_err(|error| markup::explain_error(&error, self.text, at.start))?;
             let text = &self.text[at.clone()];
             match event {
                 events::Event::Start(_) => return self.start(at, false).map(Some),
@@ -168,15 +170,15 @@ impl<'a> XmlReader<'a> {
                     if !self.open.is_empty() {
                         return Ok(Some(Event::Text(Cow::Borrowed(text), at)));
                     }
-                    self.only_blanks(text, start)?;
+                    self.check_whitespace_only(text, start)?;
                 }
                 events::Event::CData(_) => {
-                    self.only_inside(&at)?;
+                    self.check_inside_root(&at)?;
                     let content = &text["<![CDATA[".len()..text.len() - "]]>".len()];
                     return Ok(Some(Event::Text(Cow::Borrowed(content), at)));
                 }
                 events::Event::GeneralRef(_) => {
-                    self.only_inside(&at)?;
+                    self.check_inside_root(&at)?;
                     let character = characters::reference(text, at.clone())?;
                     return Ok(Some(Event::Text(Cow::Owned(character.to_string()), at)));
                 }
@@ -188,7 +190,7 @@ impl<'a> XmlReader<'a> {
         usize::try_from(self.reader.buffer_position()).map_or(self.text.len(), |at| at.min(self.text.len()))
     }
 
-    fn only_allowed_characters(&self, at: &Range<usize>) -> Result<(), XmlError> {
+    fn check_allowed_characters(&self, at: &Range<usize>) -> Result<(), XmlError> {
         let Some(forbidden) = self.forbidden.filter(|forbidden| at.contains(forbidden)) else {
             return Ok(());
         };
@@ -205,8 +207,8 @@ impl<'a> XmlReader<'a> {
             let message = format!("`<{}>` follows the root element", Excerpt(tag.name));
             return Err(XmlError::new(at, message, ONE_ROOT));
         }
-        if self.open.len() == DEEPEST {
-            let message = format!("elements are nested deeper than {DEEPEST} levels");
+        if self.open.len() == MAX_DEPTH {
+            let message = format!("elements are nested deeper than {MAX_DEPTH} levels");
             return Err(XmlError::new(at, message, "the configuration file needs four levels"));
         }
         self.root_seen = true;
@@ -216,7 +218,7 @@ impl<'a> XmlReader<'a> {
     }
 
     fn end(&mut self, at: Range<usize>) -> Result<Event<'a>, XmlError> {
-        let name = self.text[at.start + "</".len()..at.end - ">".len()].trim_end_matches(characters::BLANKS);
+        let name = self.text[at.start + "</".len()..at.end - ">".len()].trim_end_matches(WHITESPACE);
         match self.open.last() {
             Some((open, _)) if *open == name => {
                 self.close();
@@ -252,18 +254,18 @@ impl<'a> XmlReader<'a> {
             let message = format!("`<{}>` is not closed", Excerpt(name));
             return Err(XmlError::new(at.clone(), message, format!("write `</{}>`", Excerpt(name))));
         }
-        if self.root_seen || self.faulty {
+        if self.root_seen || self.has_error {
             return Ok(());
         }
         Err(XmlError::new(end..end, "the file has no XML element", ONE_ROOT))
     }
 
-    fn only_blanks(&self, text: &str, start: usize) -> Result<(), XmlError> {
-        let content = text.trim_matches(characters::BLANKS);
+    fn check_whitespace_only(&self, text: &str, start: usize) -> Result<(), XmlError> {
+        let content = text.trim_matches(WHITESPACE);
         if content.is_empty() {
             return Ok(());
         }
-        let lead = text.len() - text.trim_start_matches(characters::BLANKS).len();
+        let lead = text.len() - text.trim_start_matches(WHITESPACE).len();
         let at = start + lead..start + lead + content.len();
         let side = if self.root_seen { "after" } else { "before" };
         let message = format!("unexpected `{}` {side} the root element", Excerpt(content));
@@ -271,13 +273,17 @@ impl<'a> XmlReader<'a> {
         Err(XmlError::new(at, message, help).recoverable())
     }
 
-    fn only_inside(&self, at: &Range<usize>) -> Result<(), XmlError> {
-        if self.open.is_empty() { self.only_blanks(&self.text[at.clone()], at.start) } else { Ok(()) }
+    fn check_inside_root(&self, at: &Range<usize>) -> Result<(), XmlError> {
+        if self.open.is_empty() {
+            self.check_whitespace_only(&self.text[at.clone()], at.start)
+        } else {
+            Ok(())
+        }
     }
 
     fn declaration(&self, at: Range<usize>) -> Result<(), XmlError> {
-        // When more than blanks stands before it, that was reported already.
-        let reported = self.faulty && !self.root_seen;
+        // Any other text before the declaration was already reported.
+        let reported = self.has_error && !self.root_seen;
         if at.start > 0 && !reported {
             let help = "delete everything before it, including blank lines";
             return Err(

@@ -1,4 +1,4 @@
-//! A description and its simulation, kept in step.
+//! Keeps an editable cluster description and its running simulation in sync.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,15 +16,15 @@ use serde_json::{Value as Json, json};
 
 use super::description::{Description, Kind};
 use super::manual::ManualWork;
+use super::object::{Extras, Notes, items, items_mut, text};
 use super::registry::{Registry, RegistryData};
 use super::setting::{Setting, Value};
-use super::thing::{Extras, Notes, items, items_mut, text};
 use crate::check;
 use crate::document::keys::{ChangedBy, Key};
 use crate::finding::Severity;
 use crate::words::names::{folded, same_name};
 
-/// Why the cluster does not do something.
+/// The error message with which the simulated cluster rejects a command.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Refusal(pub String);
 
@@ -53,9 +53,11 @@ impl std::error::Error for Refusal {}
 pub struct LiveCluster {
     pub(super) description: Arc<Description>,
     pub(super) simulation: Simulation,
-    /// Machines and disks that can be added, and how new resources behave.
+    /// Nodes and resources outside the cluster, which serve as templates when objects of those names are
+    /// added.
     pub(super) spare: Arc<Description>,
-    /// Checkpoints whose key was deleted, with the moment at which their resource had come online.
+    /// Checkpoints that stopped saving because their key was deleted, each with the time its resource came
+    /// online.
     pub(super) unwatched: Vec<(String, SimTime)>,
     pub(super) manual: ManualWork,
     index: Arc<BTreeMap<(Kind, String), usize>>,
@@ -93,7 +95,8 @@ fn index_of(estate: &Estate) -> Arc<BTreeMap<(Kind, String), usize>> {
 }
 
 impl LiveCluster {
-    /// The cluster as described. A node or a resource that is added later is as in `spare`, if that has one of its name.
+    /// Starts simulating `description`. A node or resource that is added later is copied from `spare`, if
+    /// that has one of the same name.
     pub fn new(mut description: Description, spare: Description) -> Result<LiveCluster, Refusal> {
         description.texts.extend(spare.texts.clone());
         let estate = lower(&description)?;
@@ -109,27 +112,29 @@ impl LiveCluster {
         Ok(cluster)
     }
 
-    /// Its settings. States and owner nodes are those of the last change: [`LiveCluster::snapshot`] has the present ones.
+    /// Returns the configuration. Its states and owner nodes date from the last change;
+    /// [`LiveCluster::snapshot`] has the current ones.
     pub fn description(&self) -> &Description {
         &self.description
     }
 
-    /// What can be added.
+    /// Returns the nodes and resources that are outside the cluster and can be added.
     pub fn spare(&self) -> &Description {
         &self.spare
     }
 
-    /// Its simulation.
+    /// Returns the running simulation, for reading its state.
     pub fn simulation(&self) -> &Simulation {
         &self.simulation
     }
 
-    /// Its model.
+    /// Returns the simulator's model of the current configuration.
     pub fn estate(&self) -> &Estate {
         self.simulation.estate()
     }
 
-    /// Gives an order, injects a fault, or lets time pass.
+    /// Runs `act` on the simulation, for example to inject a fault or advance time, and syncs registry
+    /// changes back.
     pub fn simulate<T>(&mut self, act: impl FnOnce(&mut Simulation) -> T) -> T {
         let before = self.simulation.transitions();
         let result = act(&mut self.simulation);
@@ -139,14 +144,14 @@ impl LiveCluster {
         result
     }
 
-    /// Keeps something with a thing that is not simulated. `key` begins with a capital letter.
+    /// Stores an unsimulated value with an object. `key` must begin with a capital letter.
     #[deprecated = "use `extras_mut`"]
     #[doc(hidden)]
     pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
         Arc::make_mut(&mut self.description).edit(kind, name)[key] = value;
     }
 
-    /// The state of a thing that is not simulated.
+    /// Returns the unsimulated state of an object, for modification.
     pub fn extras_mut(&mut self, kind: Kind, name: &str) -> Result<&mut Extras, Refusal> {
         self.require(kind, name)?;
         Ok(&mut self.notes_mut(kind, name).extras)
@@ -170,22 +175,22 @@ impl LiveCluster {
             .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
     }
 
-    /// The node of this name.
+    /// Finds the id of a node by name.
     pub fn node(&self, name: &str) -> Result<NodeId, Refusal> {
         self.position(Kind::Node, name).map(Id::from_index)
     }
 
-    /// The role of this name.
+    /// Finds the id of a role by name.
     pub fn role(&self, name: &str) -> Result<GroupId, Refusal> {
         self.position(Kind::Role, name).map(Id::from_index)
     }
 
-    /// The resource of this name.
+    /// Finds the id of a resource by name.
     pub fn resource(&self, name: &str) -> Result<ResourceId, Refusal> {
         self.position(Kind::Resource, name).map(Id::from_index)
     }
 
-    /// The service of this name on a node.
+    /// Finds the id of a service on a node by name.
     pub fn service(&self, node: &str, name: &str) -> Result<ServiceId, Refusal> {
         self.estate()
             .services_on(self.node(node)?)
@@ -198,7 +203,7 @@ impl LiveCluster {
         Some(&self.estate().cluster.nodes[self.simulation.world().groups[self.role(role).ok()?].owner].name)
     }
 
-    /// An estate that begins as the cluster stands.
+    /// Returns a description whose initial states and owner nodes are the cluster's current ones.
     pub fn snapshot(&self) -> Description {
         let (mut now, estate, world) =
             (Description::clone(&self.description), self.estate(), self.simulation.world());
@@ -242,7 +247,8 @@ impl LiveCluster {
                 json!(if online { "Online" } else { "Offline" }),
                 json!("Online"),
             );
-            // The default of an address of another subnet depends on the rest of its role.
+            // The default persistent state of an address in another subnet depends on the rest of its role,
+            // so it is always written.
             let may_stand_by = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(world.owner_of(estate, id)));
             put(
                 &resource.name,
@@ -255,8 +261,8 @@ impl LiveCluster {
         now
     }
 
-    /// The same cluster, with each role whose owner is not stated where `other` has it, or else on the first node that may have it.
-    /// [`Description::is_placed`] tells which roles those are.
+    /// Returns a copy in which each role without a stated owner runs on the same node as in `other`, or else
+    /// on its first possible owner. [`Description::is_placed`] identifies those roles.
     pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
         let (estate, mut placed) = (self.estate(), Description::clone(&self.description));
         for (id, role) in
@@ -269,7 +275,7 @@ impl LiveCluster {
             };
             let present = other.owner(&role.name).and_then(|node| self.node(node).ok());
             let may_own = possible_owners(estate, id);
-            // A role that is out of place already is not moved unasked.
+            // A role that already runs on a node that is not a possible owner stays there.
             let was_out_of_place = other.role(&role.name).is_ok_and(|id| {
                 !possible_owners(other.estate(), id).contains(other.simulation.world().groups[id].owner)
             });
@@ -284,12 +290,13 @@ impl LiveCluster {
         LiveCluster::new(placed, Description::clone(&self.spare))
     }
 
-    /// Takes times, loads, clients, packages and the like from another estate, and its promises beside the own ones.
+    /// Copies the keys that are not Windows settings, such as timings, loads and clients, from `other`.
+    /// Promises are merged.
     pub fn annotate_like(&mut self, other: &Description) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let mut promises = items(next.value("", Key::Promises)).to_vec();
         for ((kind, name), theirs) in
-            other.things.iter().filter(|(id, _)| self.description.things.contains_key(id))
+            other.objects.iter().filter(|(id, _)| self.description.objects.contains_key(id))
         {
             let theirs = &theirs.keys;
             for key in kind
@@ -314,7 +321,7 @@ impl LiveCluster {
         self.commit(next)
     }
 
-    /// Puts an edited snapshot in force, unless no cluster can be like that.
+    /// Makes an edited snapshot the current configuration, or fails if it is invalid.
     pub(super) fn commit(&mut self, next: Description) -> Result<(), Refusal> {
         let estate = lower(&next)?;
         (self.description, self.index) = (Arc::new(next), index_of(&estate));
@@ -322,7 +329,8 @@ impl LiveCluster {
         Ok(())
     }
 
-    /// The engine saves and restores checkpoints, which is all that it changes of a description.
+    /// Copies checkpoint saves and restores from the simulation into the description. The simulation changes
+    /// nothing else in it.
     fn copy_registries_back(&mut self) {
         let (estate, world) = (self.simulation.estate(), self.simulation.world());
         let before = Arc::clone(&self.description);
@@ -333,7 +341,8 @@ impl LiveCluster {
         };
         let copy = |to: &mut Registry, entry: EntryId, data: Option<DataId>| {
             let (entry, text) = (&estate.entries[entry], data.map(|data| &estate.data[data]));
-            // The engine knows no types: the value is taken from where the engine took it.
+            // The simulation stores no registry types, so the typed value is looked up among the existing
+            // ones.
             let sources = before
                 .registries
                 .values()

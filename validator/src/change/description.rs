@@ -1,4 +1,4 @@
-//! An estate with everything that it refers to, in a form that can be edited.
+//! An editable in-memory form of an estate and the files that it refers to.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
@@ -6,12 +6,12 @@ use std::sync::{Arc, LazyLock};
 use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
+use super::object::{ClusterObject, Extras, Notes, entry, items, items_mut, table, text, texts};
 use super::registry::Registry;
 use super::setting::{Dependencies, TextFile};
-use super::thing::{Extras, Notes, Thing, entry, items, items_mut, table, text, texts};
 use crate::document::estate::EstateDocument;
 use crate::document::keys::{ChangedBy, Form, Key, TableKind, UNKNOWN};
-use crate::document::spelling::respell;
+use crate::document::spelling::normalize;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
 use crate::source::text::{Encoding, decode};
@@ -21,12 +21,13 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{folded, same_name};
 use crate::words::{accounts, keywords};
 
-/// The role that holds the witness.
+/// The name of the built-in role that holds the cluster's name and witness.
 pub const CORE_ROLE: &str = "Cluster Group";
-/// The role that holds unused disks. Every cluster has it, whether or not its estate says so.
+/// The name of the built-in role that holds unused disks. Every cluster has it, even if its estate does not
+/// list it.
 pub const AVAILABLE_STORAGE: &str = "Available Storage";
 
-/// What has keys. Of the first three there is one, with an empty name.
+/// A kind of object in a cluster description. The first three are singletons, and have an empty name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "plain words")]
 pub enum Kind {
@@ -40,10 +41,10 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// All that have names.
+    /// The kinds whose objects are identified by name.
     pub const NAMED: [Kind; 4] = [Kind::Network, Kind::Node, Kind::Role, Kind::Resource];
 
-    /// What people call it.
+    /// Returns the noun for this kind in messages, such as "role".
     pub fn word(self) -> &'static str {
         match self {
             Kind::Role => "role",
@@ -51,7 +52,7 @@ impl Kind {
         }
     }
 
-    /// The key at the top of an estate under which such things stand.
+    /// Returns the top-level estate key that holds objects of this kind.
     pub(super) fn header(self) -> Option<Key> {
         Some(match self {
             Kind::Estate => return None,
@@ -64,7 +65,7 @@ impl Kind {
         })
     }
 
-    /// The key that names such a thing.
+    /// Returns the key that holds the name of an object of this kind.
     pub(super) fn name_key(self) -> Key {
         match self {
             Kind::Estate | Kind::Quorum => Key::EstateName,
@@ -76,16 +77,16 @@ impl Kind {
         }
     }
 
-    /// The kind of the things that have a key.
+    /// Returns the kind of object that has this key.
     ///
     /// # Panics
     ///
-    /// If the key is that of an inner table, such as a service or a promise.
+    /// If the key belongs to a nested table, such as a service or a promise.
     pub fn of(key: Key) -> Kind {
         Kind::of_table(key.row().table).expect("the key is not that of an inner table")
     }
 
-    /// The kind of the things that have a table of this kind.
+    /// Returns the kind of object that a table describes. `None` for nested tables.
     pub const fn of_table(table: TableKind) -> Option<Kind> {
         Some(match table {
             TableKind::Estate => Kind::Estate,
@@ -99,12 +100,12 @@ impl Kind {
         })
     }
 
-    /// Its keys.
+    /// Iterates over the estate keys that objects of this kind have.
     pub fn keys(self) -> impl Iterator<Item = Key> {
         Key::ALL.iter().copied().filter(move |key| Kind::of_table(key.row().table) == Some(self))
     }
 
-    /// Those of its keys that are changed in one way.
+    /// Iterates over the keys of this kind that `who` changes.
     pub(super) fn keys_changed_by(self, who: ChangedBy) -> impl Iterator<Item = Key> {
         self.keys().filter(move |key| key.row().changed_by == who)
     }
@@ -114,29 +115,30 @@ impl Kind {
 pub(super) struct Checkpoint {
     pub(super) resource: String,
     pub(super) key: String,
-    /// Without one, the values of the owner node.
+    /// The saved registry values. `None` means those on the owner node.
     pub(super) copy: Option<Registry>,
 }
 
-/// An estate that can be edited. A clone shares what neither changes.
+/// An editable estate, with its registry exports and files. Clones share unchanged parts.
 #[derive(Debug, Clone, Default)]
 pub struct Description {
-    pub(super) things: BTreeMap<(Kind, String), Arc<Thing>>,
-    /// By node; a node whose registry was not read has none.
+    pub(super) objects: BTreeMap<(Kind, String), Arc<ClusterObject>>,
+    /// The registry of each node by lowercase name. Nodes whose registry was not read have no entry.
     pub(super) registries: BTreeMap<String, Arc<Registry>>,
     pub(super) checkpoints: Vec<Checkpoint>,
-    /// The content of each file, by the name that its key `from` has here.
+    /// The content of each file, by the generated name in its `from` key.
     pub(super) texts: BTreeMap<String, Arc<TextFile>>,
 }
 
 impl Description {
-    /// Reads an estate that `check::estate` can lower.
+    /// Loads an estate and the files that it refers to. It must be valid enough for `check::estate` to give a
+    /// model.
     pub fn read(files: &dyn Files, name: &str) -> Option<Description> {
         let mut reader = Reader::new(files);
         let (source, mut tree) = (reader.text(name, None)?, reader.toml(name, None)?);
         let document = reader.document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
-        respell("", &mut tree, &mut Vec::new());
+        normalize("", &mut tree, &mut Vec::new());
         let mut description = Description::default();
         let mut top = json_of(&tree, Some(TableKind::Estate), &mut |file| {
             let file = decode(files.read_named(&resolve(name, file)).ok()?).ok()?;
@@ -165,7 +167,7 @@ impl Description {
         for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {
             match top[kind.header()?].take() {
                 Json::Array(all) => {
-                    all.into_iter().for_each(|keys| description.insert(kind, Thing::new(keys)));
+                    all.into_iter().for_each(|keys| description.insert(kind, ClusterObject::new(keys)));
                 }
                 single if !Kind::NAMED.contains(&kind) => *description.edit(kind, "") = single,
                 _ => {}
@@ -199,32 +201,33 @@ impl Description {
         }
     }
 
-    /// The keys of a thing, which a [`Key`] indexes; null if there is no such thing.
+    /// Returns the table of an object, which can be indexed by [`Key`]. Null if the object does not exist.
     pub fn get(&self, kind: Kind, name: &str) -> &Json {
-        self.thing(kind, name).map_or(&Json::Null, |thing| &thing.keys)
+        self.object(kind, name).map_or(&Json::Null, |object| &object.keys)
     }
 
-    /// The value of a key of the thing of this name; null if the estate leaves it out.
+    /// Returns the value of a key on the named object. Null if the estate omits it.
     pub fn value(&self, name: &str, key: Key) -> &Json {
         &self.get(Kind::of(key), name)[key]
     }
 
-    /// The value of a key, if it is a text.
+    /// Returns the value of a key on the named object, if it is a string.
     pub fn text(&self, name: &str, key: Key) -> Option<&str> {
         self.value(name, key).as_str()
     }
 
-    /// The texts of a key that holds a list.
+    /// Returns the strings of a list-valued key on the named object.
     pub fn texts(&self, name: &str, key: Key) -> Vec<String> {
         texts(self.value(name, key))
     }
 
-    /// Whether the estate states a key.
+    /// Whether the estate has an explicit value for a key on the named object.
     pub fn states(&self, name: &str, key: Key) -> bool {
         !self.value(name, key).is_null()
     }
 
-    /// Whether the estate says that a key was not read.
+    /// Whether the named object lists a key under `unknown`, meaning that it was not read from the real
+    /// cluster.
     pub fn is_unread(&self, name: &str, key: Key) -> bool {
         self.is_unknown(Kind::of(key), name, key.name())
     }
@@ -234,33 +237,33 @@ impl Description {
         self.notes(Kind::Role, role).is_placed
     }
 
-    /// The state of a thing that is not simulated.
+    /// Returns the unsimulated state of an object.
     pub fn extras(&self, kind: Kind, name: &str) -> &Extras {
         &self.notes(kind, name).extras
     }
 
-    /// Whether there is such a thing.
+    /// Whether an object of this kind and name exists.
     pub fn has(&self, kind: Kind, name: &str) -> bool {
-        self.things.contains_key(&(kind, folded(name)))
+        self.objects.contains_key(&(kind, folded(name)))
     }
 
-    /// The keys of each thing of a kind.
+    /// Iterates over the tables of all objects of a kind.
     pub fn all(&self, kind: Kind) -> impl Iterator<Item = &Json> {
-        self.things.iter().filter(move |((of, _), _)| *of == kind).map(|(_, thing)| &thing.keys)
+        self.objects.iter().filter(move |((of, _), _)| *of == kind).map(|(_, object)| &object.keys)
     }
 
-    /// The names of all things of a kind.
+    /// Returns the names of all objects of a kind. Nodes are sorted by NodeID.
     pub fn names(&self, kind: Kind) -> Vec<String> {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        let mut all: Vec<&Thing> =
-            self.things.iter().filter(|((of, _), _)| *of == kind).map(|(_, thing)| &**thing).collect();
-        all.sort_by_key(|thing| thing.notes.node_id);
-        all.into_iter().map(|thing| text(&thing.keys[kind.name_key()]).to_owned()).collect()
+        let mut all: Vec<&ClusterObject> =
+            self.objects.iter().filter(|((of, _), _)| *of == kind).map(|(_, object)| &**object).collect();
+        all.sort_by_key(|object| object.notes.node_id);
+        all.into_iter().map(|object| text(&object.keys[kind.name_key()]).to_owned()).collect()
     }
 
-    /// The same as [`Description::is_unread`], for a key by its name.
+    /// Like [`Description::is_unread`], but takes the key as a string.
     pub fn is_unknown(&self, kind: Kind, name: &str, key: &str) -> bool {
         items(&self.get(kind, name)[UNKNOWN]).iter().any(|unread| keywords::same_word(text(unread), key))
     }
@@ -270,17 +273,17 @@ impl Description {
         self.registries.get(&folded(node)).map(|registry| &**registry)
     }
 
-    /// Each checkpoint: its resource, its key, and the saved values.
+    /// Iterates over the registry checkpoints as (resource name, registry key, saved values).
     pub fn checkpoints(&self) -> impl Iterator<Item = (&str, &str, Option<&Registry>)> {
         self.checkpoints.iter().map(|one| (one.resource.as_str(), one.key.as_str(), one.copy.as_ref()))
     }
 
-    /// The role of a resource.
+    /// Returns the name of the role that a resource belongs to.
     pub fn role_of(&self, resource: &str) -> &str {
         text(&self.get(Kind::Resource, resource)[Key::OwnerGroup])
     }
 
-    /// The type of a resource.
+    /// Returns the display name of a resource's type.
     pub fn type_of(&self, resource: &str) -> &str {
         text(&self.get(Kind::Resource, resource)[Key::Type])
     }
@@ -290,8 +293,8 @@ impl Description {
         items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(texts).collect()
     }
 
-    /// Without what a change between the two has no use for, and what may be secret: registry keys that are neither of SSIS nor
-    /// saved by a checkpoint, and command lines that stay.
+    /// Returns a copy without possible secrets that a change to `other` does not need: unchanged command
+    /// lines, and registry keys that belong to neither SSIS nor a checkpoint.
     pub fn reduced_for(&self, other: &Description) -> Description {
         let mut reduced = self.clone().with_keys_of(&[self, other]);
         for resource in
@@ -306,12 +309,12 @@ impl Description {
         reduced
     }
 
-    /// With only the registry keys of SSIS, and those that a checkpoint of these estates saves.
+    /// Drops all registry keys except those of SSIS, and those that a checkpoint in `estates` saves.
     pub fn with_keys_of(mut self, estates: &[&Description]) -> Description {
         let saved: Vec<&str> =
             estates.iter().flat_map(|estate| estate.checkpoints()).map(|(_, key, _)| key).collect();
         let is_of_ssis = |key: &str| {
-            keys::is_attempt(key)
+            keys::looks_like_ssis_key(key)
                 || key
                     .rsplit('\\')
                     .next()
@@ -324,35 +327,35 @@ impl Description {
         self
     }
 
-    pub(super) fn thing(&self, kind: Kind, name: &str) -> Option<&Thing> {
-        self.things.get(&(kind, folded(name))).map(|thing| &**thing)
+    pub(super) fn object(&self, kind: Kind, name: &str) -> Option<&ClusterObject> {
+        self.objects.get(&(kind, folded(name))).map(|object| &**object)
     }
 
-    pub(super) fn thing_mut(&mut self, kind: Kind, name: &str) -> &mut Thing {
-        Arc::make_mut(self.things.entry((kind, folded(name))).or_default())
+    pub(super) fn object_mut(&mut self, kind: Kind, name: &str) -> &mut ClusterObject {
+        Arc::make_mut(self.objects.entry((kind, folded(name))).or_default())
     }
 
     pub(super) fn edit(&mut self, kind: Kind, name: &str) -> &mut Json {
-        &mut self.thing_mut(kind, name).keys
+        &mut self.object_mut(kind, name).keys
     }
 
     pub(super) fn notes(&self, kind: Kind, name: &str) -> &Notes {
         static NONE: LazyLock<Notes> = LazyLock::new(Notes::default);
-        self.thing(kind, name).map_or(&NONE, |thing| &thing.notes)
+        self.object(kind, name).map_or(&NONE, |object| &object.notes)
     }
 
     pub(super) fn notes_mut(&mut self, kind: Kind, name: &str) -> &mut Notes {
-        &mut self.thing_mut(kind, name).notes
+        &mut self.object_mut(kind, name).notes
     }
 
-    /// Null takes the key away.
+    /// Sets a key on the named object. Null removes the key.
     pub(super) fn put(&mut self, name: &str, key: Key, value: Json) {
         if *self.value(name, key) != value {
             self.edit(Kind::of(key), name)[key] = value;
         }
     }
 
-    /// The same for a key that was perhaps not read before.
+    /// Sets a key like `put`, and also removes it from the object's `unknown` list.
     pub(super) fn state(&mut self, name: &str, key: Key, value: Json) {
         if self.is_unread(name, key) {
             items_mut(&mut self.edit(Kind::of(key), name)[UNKNOWN])
@@ -361,20 +364,21 @@ impl Description {
         self.put(name, key, value);
     }
 
-    pub(super) fn insert(&mut self, kind: Kind, thing: Thing) {
-        self.things.insert((kind, folded(text(&thing.keys[kind.name_key()]))), Arc::new(thing));
+    pub(super) fn insert(&mut self, kind: Kind, object: ClusterObject) {
+        self.objects.insert((kind, folded(text(&object.keys[kind.name_key()]))), Arc::new(object));
     }
 
-    /// Adds a thing that states only its name.
+    /// Adds an object that has only a name.
     pub(super) fn add(&mut self, kind: Kind, name: &str) {
-        self.insert(kind, Thing::new(table([(kind.name_key(), json!(name))])));
+        self.insert(kind, ClusterObject::new(table([(kind.name_key(), json!(name))])));
     }
 
-    pub(super) fn remove(&mut self, kind: Kind, name: &str) -> Thing {
-        self.things.remove(&(kind, folded(name))).map(Arc::unwrap_or_clone).unwrap_or_default()
+    pub(super) fn remove(&mut self, kind: Kind, name: &str) -> ClusterObject {
+        self.objects.remove(&(kind, folded(name))).map(Arc::unwrap_or_clone).unwrap_or_default()
     }
 
-    /// Keeps the content of a file. Gives the value for its key `from`, which is the same in every description.
+    /// Stores the content of a file, and returns the value for its `from` key. That name is a hash of the
+    /// content.
     pub(super) fn store(&mut self, file: TextFile) -> Json {
         let hash = hmac_sha256::Hash::hash(file.text.as_bytes());
         let digits: String = hash[..8].iter().map(|byte| format!("{byte:02X}")).collect();
@@ -383,7 +387,7 @@ impl Description {
         name.into()
     }
 
-    /// The content of a `file` table, if it has one.
+    /// Returns the stored content that a `file` table refers to, if any.
     pub(super) fn stored(&self, file: &Json) -> Option<&TextFile> {
         self.texts.get(file[Key::FileFrom].as_str()?).map(|file| &**file)
     }
@@ -393,7 +397,8 @@ impl Description {
     }
 }
 
-/// With one spelling of each key, and one grant to an account. `store` gives each file its name in the description.
+/// Converts a TOML tree to JSON, with canonical key names and one grant per account. `store` loads each
+/// referenced file and returns its new name.
 fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> Option<Json>) -> Json {
     let entries = match &tree.node {
         Node::String(text) => return json!(text),
@@ -430,7 +435,7 @@ fn json_of(tree: &Tree, kind: Option<TableKind>, store: &mut dyn FnMut(&str) -> 
     table
 }
 
-/// Each reference gets the spelling of the thing that it means.
+/// Replaces each reference to a node, role or resource by the exact spelling of that object's name.
 fn resolve_names(top: &mut Json, survey: &Survey) {
     let nodes =
         |all: &[usize]| all.iter().map(|node| json!(survey.nodes[*node].name.value)).collect::<Json>();

@@ -1,4 +1,4 @@
-//! A partition of a clustered disk gets another drive letter, and keeps its files.
+//! Changes the drive letter of a clustered disk, and updates the paths of its files.
 
 use serde_json::json;
 

@@ -1,15 +1,17 @@
-//! From a description back to the files of an estate, and to what the validator makes of them.
+//! Writes a description as the files of an estate, and validates them.
 //!
-//! A stored state of `serve` begins with a hash of these files, so their bytes must stay as they were released.
+//! A saved state of `serve` begins with a hash of these files, so their bytes must not change between
+//! releases. The TOML is therefore written by hand: the output of `toml_edit` may change with its version,
+//! and it does not give the byte ranges of what it writes.
 
 use std::collections::BTreeSet;
 
 use serde_json::{Value as Json, json};
 
 use super::description::{AVAILABLE_STORAGE, Description, Kind};
+use super::object::{FolderOrigin, Notes, items, table, text, texts};
 use super::setting::TextFile;
 use super::storage::path_of;
-use super::thing::{FolderOrigin, Notes, items, table, text, texts};
 use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Report, Severity};
@@ -19,27 +21,28 @@ use crate::survey::ONLY_NETWORK;
 use crate::survey::paths::canonical;
 use crate::syntax::quoted;
 
-/// The name of the estate among the files of a description.
+/// The file name of the estate among the files that [`Description::files`] returns.
 pub const ESTATE_FILE: &str = "estate.toml";
 
-struct Writer<'a> {
+struct EstateWriter<'a> {
     description: &'a Description,
     toml: String,
     files: MemoryFiles,
-    /// The name of each kept file, and its path on the cluster.
+    /// The generated name of each written file, with its path on the cluster.
     paths: Vec<(String, String)>,
-    /// Where each part lies that may refer to something that is gone, or not there yet.
+    /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
     optional: Vec<std::ops::Range<usize>>,
     left_out: BTreeSet<usize>,
 }
 
 impl Description {
-    /// The estate and its artifacts. A promise, a client or the like is left out while it names something that is not there.
+    /// Writes the estate and the files that it refers to. Promises, clients and the like are omitted while
+    /// they name a missing object.
     pub fn files(&self) -> MemoryFiles {
         self.checked(check::model).0
     }
 
-    /// The findings of `callboard validate`.
+    /// Validates the description, and returns the same report as `callboard validate`.
     pub fn report(&self) -> Report {
         self.checked(check::estate).1
     }
@@ -47,7 +50,7 @@ impl Description {
     pub(super) fn checked(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
         let mut left_out = BTreeSet::new();
         loop {
-            let mut writer = Writer {
+            let mut writer = EstateWriter {
                 description: self,
                 toml: String::new(),
                 files: MemoryFiles::default(),
@@ -71,7 +74,7 @@ impl Description {
                 })
                 .collect();
             if dangling.is_empty() {
-                // Nobody has seen the names of these files.
+                // Users never see the generated file names, so messages get the paths on the cluster instead.
                 for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/"))
                 {
                     for (name, path) in &writer.paths {
@@ -86,7 +89,7 @@ impl Description {
     }
 }
 
-impl Writer<'_> {
+impl EstateWriter<'_> {
     fn estate(&mut self) {
         let description = self.description;
         let top = description.get(Kind::Estate, "");
@@ -98,7 +101,7 @@ impl Writer<'_> {
         for kind in Kind::NAMED {
             let (names, header) = (description.names(kind), kind.header().map_or("", Key::name));
             for (position, name) in (1..).zip(&names) {
-                let (thing, notes) = (description.get(kind, name), description.notes(kind, name));
+                let (object, notes) = (description.get(kind, name), description.notes(kind, name));
                 let is_empty = || {
                     description
                         .names(Kind::Resource)
@@ -106,14 +109,14 @@ impl Writer<'_> {
                         .all(|one| description.role_of(one) != AVAILABLE_STORAGE)
                 };
                 let is_implied = match kind {
-                    Kind::Network => names == [ONLY_NETWORK] && keys(thing).count() == 1,
+                    Kind::Network => names == [ONLY_NETWORK] && keys(object).count() == 1,
                     _ => notes.is_implied && is_empty(),
                 };
                 if !is_implied {
-                    self.table(&format!("[[{header}]]"), thing, Some(notes));
+                    self.table(&format!("[[{header}]]"), object, Some(notes));
                 }
                 if kind == Kind::Node {
-                    self.rest_of_node(name, position);
+                    self.node_id_and_registry(name, position);
                 }
             }
         }
@@ -128,13 +131,13 @@ impl Writer<'_> {
         }
     }
 
-    fn rest_of_node(&mut self, node: &str, position: u64) {
+    fn node_id_and_registry(&mut self, node: &str, position: u64) {
         let node_id = self.description.notes(Kind::Node, node).node_id;
         if !self.description.states(node, Key::NodeId) && node_id != Some(position) {
             self.line(Key::NodeId.name(), &json!(node_id));
         }
         if let Some(registry) = self.description.registry(node) {
-            let file = self.keep("reg", encode(&registry.exported(), Encoding::Utf16Le));
+            let file = self.add_file("reg", encode(&registry.exported(), Encoding::Utf16Le));
             self.line(Key::Registry.name(), &file);
         }
     }
@@ -146,7 +149,7 @@ impl Writer<'_> {
             let of_owner =
                 owner.map(|node| description.registry(node).map(|all| all.below(key)).unwrap_or_default());
             let copy = copy.filter(|copy| of_owner.is_none_or(|values| !values.has_values_of(copy)));
-            let copy = copy.map(|copy| self.keep("reg", encode(&copy.exported(), Encoding::Utf16Le)));
+            let copy = copy.map(|copy| self.add_file("reg", encode(&copy.exported(), Encoding::Utf16Le)));
             let keys = [
                 (Key::CheckpointResource, json!(resource)),
                 (Key::CheckpointKey, json!(key)),
@@ -181,7 +184,7 @@ impl Writer<'_> {
         }
     }
 
-    /// The name comes first. A node or a disk has `notes` about its folders.
+    /// Writes a table with its name first. `notes` tells which folders of a node or disk can be omitted.
     fn table(&mut self, heading: &str, table: &Json, notes: Option<&Notes>) {
         self.toml.extend(["\n", heading, "\n"]);
         let (name, rest): (Vec<_>, Vec<_>) =
@@ -216,7 +219,7 @@ impl Writer<'_> {
                 format!("[{}]", list.iter().map(|item| self.inline(item)).collect::<Vec<_>>().join(", "))
             }
             Json::Object(_) => {
-                let from = self.description.stored(value).map(|file| self.keep_text(file));
+                let from = self.description.stored(value).map(|file| self.add_text_file(file));
                 self.paths.extend(from.iter().map(|name| (text(name).to_owned(), path_of(value).to_owned())));
                 let others = keys(value).filter(|(key, _)| *key != Key::FileFrom.name());
                 let all = others.chain(from.iter().map(|name| (Key::FileFrom.name(), name)));
@@ -228,18 +231,21 @@ impl Writer<'_> {
         }
     }
 
-    fn keep_text(&mut self, file: &TextFile) -> Json {
+    fn add_text_file(&mut self, file: &TextFile) -> Json {
         let mut text = file.text.clone();
-        // A code page can't be kept, so the file must not claim one.
+        // The file is written as UTF-8 or UTF-16, so its XML declaration must not name a code page.
         if let Some(name) = declared_encoding(&text)
             .filter(|name| !text.is_ascii() && !text[name.clone()].starts_with(['u', 'U']))
         {
             text.replace_range(name, "utf-8");
         }
-        self.keep("ini.xml", encode(&text, if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }))
+        self.add_file(
+            "ini.xml",
+            encode(&text, if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }),
+        )
     }
 
-    fn keep(&mut self, ending: &str, bytes: Vec<u8>) -> Json {
+    fn add_file(&mut self, ending: &str, bytes: Vec<u8>) -> Json {
         let known = self.files.0.iter().find(|(_, known)| **known == bytes).map(|(name, _)| name.clone());
         let name = known.unwrap_or_else(|| format!("files/{}.{ending}", self.files.0.len() + 1));
         self.files.0.insert(name.clone(), bytes);
@@ -247,7 +253,7 @@ impl Writer<'_> {
     }
 }
 
-/// The keys that a table states, without what the deprecated `LiveCluster::note` has put beside them.
+/// Iterates over the non-null keys of a table, skipping entries added by the deprecated `LiveCluster::note`.
 fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
     table
         .as_object()
@@ -257,7 +263,8 @@ fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
         .filter(|(key, value)| !value.is_null() && key.starts_with(char::is_lowercase))
 }
 
-/// An estate lists package folders. One that only holds files goes without saying.
+/// Whether a folder can be omitted from the estate, because it was created only to hold files and not
+/// packages.
 fn is_implied(folder: &Json, volume: &Json, notes: &Notes) -> bool {
     let path = canonical(path_of(folder));
     let holds_something = || {
@@ -269,7 +276,8 @@ fn is_implied(folder: &Json, volume: &Json, notes: &Notes) -> bool {
     origin.is_some_and(|origin| *origin == FolderOrigin::Emptied || holds_something())
 }
 
-/// A list where that will do, because an expression can't hold a name with a bracket.
+/// Formats dependencies as a list if there are no alternatives, because an expression cannot hold a name with
+/// a bracket.
 fn expression(parts: &Json) -> Json {
     let parts: Vec<Vec<String>> = items(parts).iter().map(texts).collect();
     if parts.iter().all(|any| any.len() == 1) {

@@ -1,4 +1,4 @@
-//! Services and the registry of a node, with the checkpoints that watch it.
+//! Changes the services, registry and registry checkpoints of a node.
 
 use callboard_sim::model::ids::{CheckpointId, NodeId};
 use callboard_sim::model::registry::is_at_or_below;
@@ -11,17 +11,17 @@ use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{Checkpoint, Description, Kind};
+use super::object::{entry, items, items_mut, text};
 use super::registry::RegistryData;
 use super::setting::Value;
 use super::storage::path_of;
-use super::thing::{entry, items, items_mut, text};
 use super::write::json_of;
 use crate::document::keys::Key;
 use crate::survey::paths::canonical;
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
-    /// A node whose machine runs.
+    /// Finds the id of a node by name, and fails if the node is not powered on.
     pub fn reach(&self, name: &str) -> Result<NodeId, Refusal> {
         let node = self.node(name)?;
         if self.simulation.world().nodes[node].machine == Machine::On {
@@ -31,7 +31,8 @@ impl LiveCluster {
         }
     }
 
-    /// A start type installs the service, and none removes it.
+    /// Sets the start type or account of a service. Setting a start type installs the service, and
+    /// `Value::None` uninstalls it.
     pub(super) fn configure_service(
         &mut self,
         node: &str,
@@ -54,7 +55,8 @@ impl LiveCluster {
         self.commit(next)
     }
 
-    /// With SSIS come its configuration file and the registry entry that names it (`ssis.md` section 3), and they go with it.
+    /// Adds or removes the default configuration file and its registry entry when SSIS is installed or
+    /// uninstalled, as Setup does.
     fn run_setup(&self, next: &mut Description, node: &str, service: &str, installs: bool) {
         let Some(release) = ssis_versions_of_service(service).last() else { return };
         let (key, path) = (release.literals().configuration_key, release.default_configuration_file());
@@ -92,7 +94,8 @@ impl LiveCluster {
         Ok(())
     }
 
-    /// A new checkpoint has the values of the owner node (`wsfc:W-CHK-06`).
+    /// Adds or removes a registry checkpoint. A new one starts with the values on the owner node
+    /// (`wsfc:W-CHK-06`).
     pub(super) fn set_checkpoint(
         &mut self,
         resource: &str,
@@ -145,7 +148,7 @@ impl LiveCluster {
         let ended = estate.checkpoints.pairs().filter(|(_, one)| {
             is_at_or_below(&one.key, key) && self.simulation.world().owner_of(estate, one.resource) == id
         });
-        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.watch_of(checkpoint)).collect();
+        let ended: Vec<_> = ended.map(|(checkpoint, _)| self.watch_key(checkpoint)).collect();
         self.unwatched.extend(ended);
         let mut next = self.snapshot();
         next.registry_mut(node).retain(&|other| !is_at_or_below(other, key));
@@ -155,18 +158,18 @@ impl LiveCluster {
         self.commit_registry(next, node, key)
     }
 
-    fn watch_of(&self, checkpoint: CheckpointId) -> (String, SimTime) {
+    fn watch_key(&self, checkpoint: CheckpointId) -> (String, SimTime) {
         let checkpoint = &self.estate().checkpoints[checkpoint];
         (folded(&checkpoint.key), self.simulation.world().resources[checkpoint.resource].since)
     }
 
-    /// Lowering gives the engine the new values. It is then told of the edit, and decides whether a checkpoint saves it.
+    /// Commits a registry edit, then notifies the simulation, which decides whether a checkpoint saves it.
     fn commit_registry(&mut self, next: Description, node: &str, key: &str) -> Result<(), Refusal> {
         let node = self.reach(node)?;
         self.commit(next)?;
         let estate = self.estate();
         let watching = estate.checkpoints.pairs().filter(|(id, one)| {
-            is_at_or_below(key, &one.key) && !self.unwatched.contains(&self.watch_of(*id))
+            is_at_or_below(key, &one.key) && !self.unwatched.contains(&self.watch_key(*id))
         });
         let edited = watching
             .flat_map(|(_, one)| one.covers.iter().copied())

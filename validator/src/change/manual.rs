@@ -1,4 +1,4 @@
-//! Work that a person does outside the cluster's configuration, and that no key of an estate shows.
+//! Tracks manual tasks outside the cluster's configuration, which no estate key records.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,9 +11,9 @@ use crate::words::names::same_name;
 /// The values of [`Setting::Instance`], [`Setting::Files`], [`Setting::FilePaths`] and [`Setting::Replica`].
 #[derive(Debug, Clone)]
 pub(super) struct ManualWork {
-    /// SQL Server Setup has run on the nodes that the estate lists, and on no node that joins later.
+    /// The initial nodes. SQL Server Setup is assumed to have run on these, but not on nodes that join later.
     first_nodes: Arc<[String]>,
-    /// By the identity of the setting.
+    /// The values that were written, by [`Setting::identity`].
     values: BTreeMap<String, Value>,
 }
 

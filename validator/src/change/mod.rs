@@ -1,7 +1,9 @@
-//! A cluster that is changed setting by setting, as an administrator does. Begin with [`Description::read`] and [`LiveCluster`].
+//! A simulated cluster that is changed one setting at a time, as an administrator does. Start with
+//! [`Description::read`] and [`LiveCluster`].
 //!
-//! A change edits the description, which is lowered again while the simulation goes on. So the engine and the rules know
-//! nothing of changes, and a plan and a PowerShell session meet the same cluster.
+//! Each change edits the description, which is then lowered again while the simulation continues. The
+//! simulator and the rules therefore need no support for changes, and `plan` and `serve` work on the same
+//! cluster.
 
 mod cluster;
 mod description;
@@ -10,6 +12,7 @@ mod estate_files;
 mod machines;
 mod manual;
 mod networks;
+mod object;
 mod properties;
 mod read;
 mod registry;
@@ -18,16 +21,15 @@ mod replicas;
 mod setting;
 mod storage;
 mod structure;
-mod thing;
 mod write;
 
 pub use crate::document::keys::{Effect, Key};
 pub use cluster::{LiveCluster, Refusal};
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
 pub use estate_files::ESTATE_FILE;
+pub use object::Extras;
 pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use replicas::{ReplicaOperation, ReplicaWork};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
 pub use storage::{parent_of, rights_in_letters};
-pub use thing::Extras;

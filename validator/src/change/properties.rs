@@ -1,24 +1,24 @@
-//! The rows of the key table that one command sets: the common and private properties.
+//! The common and private Windows cluster properties, derived from the key table.
 
 use super::description::Kind;
 use crate::document::keys::{ChangedBy, DefaultValue, Form, Key, Row};
 use crate::words::resource_types::ResourceType;
 
-/// A common or private property.
+/// A common or private property of a Windows cluster object, such as `RestartAction`.
 #[derive(Debug)]
 pub struct Property {
-    /// What has it.
+    /// The kind of object that has the property.
     pub of: Kind,
-    /// As PowerShell calls it.
+    /// The name of the property in PowerShell.
     pub name: &'static str,
-    /// As an estate calls it.
+    /// The name of the corresponding key in an estate file.
     pub key: &'static str,
-    /// The types that have it as a private property; none if it is a common one.
+    /// The resource types that have this private property. Empty for a common property.
     pub types: &'static [ResourceType],
     id: Key,
 }
 
-/// All of them, in an order in which they can be set.
+/// All cluster properties, in an order in which they can be set.
 pub static PROPERTIES: &[Property] = &{
     let mut all = [const { Property::new(Key::NodeWeight) }; count()];
     let (mut from, mut to) = (0, 0);
@@ -53,32 +53,32 @@ impl Property {
         Property { of, name, key: row.name, types: row.types, id }
     }
 
-    /// The property of a key, if one command sets that key.
+    /// Returns the Windows property for an estate key, if the key is set as a property.
     pub fn of_key(key: Key) -> Option<&'static Property> {
         PROPERTIES.iter().find(|property| property.id == key)
     }
 
-    /// Its key.
+    /// Returns the estate key that holds this property.
     pub fn id(&self) -> Key {
         self.id
     }
 
-    /// Its row in the table of keys.
+    /// Returns the metadata of this property from the key table.
     pub fn row(&self) -> &'static Row {
         self.id.row()
     }
 
-    /// Whether `Set-ClusterParameter` sets it.
+    /// Whether this is a private property, which `Set-ClusterParameter` sets.
     pub fn is_private(&self) -> bool {
         !self.types.is_empty()
     }
 
-    /// Whether a resource does not start without it.
+    /// Whether a resource cannot start without a value for this property.
     pub fn is_needed(&self) -> bool {
         matches!(self.row().default, DefaultValue::Needed)
     }
 
-    /// Whether an estate that leaves it out says what it is.
+    /// Whether the value is known even if an estate omits the key.
     pub fn has_default(&self) -> bool {
         !matches!(
             self.row().default,
@@ -86,22 +86,22 @@ impl Property {
         )
     }
 
-    /// Whether it holds a number.
+    /// Whether Windows stores this property as a number.
     pub fn is_number(&self) -> bool {
         self.row().form.is_number()
     }
 
-    /// Whether it holds a list.
+    /// Whether the value of this property is a list.
     pub fn is_list(&self) -> bool {
         matches!(self.row().form, Form::Set(_) | Form::Sequence(_))
     }
 
-    /// Whether a new value counts only from the next start of the resource.
+    /// Whether a new value takes effect only when the resource next starts.
     pub fn needs_restart(&self) -> bool {
         self.row().effect.needs_restart()
     }
 
-    /// Whether its value is kept from the screen.
+    /// Whether the value may contain a password, and so must not be displayed.
     pub fn may_hold_password(&self) -> bool {
         self.row().is_secret()
     }

@@ -1,4 +1,4 @@
-//! Which settings a cluster has, and what each holds.
+//! Lists the settings of a simulated cluster, and reads their values.
 
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::service::StartType;
@@ -7,16 +7,16 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind};
+use super::object::{items, text, texts};
 use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
-use super::thing::{items, text, texts};
 use crate::document::keys::{ChangedBy, DefaultValue, Form, Key};
 use crate::survey::keys;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
 
 impl LiveCluster {
-    /// Every setting of everything that exists.
+    /// Lists the settings of all objects in the cluster.
     pub fn settings(&self) -> Vec<Setting> {
         let kinds = [Kind::Estate, Kind::Cluster, Kind::Quorum].into_iter().chain(Kind::NAMED);
         kinds
@@ -26,7 +26,7 @@ impl LiveCluster {
             .collect()
     }
 
-    /// The settings of one thing.
+    /// Lists the settings of one object.
     pub fn settings_of(&self, kind: Kind, name: &str) -> Vec<Setting> {
         let of_kind: &[fn(String) -> Setting] = match kind {
             Kind::Estate | Kind::Cluster => &[],
@@ -41,10 +41,10 @@ impl LiveCluster {
         let own = || name.to_owned();
         let mut all: Vec<Setting> = of_kind.iter().map(|setting| setting(own())).collect();
         all.extend(self.properties_of(kind, name).map(|property| Setting::Property(own(), property)));
-        let thing = self.description.get(kind, name);
+        let object = self.description.get(kind, name);
         all.extend(
             kind.keys_changed_by(ChangedBy::Person)
-                .filter(|key| !thing[*key].is_null())
+                .filter(|key| !object[*key].is_null())
                 .map(|key| Setting::Other { kind, name: own(), key: key.name() }),
         );
         if kind == Kind::Resource {
@@ -56,7 +56,7 @@ impl LiveCluster {
             );
             all.extend(self.description.contents(&Volume::Disk(own())));
         } else if kind == Kind::Node {
-            for service in items(&thing[Key::Services]) {
+            for service in items(&object[Key::Services]) {
                 let service = || text(&service[Key::InstalledService]).to_owned();
                 all.extend([
                     Setting::StartType { node: own(), service: service() },
@@ -75,7 +75,7 @@ impl LiveCluster {
         all
     }
 
-    /// The properties that a thing has.
+    /// Iterates over the common and private properties that an object has.
     pub fn properties_of(&self, kind: Kind, name: &str) -> impl Iterator<Item = &'static Property> + use<> {
         let of_type =
             ResourceType::named(if kind == Kind::Resource { self.description.type_of(name) } else { "" });
@@ -84,7 +84,8 @@ impl LiveCluster {
         })
     }
 
-    /// What a command would read. Where the estate is silent this is what the simulation assumes: see [`LiveCluster::knows`].
+    /// Returns the current value of a setting. If the estate does not state it, this is the simulation's
+    /// assumption: see [`LiveCluster::knows`].
     pub fn read(&self, setting: &Setting) -> Value {
         self.value_of(setting).unwrap_or(Value::None)
     }
@@ -185,11 +186,11 @@ impl LiveCluster {
     }
 
     fn property(&self, name: &str, property: &Property) -> Option<Value> {
-        let thing = self.description.get(property.of, name);
+        let object = self.description.get(property.of, name);
         let (row, noted) =
             (property.row(), self.description.notes(property.of, name).defaults.get(&property.id()));
-        let number = match (&thing[property.id()], row.default) {
-            _ if thing.is_null() && property.of != Kind::Cluster => return None,
+        let number = match (&object[property.id()], row.default) {
+            _ if object.is_null() && property.of != Kind::Cluster => return None,
             (stated, _) if property.is_list() => return Some(Value::Set(texts(stated))),
             (Json::Null, _) if row.form == Form::Flag && !row.exists_in(self.estate().cluster.windows) => 0,
             (Json::Null, DefaultValue::Number(number)) => {
@@ -219,21 +220,22 @@ impl LiveCluster {
             .unwrap_or(&Json::Null)
     }
 
-    /// An import lists under `unknown` only the keys that an answer needs. Where those of one listing are unread, so are the rest.
-    fn is_among_unread(&self, name: &str, property: &Property) -> bool {
-        let thing = self.description.get(property.of, name);
+    /// Whether a property is unknown because the whole command output that has it was not imported. `import`
+    /// lists only some keys of such an output under `unknown`.
+    fn is_in_unread_listing(&self, name: &str, property: &Property) -> bool {
+        let object = self.description.get(property.of, name);
         let mut signs = property
             .of
             .keys()
             .filter(|key| key.row().stands_for_listing && key.row().read_by == property.row().read_by);
         // Some listings of roles have the failover policy, and lack only the lists.
-        let has_policy = property.of == Kind::Role && !thing[Key::FailoverPeriod].is_null();
-        thing[property.id()].is_null()
+        let has_policy = property.of == Kind::Role && !object[Key::FailoverPeriod].is_null();
+        object[property.id()].is_null()
             && !has_policy
             && signs.any(|key| self.description.is_unread(name, key))
     }
 
-    /// Whether the estate tells what a setting holds: by a value, or by leaving out a key that has a default.
+    /// Whether the estate determines the value of a setting, either explicitly or through a default.
     pub fn knows(&self, setting: &Setting) -> bool {
         let described = &self.description;
         let was_read = |name: &str, key| !described.is_unread(name, key);
@@ -250,7 +252,7 @@ impl LiveCluster {
             Setting::State(name) => has(name, Key::ResourceState),
             Setting::Property(name, property) => {
                 has(name, property.id())
-                    && !self.is_among_unread(name, property)
+                    && !self.is_in_unread_listing(name, property)
                     && (property.has_default()
                         || exists()
                         || has(name, Key::Type)
@@ -271,7 +273,7 @@ impl LiveCluster {
             }
             Setting::RegistryValue { node, key, .. } => {
                 described.registry(node).is_some()
-                    || keys::is_attempt(key)
+                    || keys::looks_like_ssis_key(key)
                         && was_read(node, Key::Services)
                         && self.node(node).is_ok_and(|node| {
                             !self.estate().services_on(node).any(|service| self.estate().is_ssis(service))

@@ -1,4 +1,4 @@
-//! The registry of a node, or the copy of a key that a checkpoint holds.
+//! An editable registry, for a node or for the saved values of a checkpoint.
 
 use std::collections::BTreeMap;
 
@@ -7,28 +7,28 @@ use callboard_sim::model::registry::is_at_or_below;
 use crate::artefact::registry_export::{ExportedData, RegistryExport};
 use crate::artefact::registry_values::{as_text, relative_to_hklm};
 
-/// What a registry value holds.
+/// The type and data of a registry value.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RegistryData {
-    /// The number of its type, such as [`RegistryData::STRING`].
+    /// The number of the registry type, such as [`RegistryData::STRING`].
     pub kind: u32,
-    /// A DWORD in decimal, several strings as lines, and bytes in hexadecimal.
+    /// The data as text: a DWORD in decimal, several strings as lines, and bytes in hexadecimal.
     pub text: String,
 }
 
 impl RegistryData {
-    /// `REG_SZ`.
+    /// The registry type `REG_SZ`, a string.
     pub const STRING: u32 = 1;
-    /// `REG_EXPAND_SZ`.
+    /// The registry type `REG_EXPAND_SZ`, a string with environment variables.
     pub const EXPAND_STRING: u32 = 2;
-    /// `REG_DWORD`.
+    /// The registry type `REG_DWORD`, a 32-bit number.
     pub const DWORD: u32 = 4;
-    /// `REG_MULTI_SZ`.
+    /// The registry type `REG_MULTI_SZ`, a list of strings.
     pub const MULTI_STRING: u32 = 7;
-    /// `REG_QWORD`.
+    /// The registry type `REG_QWORD`, a 64-bit number.
     pub const QWORD: u32 = 11;
 
-    /// The type as PowerShell calls it.
+    /// Returns the name of the registry type in PowerShell.
     pub fn type_name(&self) -> &'static str {
         match self.kind {
             Self::STRING => "String",
@@ -76,14 +76,14 @@ fn quoted(text: &str) -> String {
 }
 
 #[derive(Debug, Clone)]
-struct Key {
+struct RegistryKey {
     path: String,
     values: BTreeMap<String, (String, RegistryData)>,
 }
 
-/// Keys below `HKEY_LOCAL_MACHINE`, with their values.
+/// A set of registry keys below `HKEY_LOCAL_MACHINE`, with their values.
 #[derive(Debug, Clone, Default)]
-pub struct Registry(BTreeMap<String, Key>);
+pub struct Registry(BTreeMap<String, RegistryKey>);
 
 impl Registry {
     pub(super) fn of(export: &RegistryExport) -> Registry {
@@ -107,24 +107,24 @@ impl Registry {
         registry
     }
 
-    /// The path of each key.
+    /// Iterates over the paths of all keys.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
         self.0.values().map(|key| key.path.as_str())
     }
 
-    /// Each value with its key and its name.
+    /// Iterates over all values as (key path, value name, data).
     pub fn values(&self) -> impl Iterator<Item = (&str, &str, &RegistryData)> {
         self.0
             .values()
             .flat_map(|key| key.values.values().map(|(name, data)| (key.path.as_str(), name.as_str(), data)))
     }
 
-    /// One value.
+    /// Looks up a value by key path and value name, ignoring case.
     pub fn get(&self, key: &str, name: &str) -> Option<&RegistryData> {
         Some(&self.0.get(&key.to_lowercase())?.values.get(&name.to_lowercase())?.1)
     }
 
-    /// Whether both hold the same values.
+    /// Whether both registries have the same values, ignoring case.
     pub fn has_values_of(&self, other: &Registry) -> bool {
         self.values().count() == other.values().count()
             && other.values().all(|(key, name, data)| {
@@ -135,7 +135,7 @@ impl Registry {
     pub(super) fn create(&mut self, key: &str) {
         self.0
             .entry(key.to_lowercase())
-            .or_insert_with(|| Key { path: key.to_owned(), values: BTreeMap::new() });
+            .or_insert_with(|| RegistryKey { path: key.to_owned(), values: BTreeMap::new() });
     }
 
     pub(super) fn set(&mut self, key: &str, name: &str, data: Option<RegistryData>) {
@@ -153,14 +153,14 @@ impl Registry {
         self.0.retain(|_, key| keeps(&key.path));
     }
 
-    /// One key with all below it.
+    /// Returns a copy with only the key `root` and its subkeys.
     pub(super) fn below(&self, root: &str) -> Registry {
         let mut copy = self.clone();
         copy.retain(&|key| is_at_or_below(key, root));
         copy
     }
 
-    /// As `reg export` writes it.
+    /// Renders the registry in the format of `reg export`.
     pub(super) fn exported(&self) -> String {
         let mut text = "Windows Registry Editor Version 5.00\r\n".to_owned();
         for key in self.0.values() {

@@ -1,4 +1,4 @@
-//! A role, a resource or a network gets another name, and keeps its state.
+//! Renames a role, resource or network without changing its state.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use crate::document::keys::{Form, Key, Meaning};
 use crate::words::names::same_name;
 
 impl LiveCluster {
-    /// Renames a thing and every reference to it.
+    /// Renames an object and updates every reference to it.
     pub fn rename(&mut self, kind: Kind, old: &str, new: &str) -> Result<(), Refusal> {
         let meaning = match kind {
             Kind::Role => Meaning::Role,
@@ -28,17 +28,17 @@ impl LiveCluster {
             }
         };
         let mut next = self.snapshot();
-        let mut thing = next.remove(kind, old);
-        thing.keys[kind.name_key()] = json!(new);
-        // The name that clients use stays as it is.
-        if thing.keys[Key::DnsName].is_null()
-            && let Some(dns_name) = thing.notes.defaults.remove(&Key::DnsName)
+        let mut object = next.remove(kind, old);
+        object.keys[kind.name_key()] = json!(new);
+        // The DNS name defaults to the resource's name, so it is made explicit to keep it unchanged.
+        if object.keys[Key::DnsName].is_null()
+            && let Some(dns_name) = object.notes.defaults.remove(&Key::DnsName)
         {
-            thing.keys[Key::DnsName] = dns_name;
+            object.keys[Key::DnsName] = dns_name;
         }
-        next.insert(kind, thing);
-        for ((of, _), thing) in &mut next.things {
-            each_reference(&mut Arc::make_mut(thing).keys, &mut of.keys(), meaning, &rename);
+        next.insert(kind, object);
+        for ((of, _), object) in &mut next.objects {
+            each_reference(&mut Arc::make_mut(object).keys, &mut of.keys(), meaning, &rename);
         }
         let mut renamed = self.clone();
         renamed.simulation.rename(|estate| match kind {
@@ -55,7 +55,7 @@ impl LiveCluster {
     }
 }
 
-/// Edits each text of this meaning under some keys of a table, and in the tables below them.
+/// Calls `edit` on each string of the kind `meaning` under these keys, including in nested tables.
 fn each_reference(
     table: &mut Json,
     keys: &mut dyn Iterator<Item = Key>,

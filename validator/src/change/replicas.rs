@@ -1,4 +1,4 @@
-//! A person's work on the replicas of an availability group.
+//! Manual operations in SQL Server on the replicas of an availability group.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{Description, Kind};
-use super::thing::{items, items_mut, text};
+use super::object::{items, items_mut, text};
 use crate::document::keys::{Key, UNKNOWN};
 use crate::words::keywords::same_word;
 use crate::words::names::same_name;
@@ -19,35 +19,35 @@ use crate::words::names::same_name;
 /// The longest wait for a replica to catch up.
 const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);
 
-/// One piece of work in SQL Server. No cmdlet shows its result, so its value is only whether it is done.
+/// A manual task on one replica. No cmdlet shows its result, so its value only records whether it is done.
 #[derive(Debug, Clone)]
 pub struct ReplicaWork {
-    /// The resource of the availability group.
+    /// The resource name of the availability group.
     pub group: String,
-    /// `replica_server_name`.
+    /// The name of the replica, as in SQL Server's `replica_server_name`.
     pub replica: String,
-    /// The work.
+    /// The operation to perform on the replica.
     pub operation: ReplicaOperation,
 }
 
-/// The kinds of [`ReplicaWork`]. Each has what its undo needs.
+/// An operation on a replica, with the data needed to undo it.
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "the fields are the old and the new value")]
 pub enum ReplicaOperation {
-    /// `MODIFY REPLICA` with another mode.
+    /// Changes the availability or failover mode (`MODIFY REPLICA`).
     SetMode { from: ModeChange, to: ModeChange },
-    /// Waiting until the replica is synchronized, before the failover of this number.
+    /// Waits until the replica is synchronized, before the failover with this sequence number.
     Synchronize(usize),
-    /// A change of another key. Null is a key that is left out.
+    /// Changes any other key of the replica. Null means that the key is omitted.
     SetKey { key: Key, from: Json, to: Json },
-    /// `ADD REPLICA`, with its table in the estate.
+    /// Adds the replica that this estate table describes (`ADD REPLICA`).
     Add(Json),
-    /// `REMOVE REPLICA`, with its table in the estate.
+    /// Removes the replica that this estate table describes (`REMOVE REPLICA`).
     Remove(Json),
 }
 
 impl ReplicaOperation {
-    /// The operation that takes it back. A wait has none.
+    /// Returns the operation that undoes this one. `None` for a wait.
     pub fn inverse(&self) -> Option<ReplicaOperation> {
         Some(match self.clone() {
             Self::SetMode { from, to } => Self::SetMode { from: to, to: from },
@@ -84,7 +84,7 @@ fn is_table_of(table: &Json, group: &str, replica: &str) -> bool {
 }
 
 impl Description {
-    /// The table of a replica; null if there is no such replica.
+    /// Returns the estate table of a replica. Null if there is no such replica.
     pub fn replica(&self, group: &str, replica: &str) -> &Json {
         let mut all = items(self.value("", Key::Replicas)).iter();
         all.find(|table| is_table_of(table, group, replica)).unwrap_or(&Json::Null)
@@ -109,7 +109,7 @@ impl LiveCluster {
         Some(GroupView { estate, world, group: estate.availability_group(self.resource(resource).ok()?)? })
     }
 
-    /// The same for the availability group in a role.
+    /// Returns the availability group in a role, if the estate states its replicas.
     pub fn availability_group_in(&self, role: &str) -> Option<GroupView<'_>> {
         let (estate, world) = (self.estate(), self.simulation.world());
         Some(GroupView { estate, world, group: estate.availability_group_in(self.role(role).ok()?)? })
@@ -123,7 +123,7 @@ impl LiveCluster {
             .ok_or_else(|| Refusal(format!("{group} has no replica {name}")))
     }
 
-    /// Does the work, or takes it back.
+    /// Performs a task on a replica, or undoes it.
     pub(super) fn work_on_replica(&mut self, work: &ReplicaWork, is_undo: bool) -> Result<(), Refusal> {
         let operation = if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) };
         let next = match operation {
@@ -152,7 +152,8 @@ impl LiveCluster {
         self.order(&Action::ModifyReplica { availability_group, node, change })?;
         let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
         next.put_of_replica(work, key, json!(value));
-        // SYNCHRONIZING is normal for an asynchronous replica, and says of a synchronous one that it stays behind.
+        // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
+        // lagging for good.
         if let ModeChange::Availability(mode) = change
             && !state.is_suspended
         {
@@ -174,7 +175,7 @@ impl LiveCluster {
             };
             return Err(Refusal(format!("{} never becomes SYNCHRONIZED, because {why}", work.replica)));
         }
-        // The person has read the state by now.
+        // Whoever waited has now seen the state, so it is no longer unknown.
         let mut next = self.snapshot();
         next.put_of_replica(work, UNKNOWN, Json::Null);
         Ok(next)
@@ -193,7 +194,7 @@ impl LiveCluster {
         Ok(next)
     }
 
-    /// Leaves out the stated owners that SQL Server has replaced (`ag:AG-40`).
+    /// Removes the stated owner lists that SQL Server has overwritten from a snapshot (`ag:AG-40`).
     pub(super) fn drop_replaced_owners(&self, snapshot: &mut Description) {
         let (estate, world) = (self.estate(), self.simulation.world());
         for group in &estate.availability_groups {

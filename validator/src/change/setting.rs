@@ -1,4 +1,4 @@
-//! What can be changed, and to what.
+//! The settings of a cluster that can be changed, and their values.
 
 use std::fmt;
 
@@ -10,16 +10,17 @@ use crate::document::keys::{Effect, Key};
 use crate::survey::dependencies;
 use crate::words::names::{folded, same_name};
 
-/// Where a file lies.
+/// The storage that holds a file: a node's local drives or a clustered disk.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Volume {
-    /// On a local drive of this node.
+    /// The local drives of the node with this name.
     Local(String),
-    /// On this clustered disk.
+    /// The clustered disk with this resource name.
     Disk(String),
 }
 
-/// One thing that is read by one command and changed by another. Its text names it, and no other.
+/// One aspect of a cluster that can be read and changed, such as a property or a role's owner. Its `Display`
+/// text identifies it uniquely.
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Setting {
@@ -33,17 +34,17 @@ pub enum Setting {
     Owner(String),
     /// Whether a resource is online.
     State(String),
-    /// A common or private property of the thing of this name.
+    /// A common or private property of the named object.
     Property(String, &'static Property),
-    /// Of a role.
+    /// The preferred owner nodes of the named role.
     PreferredOwners(String),
-    /// Of a resource.
+    /// The possible owner nodes of the named resource.
     PossibleOwners(String),
-    /// Of a resource.
+    /// The dependencies of the named resource.
     Dependencies(String),
     /// The witness of the cluster.
     Witness,
-    /// Whether a registry key is saved with a resource.
+    /// Whether a resource has a registry checkpoint for a key.
     Checkpoint { resource: String, key: String },
     /// The start type of a service, if it is installed.
     StartType { node: String, service: String },
@@ -57,13 +58,13 @@ pub enum Setting {
     Folder(Volume, String),
     /// The content of a file.
     File(Volume, String),
-    /// What an account may do in a folder, in the letters of `icacls`.
+    /// The rights of an account on a folder, in the notation of `icacls`.
     Rights { volume: Volume, path: String, account: String },
     /// Whether a node has been updated and restarted.
     Update(String),
-    /// A key of the estate that no command of ours changes. An empty key stands for the whole thing.
+    /// An estate key that no generated command changes. An empty key means the existence of the whole object.
     Other { kind: Kind, name: String, key: &'static str },
-    /// Which of two names a role, resource or network has.
+    /// The current name of a role, resource or network that is being renamed.
     Name { kind: Kind, old: String, new: String },
     /// Whether SQL Server Setup has added a node to a failover cluster instance.
     Instance { node: String, resource: String },
@@ -76,7 +77,8 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// The setting that holds a key of the thing of this name. Keys that a command of their own changes have other variants.
+    /// Returns the setting for a key of the named object. Not for keys that have their own variant, such as
+    /// the owner node.
     pub fn of_key(name: &str, key: Key) -> Setting {
         match Property::of_key(key) {
             Some(property) => Setting::Property(name.to_owned(), property),
@@ -84,12 +86,12 @@ impl Setting {
         }
     }
 
-    /// Equal for all spellings of the same setting.
+    /// Returns a case-insensitive key that identifies this setting.
     pub fn identity(&self) -> String {
         folded(&self.to_string())
     }
 
-    /// The key of an estate that holds it, if one does.
+    /// Returns the estate key that stores this setting, if there is one.
     pub fn key(&self) -> Option<Key> {
         match self {
             Setting::Property(_, property) => Some(property.id()),
@@ -108,7 +110,7 @@ impl Setting {
         }
     }
 
-    /// When a new value takes effect. Whatever a command orders, such as a move or a restart, begins at once.
+    /// Returns when a new value takes effect. Commands such as a move or restart begin immediately.
     pub fn effect(&self) -> Effect {
         match (self.key(), self) {
             (Some(key), _) => key.row().effect,
@@ -173,7 +175,7 @@ impl Volume {
         name
     }
 
-    /// Whether that is a node or a resource.
+    /// Returns whether this volume belongs to a node or a resource.
     pub fn kind(&self) -> Kind {
         match self {
             Volume::Local(_) => Kind::Node,
@@ -181,76 +183,76 @@ impl Volume {
         }
     }
 
-    /// The key that lists its files.
+    /// Returns the estate key that lists the volume's files.
     pub(super) fn files(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFiles } else { Key::DiskFiles }
     }
 
-    /// The key that lists its folders.
+    /// Returns the estate key that lists the volume's folders.
     pub(super) fn folders(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFolders } else { Key::DiskFolders }
     }
 }
 
-/// All of the parts, and any name of a part.
+/// The dependencies of a resource: every inner list needs at least one of its resources online.
 pub type Dependencies = Vec<Vec<String>>;
 
-/// Reads `([A] or [B]) and [C]`.
+/// Parses a dependency expression such as `([A] or [B]) and [C]`.
 pub fn dependencies_of_expression(expression: &str) -> Result<Dependencies, String> {
     dependencies::parse(expression)
 }
 
-/// A kind of witness.
+/// The kind of quorum witness.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Witness {
-    /// A disk with one vote.
+    /// A disk witness that votes along with the nodes.
     Disk,
-    /// A disk with the only vote.
+    /// A disk witness that has the only vote.
     DiskOnly,
     /// A file share, with its path if the estate has it.
     Share(Option<String>),
-    /// A storage account.
+    /// A cloud witness in an Azure storage account.
     Cloud,
 }
 
-/// The content of a file.
+/// The content and encoding of a text file on a node or disk.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TextFile {
-    /// With its line ends.
+    /// The decoded text, with its original line endings.
     pub text: String,
-    /// Otherwise it is UTF-8.
+    /// Whether the file is saved as UTF-16 instead of UTF-8.
     pub is_utf16: bool,
 }
 
-/// What a setting holds. Its text is what the change script reads from a cluster.
+/// The value of a [`Setting`]. Its `Display` text equals what the change script reads from a real cluster.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Value {
-    /// There is no such thing.
+    /// The object or value does not exist.
     None,
-    /// The estate says that it was not read.
+    /// The value was not read from the real cluster.
     Unknown,
     /// A state, such as [`Value::ONLINE`].
     Word(&'static str),
-    /// In the unit of Windows.
+    /// A number in the unit that Windows uses for the setting.
     Number(i64),
     /// A name, a path or other text.
     Text(String),
-    /// Names whose order counts.
+    /// An ordered list of names.
     Sequence(Vec<String>),
-    /// Names in any order.
+    /// An unordered set of names.
     Set(Vec<String>),
     /// A dependency expression.
     Dependencies(Dependencies),
-    /// A resource that exists.
+    /// The type and role of an existing resource.
     Resource { kind: String, role: String },
     /// A witness, and the name of its resource.
     Witness(Witness, String),
-    /// A file that exists.
+    /// The content of an existing file.
     File(TextFile),
-    /// A registry value that exists.
+    /// The data of an existing registry value.
     Data(RegistryData),
-    /// A part of an estate.
+    /// The JSON value of any other estate key.
     Other(serde_json::Value),
 }
 
@@ -267,7 +269,7 @@ impl Value {
     pub const DISABLED: Value = Value::Word("Disabled");
     pub const DONE: Value = Value::Word("done");
 
-    /// Whether Windows takes both for the same.
+    /// Whether Windows would treat both values as equal, ignoring case and the order of sets.
     pub fn means(&self, other: &Value) -> bool {
         self == other || same_name(&self.to_string(), &other.to_string())
     }
@@ -282,8 +284,8 @@ impl Value {
     }
 }
 
-/// In the order of `StringComparer.OrdinalIgnoreCase`, which the script sorts by.
-fn sorted(mut names: Vec<String>, glue: &str) -> String {
+/// Sorts names like `StringComparer.OrdinalIgnoreCase`, as the change script does, and joins them.
+fn sort_and_join(mut names: Vec<String>, glue: &str) -> String {
     let capital = |letter: char| {
         let mut all = letter.to_uppercase();
         all.next().filter(|_| all.next().is_none()).unwrap_or(letter)
@@ -292,15 +294,18 @@ fn sorted(mut names: Vec<String>, glue: &str) -> String {
     names.join(glue)
 }
 
-/// Without the order of lists.
-fn plain(json: &serde_json::Value) -> String {
+/// Formats a JSON value as text, with lists and keys sorted so that their order does not matter.
+fn canonical_text(json: &serde_json::Value) -> String {
     match json {
         serde_json::Value::Null => String::new(),
         serde_json::Value::String(text) => text.clone(),
-        serde_json::Value::Array(items) => sorted(items.iter().map(plain).collect(), ", "),
+        serde_json::Value::Array(items) => sort_and_join(items.iter().map(canonical_text).collect(), ", "),
         serde_json::Value::Object(table) => format!(
             "({})",
-            sorted(table.iter().map(|(key, value)| format!("{key} {}", plain(value))).collect(), "; ")
+            sort_and_join(
+                table.iter().map(|(key, value)| format!("{key} {}", canonical_text(value))).collect(),
+                "; "
+            )
         ),
         other => other.to_string(),
     }
@@ -315,13 +320,13 @@ impl fmt::Display for Value {
             Value::Number(number) => number.to_string(),
             Value::Text(text) => text.clone(),
             Value::Sequence(names) => names.join(", "),
-            Value::Set(names) => sorted(names.clone(), ", "),
-            Value::Dependencies(parts) => sorted(
+            Value::Set(names) => sort_and_join(names.clone(), ", "),
+            Value::Dependencies(parts) => sort_and_join(
                 parts
                     .iter()
                     .map(|any| match &any[..] {
                         [one] => one.clone(),
-                        _ => format!("({})", sorted(any.clone(), " or ")),
+                        _ => format!("({})", sort_and_join(any.clone(), " or ")),
                     })
                     .collect(),
                 " and ",
@@ -338,7 +343,7 @@ impl fmt::Display for Value {
                 hash[..6].iter().fold("content ".to_owned(), |text, byte| format!("{text}{byte:02X}"))
             }
             Value::Data(data) => data.text.clone(),
-            Value::Other(json) => plain(json),
+            Value::Other(json) => canonical_text(json),
         };
         f.write_str(if text.is_empty() { "none" } else { &text })
     }

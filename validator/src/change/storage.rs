@@ -1,19 +1,19 @@
-//! Files, folders and their rights, on nodes and on clustered disks.
+//! Reads and changes files, folders and folder rights on nodes and clustered disks.
 
 use callboard_sim::model::registry::is_at_or_below;
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Description;
+use super::object::{FolderOrigin, entry, items, items_mut, table, text, texts};
 use super::setting::{Setting, TextFile, Value, Volume};
-use super::thing::{FolderOrigin, entry, items, items_mut, table, text, texts};
 use crate::document::keys::Key;
 use crate::survey::paths::{self, canonical};
 use crate::words::accounts::same_account;
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
 
-/// The letters of `icacls`, and the words of an estate for them.
-const LETTERS: [(&str, &[&str]); 6] = [
+/// The `icacls` abbreviations, each with the names of its rights in an estate file.
+const ICACLS_RIGHTS: [(&str, &[&str]); 6] = [
     ("F", &["Full Control"]),
     ("M", &["Modify"]),
     ("RX", &["List Folders", "Read"]),
@@ -22,7 +22,7 @@ const LETTERS: [(&str, &[&str]); 6] = [
     ("W", &["Write"]),
 ];
 
-/// Rights in words or letters, as the fewest letters of `icacls`: `RX,W`.
+/// Converts a list of rights to the shortest `icacls` notation, such as `RX,W`.
 pub fn rights_in_letters(rights: &[String]) -> String {
     let words: Vec<&str> = rights
         .iter()
@@ -30,7 +30,7 @@ pub fn rights_in_letters(rights: &[String]) -> String {
             if right.eq_ignore_ascii_case("RD") { Some("List Folders") } else { plain(right, RIGHTS) }
         })
         .collect();
-    let highest = LETTERS.iter().find(|(letters, needs)| {
+    let highest = ICACLS_RIGHTS.iter().find(|(letters, needs)| {
         needs.iter().all(|word| words.contains(word)) || *letters == "RX" && words.contains(&READ_AND_EXECUTE)
     });
     match highest.map_or("", |(letters, _)| letters) {
@@ -39,7 +39,7 @@ pub fn rights_in_letters(rights: &[String]) -> String {
     }
 }
 
-/// The folder that holds a file or folder, unless that is a drive.
+/// Returns the parent folder of a path, unless that is the root of a drive.
 pub fn parent_of(path: &str) -> Option<&str> {
     path.trim_end_matches('\\')
         .rsplit_once('\\')
@@ -47,7 +47,7 @@ pub fn parent_of(path: &str) -> Option<&str> {
         .filter(|parent| parent.contains('\\'))
 }
 
-/// The path of a file or a folder.
+/// Returns the `path` of a `file` or `folder` table.
 pub(super) fn path_of(table: &Json) -> &str {
     text(&table[Key::FilePath])
 }
@@ -60,7 +60,7 @@ fn is_within(table: &Json, folder: &str) -> bool {
     is_at_or_below(&canonical(path_of(table)), &canonical(folder))
 }
 
-/// The table of a path in a list, made if it is missing.
+/// Finds the table with this path in a list, and adds it if it is missing.
 fn entry_at<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
     let spelled = items(list).iter().find(|table| is_at(table, path)).map_or(path, path_of).to_owned();
     entry(list, Key::FilePath, &spelled)
@@ -91,7 +91,7 @@ impl Description {
             .any(|table| is_within(table, path))
     }
 
-    /// The packages in a folder.
+    /// Returns the names of the SSIS packages in a folder.
     pub fn packages(&self, volume: &Volume, path: &str) -> Vec<String> {
         texts(&self.folder(volume, path)[Key::FolderPackages])
     }
@@ -101,7 +101,7 @@ impl Description {
         self.states(volume.name(), volume.files()) || self.states(volume.name(), volume.folders())
     }
 
-    /// The folders of a volume with their rights, and its files.
+    /// Lists the settings for the folders, folder rights and files of a volume.
     pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
         let path =
             |table: &Json| paths::expand(path_of(table)).replace('/', "\\").trim_end_matches('\\').to_owned();
@@ -120,7 +120,7 @@ impl Description {
         all
     }
 
-    /// What one of [`Description::contents`] holds, whether or not its disk is online.
+    /// Returns the value of a setting from [`Description::contents`], whether or not its disk is online.
     pub fn content(&self, setting: &Setting) -> Option<Value> {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
@@ -149,7 +149,7 @@ impl Description {
 }
 
 impl LiveCluster {
-    /// The node on which a volume can be used.
+    /// Returns the node on which a volume is accessible. Fails for a disk that is not online.
     pub fn mounted_on<'a>(&'a self, volume: &'a Volume) -> Result<&'a str, Refusal> {
         match volume {
             Volume::Local(node) => Ok(node),
@@ -160,7 +160,7 @@ impl LiveCluster {
         }
     }
 
-    /// The volume that a path lies on, as a node sees it.
+    /// Finds the volume that holds a path on a node. Fails if that is a disk which is not online there.
     pub fn volume_of(&self, node: &str, path: &str) -> Result<Volume, Refusal> {
         let path = canonical(path);
         let disks = self.estate().resources.iter().filter(|resource| resource.is_disk());
@@ -185,7 +185,7 @@ impl LiveCluster {
         self.reach(self.mounted_on(volume)?)?;
         let mut next = self.snapshot();
         edit(&mut next);
-        // The folder stays when its last file goes.
+        // A folder still exists after its last file is deleted.
         if let Some(parent) = parent_of(path).filter(|parent| !next.has_folder(volume, parent)) {
             next.add_folder(volume, parent, FolderOrigin::Emptied);
         }
@@ -226,7 +226,7 @@ impl LiveCluster {
             return Err(Refusal(format!("there is no folder {path}")));
         }
         let given = to.to_string();
-        let words: Vec<&str> = LETTERS
+        let words: Vec<&str> = ICACLS_RIGHTS
             .iter()
             .filter(|(letters, _)| given.split(',').any(|one| one == *letters))
             .flat_map(|(_, words)| words.iter().copied())

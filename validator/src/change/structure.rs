@@ -1,4 +1,4 @@
-//! Nodes, roles, resources and the witness come and go.
+//! Adds and removes nodes, roles, resources and the witness.
 
 use std::sync::Arc;
 
@@ -9,14 +9,14 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Description, Kind};
+use super::object::{ClusterObject, table, text};
 use super::setting::{Setting, Value, Witness};
-use super::thing::{Thing, table, text};
 use super::write::json_of;
 use crate::document::keys::{ChangedBy, Form, Key, Meaning};
 use crate::words::names::{folded, same_name};
 
 impl LiveCluster {
-    fn carry_out(&mut self, action: &Action) -> Result<(), Refusal> {
+    fn order_and_settle(&mut self, action: &Action) -> Result<(), Refusal> {
         self.order(action)?;
         self.simulate(|simulation| simulation.settle(PATIENCE));
         Ok(())
@@ -38,13 +38,13 @@ impl LiveCluster {
         self.order(&action)
     }
 
-    /// A machine of which nothing is known is taken to be set up like the first node.
+    /// Adds a node. If there is no spare of that name, it is assumed to be set up like the first node.
     fn add_node(&mut self, name: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let first = self.estate().cluster.nodes.as_slice()[0].name.as_str();
         let (source, like) =
             if self.spare.has(Kind::Node, name) { (&self.spare, name) } else { (&self.description, first) };
-        let mut node = source.thing(Kind::Node, like).cloned().unwrap_or_default();
+        let mut node = source.object(Kind::Node, like).cloned().unwrap_or_default();
         let is_free =
             |number: &u64| self.estate().cluster.nodes.iter().all(|other| u64::from(other.number) != *number);
         node.notes.node_id = node.notes.node_id.into_iter().chain(1..).find(is_free);
@@ -82,7 +82,7 @@ impl LiveCluster {
             return Err(Refusal(format!("{name} is the only possible owner of {}", tied.name)));
         }
         if self.simulation.world().is_alive(node) {
-            self.carry_out(&Action::NodeStop { node, how: StopKind::ClusterService })?;
+            self.order_and_settle(&Action::NodeStop { node, how: StopKind::ClusterService })?;
         }
         let mut next = self.snapshot();
         let mut machine = next.remove(Kind::Node, name);
@@ -111,7 +111,7 @@ impl LiveCluster {
 
     pub(super) fn set_presence(&mut self, kind: Kind, name: &str, exists: bool) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        match (exists, self.spare.thing(kind, name)) {
+        match (exists, self.spare.object(kind, name)) {
             (true, None) => next.add(kind, name),
             (true, Some(spare)) => next.insert(kind, spare.clone()),
             (false, _) => Arc::make_mut(&mut self.spare).insert(kind, next.remove(kind, name)),
@@ -148,7 +148,7 @@ impl LiveCluster {
             }
             (Ok(_), Value::Resource { .. }) => Err(Refusal(format!("the resource {name} already exists"))),
             (resource, _) => {
-                self.carry_out(&Action::OfflineResource(resource?))?;
+                self.order_and_settle(&Action::OfflineResource(resource?))?;
                 let mut next = self.snapshot();
                 Arc::make_mut(&mut self.spare).insert(Kind::Resource, remove_resource(&mut next, name));
                 self.commit(next)
@@ -158,14 +158,14 @@ impl LiveCluster {
 
     fn add_resource(&mut self, name: &str, kind: &str, role: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
-        let mut resource = Thing::new(table([
+        let mut resource = ClusterObject::new(table([
             (Key::ResourceName, json!(name)),
             (Key::Type, json!(kind)),
             (Key::OwnerGroup, json!(self.role_for_resource(&mut next, role)?)),
             (Key::ResourceState, json!("Offline")),
         ]));
         if let Some(spare) =
-            self.spare.thing(Kind::Resource, name).filter(|_| same_name(self.spare.type_of(name), kind))
+            self.spare.object(Kind::Resource, name).filter(|_| same_name(self.spare.type_of(name), kind))
         {
             let kept = [ChangedBy::Nobody, ChangedBy::Person]
                 .into_iter()
@@ -181,7 +181,8 @@ impl LiveCluster {
         self.commit(next)
     }
 
-    /// The name of a role as it is spelled. The two that every cluster has come into the estate when they are needed.
+    /// Returns the exact name of a role. Adds one of the two built-in roles to the description if it is
+    /// missing.
     fn role_for_resource(&self, next: &mut Description, role: &str) -> Result<String, Refusal> {
         match (self.role(role), [CORE_ROLE, AVAILABLE_STORAGE].into_iter().find(|name| same_name(name, role)))
         {
@@ -194,7 +195,8 @@ impl LiveCluster {
         }
     }
 
-    /// With all that is connected to it by dependencies (`wsfc:W-GRP-06`).
+    /// Moves a resource to another role, with all resources connected to it by dependencies
+    /// (`wsfc:W-GRP-06`).
     fn move_resource(&mut self, resource: ResourceId, role: &str) -> Result<(), Refusal> {
         let (estate, mut next) = (self.estate(), self.snapshot());
         let (from, to) =
@@ -219,7 +221,8 @@ impl LiveCluster {
         self.commit(next)
     }
 
-    /// As `Set-ClusterQuorum`: it makes and removes the resource of a share, and takes a disk from Available Storage and back.
+    /// Changes the witness as `Set-ClusterQuorum` does: creates or removes a share resource, and moves a disk
+    /// from or to Available Storage.
     pub(super) fn set_witness(&mut self, to: &Value) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         match (self.read(&Setting::Witness), to) {
@@ -243,7 +246,7 @@ impl LiveCluster {
         self.commit(next)
     }
 
-    /// Gives the type of quorum.
+    /// Puts the witness resource into the core role, and returns the matching quorum type.
     fn place_witness(
         &self,
         next: &mut Description,
@@ -282,8 +285,8 @@ impl LiveCluster {
     }
 }
 
-/// With its checkpoints, and out of the dependencies of others.
-fn remove_resource(next: &mut Description, name: &str) -> Thing {
+/// Removes a resource, its checkpoints, and all dependencies on it.
+fn remove_resource(next: &mut Description, name: &str) -> ClusterObject {
     for other in next.names(Kind::Resource) {
         let mut parts = next.dependencies(&other);
         if parts.iter().flatten().any(|provider| same_name(provider, name)) {

@@ -1,4 +1,4 @@
-//! Changes one setting, or refuses as the cluster would.
+//! Changes one setting of a simulated cluster, or rejects the change as Windows would.
 
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::ids::NodeSet;
@@ -14,7 +14,7 @@ use crate::document::keys::Key;
 use crate::words::resource_types::ResourceType;
 
 impl LiveCluster {
-    /// Begins a change. What takes time, such as a move, goes on when the simulation does.
+    /// Starts changing a setting. Slow changes, such as a move, finish only as the simulation advances.
     pub fn write(&mut self, setting: &Setting, to: &Value) -> Result<(), Refusal> {
         match setting {
             Setting::StartType { node, service } => self.configure_service(node, service, Key::StartType, to),
@@ -67,12 +67,12 @@ impl LiveCluster {
         }
     }
 
-    /// Begins an order or a fault.
+    /// Starts an administrator's command or a fault in the simulation.
     pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
         Ok(self.simulate(|simulation| simulation.order(action))?)
     }
 
-    /// Gives a key its value, with the checks and the effect that the verb `set` has.
+    /// Sets a key, with the same checks and side effects as the script verb `set`.
     fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
         let kind = Kind::of(key);
         self.require(kind, name)?;
@@ -94,7 +94,7 @@ impl LiveCluster {
     }
 
     fn set_property(&mut self, name: &str, property: &'static Property, to: &Value) -> Result<(), Refusal> {
-        // A key that the estate left out is left out again when it gets its old value back.
+        // A key that the estate omitted is omitted again when it gets its old value back.
         let key = property.id();
         let default = match self.description.states(name, key) {
             true => self.description.notes(property.of, name).defaults.get(&key).cloned().unwrap_or_default(),
@@ -131,7 +131,7 @@ impl LiveCluster {
     }
 }
 
-/// A value as an estate states it; null leaves the key out.
+/// Converts a value to its form in an estate. Null means that the key is omitted.
 pub(super) fn json_of(value: &Value) -> Json {
     let json = match value {
         Value::None | Value::Unknown => Json::Null,

@@ -1,4 +1,5 @@
-//! Acknowledgements: warnings that the owner knows and accepts, with a reason and for a time.
+//! Handles `[[acknowledge]]` entries, by which users accept a warning with a reason and an optional expiry
+//! date.
 
 use jiff::civil::Date;
 
@@ -11,7 +12,7 @@ use crate::rules::{RULES, by_code};
 use crate::source::Located;
 use crate::survey::Survey;
 
-/// Reports acknowledgements of rules that do not exist: as with any unknown name, nothing is simulated then.
+/// Reports acknowledgments of unknown rules. Like any unknown name, this prevents a simulation.
 pub(crate) fn check_codes(survey: &Survey, reader: &mut Reader<'_>) {
     for acknowledge in &survey.document.acknowledge {
         let rule = acknowledge.value.rule.located();
@@ -21,7 +22,8 @@ pub(crate) fn check_codes(survey: &Survey, reader: &mut Reader<'_>) {
     }
 }
 
-/// Judges the acknowledgements themselves; without `today` no date is past.
+/// Checks that acknowledgments have a rule, a reason and a valid date. Expiry is checked only if `today` is
+/// given.
 pub(crate) fn check(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_>) {
     for acknowledge in &survey.document.acknowledge {
         let Some(rule) = acknowledge.value.rule.text() else {
@@ -67,7 +69,7 @@ fn until(acknowledge: &AcknowledgeDocument) -> Option<Date> {
     acknowledge.until.text()?.trim().parse().ok()
 }
 
-/// An acknowledged warning is information; errors stay what they are.
+/// Downgrades an acknowledged warning to information. Errors cannot be acknowledged.
 pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding) {
     let holds = |acknowledge: &&Located<AcknowledgeDocument>| {
         let names_it =
@@ -86,7 +88,7 @@ pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding)
     finding.help = Some(format!("acknowledged: {reason}{until}"));
 }
 
-/// Says of acknowledgements that nothing was there to be accepted, or that it cannot be.
+/// Adds a note for each acknowledgment that matches no finding, or matches an error.
 pub(crate) fn unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
     let mut unused = Vec::new();
     for acknowledge in &survey.document.acknowledge {

@@ -1,4 +1,4 @@
-//! Artefacts without an estate: each alone, and several beside each other.
+//! Validates SSIS configuration files and registry exports without an estate, singly or against each other.
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::RegistryExport;
@@ -16,13 +16,17 @@ pub(super) fn check_configuration(name: &str, reader: &mut Reader<'_>) {
                 if let Check::Configuration(check) | Check::Alone(check) = check {
                     check(
                         &file,
-                        &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                        &mut Findings::new(
+                            rule.finding_defaults(),
+                            &mut reader.findings,
+                            &mut reader.not_checked,
+                        ),
                     );
                 }
             }
         }
     }
-    not_without_estate(reader, name, Check::NeedsEstateForConfiguration);
+    skip_rules_that_need_an_estate(reader, name, Check::NeedsEstateForConfiguration);
 }
 
 pub(super) fn check_registry(name: &str, reader: &mut Reader<'_>) {
@@ -32,22 +36,27 @@ pub(super) fn check_registry(name: &str, reader: &mut Reader<'_>) {
                 if let Check::Registry(check) = check {
                     check(
                         &export,
-                        &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                        &mut Findings::new(
+                            rule.finding_defaults(),
+                            &mut reader.findings,
+                            &mut reader.not_checked,
+                        ),
                     );
                 }
             }
         }
     }
-    not_without_estate(reader, name, Check::NeedsEstateForRegistry);
+    skip_rules_that_need_an_estate(reader, name, Check::NeedsEstateForRegistry);
 }
 
-/// Lists the rules that judge this kind of artefact and cannot without an estate.
-fn not_without_estate(reader: &mut Reader<'_>, name: &str, kind: Check) {
+/// Records as skipped the rules that need an estate to check this kind of file.
+fn skip_rules_that_need_an_estate(reader: &mut Reader<'_>, name: &str, kind: Check) {
     for rule in RULES {
         let judges =
             rule.checks.iter().any(|check| std::mem::discriminant(check) == std::mem::discriminant(&kind));
         if judges {
-            let mut findings = Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked);
+            let mut findings =
+                Findings::new(rule.finding_defaults(), &mut reader.findings, &mut reader.not_checked);
             findings.not_checked(name, SkipReason::NeedsAnEstate, rule.summary);
         }
     }
@@ -66,7 +75,7 @@ pub(super) fn check_together(names: &[String], reader: &mut Reader<'_>) {
             FileFormat::Toml | FileFormat::Json => {}
         }
     }
-    // What is wrong with each file is said where it is judged alone.
+    // Discard the parse errors, which are reported when each file is validated by itself.
     reader.findings = Ledger::default();
     let artefacts = Artefacts { configurations: &configurations, exports: &exports };
     for rule in RULES {
@@ -74,7 +83,11 @@ pub(super) fn check_together(names: &[String], reader: &mut Reader<'_>) {
             if let Check::Together(check) = check {
                 check(
                     &artefacts,
-                    &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                    &mut Findings::new(
+                        rule.finding_defaults(),
+                        &mut reader.findings,
+                        &mut reader.not_checked,
+                    ),
                 );
             }
         }

@@ -1,4 +1,4 @@
-//! Whether a scenario's validation found what it expects, and the run that counts it.
+//! Compares the findings of a scenario with those that it expects.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::expectation::JudgedFinding;
@@ -8,18 +8,25 @@ use super::{ExpectedFinding, Rehearsal};
 use crate::finding::{Finding, Report, Severity};
 
 impl Rehearsal {
-    /// Simulates it with typical values, except for the choices that the file states. The run's verdict is that of
-    /// `callboard run`: what was expected of the validation counts too.
-    pub fn play(&self) -> Run {
+    /// Simulates the scenario with typical values, except for its fixed choices. As with `callboard run`, the
+    /// verdict includes the expected findings.
+    pub fn simulate(&self) -> Run {
         run::run(&self.scenario, &mut Nominal)
+    }
+
+    /// The former name of [`Self::simulate`].
+    #[deprecated = "use `simulate`"]
+    #[doc(hidden)]
+    pub fn play(&self) -> Run {
+        self.simulate()
     }
 }
 
-/// Errors that a scenario need not list, because its run shows them as resources that fail. Stored scenarios simulate such
-/// estates on purpose.
+/// Errors that a scenario need not list, because its run shows them as failing resources. Existing scenarios
+/// simulate such estates on purpose.
 const SHOWN_BY_THE_RUN: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
-/// Every expected finding is there, and nothing else at or above `fail_on`.
+/// Checks that every expected finding occurred, and that no other finding is at or above `fail_on`.
 pub fn judge_findings(
     report: &Report,
     expected: &[ExpectedFinding],

@@ -1,10 +1,10 @@
-//! The entry point of this crate: a name in, a report out; and a scenario ready to run.
+//! The main entry points: validate a file by name, or load a scenario for simulation.
 
 mod acknowledge;
 mod artefacts;
 mod expected;
+mod pending_restarts;
 mod rehearsal;
-mod stored_values;
 mod unknown;
 pub mod what_if;
 
@@ -33,63 +33,68 @@ use crate::survey::script::{self, Script};
 use crate::syntax::overlay::lay_over;
 use crate::syntax::tree::{self, Node, Tree};
 
-/// A scenario that can be simulated, and what is expected of its validation.
+/// A loaded scenario that is ready to simulate, with the findings that it expects from validation.
 #[derive(Debug, Clone)]
 pub struct Rehearsal {
-    /// A short name.
+    /// The scenario's short name, such as `S01`.
     pub id: Option<String>,
-    /// The scenario.
+    /// The input for the simulator: the cluster, the script and the expectations.
     pub scenario: Scenario,
-    /// Where the expectations of its run are written, in the order in which they are judged.
+    /// The source location of each expectation, in the order in which they are evaluated.
     pub places: Vec<Place>,
-    /// Findings it expects.
+    /// The findings that `[expect] validate` lists.
     pub expected: Vec<ExpectedFinding>,
-    /// What there is to learn.
+    /// The scenario's one-sentence takeaway.
     pub lesson: Option<String>,
 }
 
-/// A scenario whose estate Windows clustering would refuse: there is nothing to simulate, and what it expects of its
-/// validation is all that can be judged.
+/// A scenario whose estate Windows clustering would reject. It cannot be simulated, so only its expected
+/// findings can be checked.
 #[derive(Debug, Clone)]
-pub struct Refusal {
-    /// A short name.
+pub struct RejectedScenario {
+    /// The scenario's short name, such as `S01`.
     pub id: Option<String>,
     /// The scenario's title.
     pub title: String,
-    /// Findings it expects.
+    /// The findings that `[expect] validate` lists.
     pub expected: Vec<ExpectedFinding>,
-    /// Whether it simulates or expects anything that only a run could show.
+    /// Whether the scenario has a script, or an expectation that only a simulation can check.
     pub wants_run: bool,
-    /// What there is to learn.
+    /// The scenario's one-sentence takeaway.
     pub lesson: Option<String>,
 }
 
-/// What a file turned out to be when it was read as a scenario.
+/// The former name of [`RejectedScenario`].
+#[deprecated = "use `RejectedScenario`"]
+#[doc(hidden)]
+pub use RejectedScenario as Refusal;
+
+/// The result of loading a scenario file.
 #[derive(Debug, Clone)]
 pub enum Stage {
-    /// It can be simulated.
+    /// The scenario can be simulated.
     Ready(Box<Rehearsal>),
-    /// It can be read, and its estate cannot exist.
-    Refused(Refusal),
-    /// It cannot be read as it was meant; the report says why.
+    /// The file is well-formed, but Windows clustering would reject its estate.
+    Refused(RejectedScenario),
+    /// The file has errors, which the report lists.
     Unreadable,
 }
 
-/// `CODE:severity`, as `[expect] validate` writes it.
+/// A finding that a scenario expects, written as `CODE:severity` in `[expect] validate`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpectedFinding {
-    /// The rule's code.
+    /// The code of the rule, such as `SSIS006`.
     pub code: String,
-    /// Its severity; any when not stated.
+    /// The expected severity. `None` accepts any.
     pub severity: Option<Severity>,
 }
 
-/// Checks whatever `name` is: an estate, a scenario, a configuration file or a registry export.
+/// Validates the file `name`: an estate, a scenario, an SSIS configuration file or a registry export.
 pub fn check(files: &dyn Files, name: &str) -> Report {
     check_on(files, name, None)
 }
 
-/// The same on a day: acknowledgements whose time is over no longer hold.
+/// Like [`check`], but acknowledgments that expired before `today` no longer apply.
 pub fn check_on(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut reader = Reader::new(files);
     reader.today = today;
@@ -108,22 +113,22 @@ pub fn check_on(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
                 reader.complain(lesson::complaints(name, Place::new(source, 0..0), tree));
                 report(reader, None, None)
             }
-            Some(tree) if is_scenario(&tree) => scenario_of(reader, source, tree).0,
-            Some(tree) => estate_of(reader, source, tree),
+            Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree).0,
+            Some(tree) => validate_estate(reader, source, tree),
             None => report(reader, None, None),
         },
     }
 }
 
-/// Compares those of `names` that are configuration files or registry exports with each other: they are taken for
-/// those of the nodes of one installation. Nothing is reported of a file that stands alone.
+/// Compares the configuration files and registry exports among `names`, as if they came from the nodes of one
+/// cluster. Problems within a single file are not reported.
 pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
     let mut reader = Reader::new(files);
     artefacts::check_together(names, &mut reader);
     report(reader, None, None)
 }
 
-/// Reads a scenario: the report of its validation, and the rehearsal when it can be simulated.
+/// Validates and loads a scenario. The second result is `None` if it cannot be simulated.
 pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
     match stage(files, name) {
         (report, Stage::Ready(rehearsal)) => (report, Some(*rehearsal)),
@@ -131,14 +136,14 @@ pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
     }
 }
 
-/// Reads a scenario: the report of its validation, and what can be done with it.
+/// Like [`scenario`], but distinguishes a rejected estate from an unreadable file.
 pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
     let mut reader = Reader::new(files);
     let Some(source) = reader.text(name, None) else {
         return (report(reader, None, None), Stage::Unreadable);
     };
     match reader.toml(name, None) {
-        Some(tree) if is_scenario(&tree) => scenario_of(reader, source, tree),
+        Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree),
         Some(tree) => {
             let place = Place::new(source, 0..0);
             let message = format!("`{name}` is not a scenario: it has no `estate` and no `script`");
@@ -152,7 +157,7 @@ pub fn stage(files: &dyn Files, name: &str) -> (Report, Stage) {
     }
 }
 
-/// Reads an estate and nothing else: its report, with the estate when it can be simulated.
+/// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let Some(source) = reader.text(name, None) else { return report(reader, None, None) };
@@ -165,12 +170,12 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
                 .help("use the estate file that this scenario refers to");
             report(reader, None, None)
         }
-        Some(tree) => estate_of(reader, source, tree),
+        Some(tree) => validate_estate(reader, source, tree),
         None => report(reader, None, None),
     }
 }
 
-/// Checks the estate `base` with `patch` laid over it, as a scenario's `[change]` would be.
+/// Validates the estate `base` with the file `patch` merged into it, like a scenario's `[change]`.
 pub fn check_patched(files: &dyn Files, base: &str, patch: &str) -> Report {
     let mut reader = Reader::new(files);
     let (Some(mut tree), Some(change)) = (reader.toml(base, None), reader.toml(patch, None)) else {
@@ -179,7 +184,7 @@ pub fn check_patched(files: &dyn Files, base: &str, patch: &str) -> Report {
     let source = reader.text(base, None).expect("it has just been read");
     let complaints = lay_over(&mut tree, change);
     reader.complain(complaints);
-    estate_of(reader, source, tree)
+    validate_estate(reader, source, tree)
 }
 
 /// Whether a TOML file is a scenario rather than an estate.
@@ -195,8 +200,8 @@ pub fn is_scenario_text(text: &str) -> bool {
     !complaints.is_empty() || is_scenario(&tree)
 }
 
-/// Whether a file found in a folder is of a kind that is read here, and not a `Cargo.toml` or a `pom.xml`. One that is
-/// damaged is taken for ours, so that the error is reported.
+/// Whether a file found in a folder is an input for callboard, and not a `Cargo.toml` or `pom.xml`. Damaged
+/// files count as inputs, so that their errors are reported.
 pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
     let mentions = |text: &str, words: &[&str]| {
         let text = text.to_lowercase();
@@ -219,14 +224,13 @@ pub fn is_ours(name: &str, bytes: Vec<u8>) -> bool {
             let (tree, complaints) = tree::parse(source, &text);
             let is_damaged = complaints.iter().any(|complaint| complaint.code == "SYN001");
             // An estate that was emptied or overwritten must not pass for a file of another program.
-            let is_estate =
-                || recognition::has_key_of_estate(&tree) || file.eq_ignore_ascii_case("estate.toml");
+            let is_estate = || recognition::has_estate_key(&tree) || file.eq_ignore_ascii_case("estate.toml");
             is_damaged || is_scenario(&tree) || lesson::is_lesson(&tree) || is_estate()
         }
     }
 }
 
-/// Whether a file of any name is an estate, a scenario or an artefact, rather than a stored result.
+/// Whether a file is an estate, scenario, SSIS configuration or registry export, and not a saved result.
 pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
     let start = text::start(&bytes);
     match FileFormat::of("", &start) {
@@ -235,15 +239,15 @@ pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
         FileFormat::Toml if !name.to_lowercase().ends_with(".toml") => {
             text::decode(bytes).is_ok_and(|file| {
                 let (tree, complaints) = tree::parse(Sources::default().add("", ""), &file.text);
-                complaints.is_empty() && (is_scenario(&tree) || recognition::has_key_of_estate(&tree))
+                complaints.is_empty() && (is_scenario(&tree) || recognition::has_estate_key(&tree))
             })
         }
         FileFormat::Toml | FileFormat::Xml => is_ours(name, bytes),
     }
 }
 
-fn estate_of(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
-    if !size::is_readable(&tree, &mut reader) {
+fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
+    if !size::is_within_limit(&tree, &mut reader) {
         return report(reader, None, None);
     }
     let document = reader.document::<EstateDocument>(tree);
@@ -258,11 +262,11 @@ fn estate_of(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Report {
     report(reader, Some(&survey), scenario.map(|scenario| scenario.estate))
 }
 
-fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, Stage) {
+fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, Stage) {
     let change = tree.take("change");
     let document = reader.document::<ScenarioDocument>(tree);
     let estate_tree = estate_tree(&document, source, change, &mut reader);
-    let Some(estate_tree) = estate_tree.filter(|tree| size::is_readable(tree, &mut reader)) else {
+    let Some(estate_tree) = estate_tree.filter(|tree| size::is_within_limit(tree, &mut reader)) else {
         return (report(reader, None, None), Stage::Unreadable);
     };
     let estate_document = reader.document::<EstateDocument>(estate_tree.clone());
@@ -271,7 +275,7 @@ fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Rep
     let script = script::read(&document.script, &survey, &mut reader);
     let lowered = lower::estate(&survey, &script, &mut reader);
     let first = lowered.as_ref().map(|(estate, _)| estate);
-    let settings = settings::follow(&estate_tree, source, &script, first, &mut reader);
+    let settings = settings::reconfigurations(&estate_tree, source, &script, first, &mut reader);
     let after = settings.last.as_ref().unwrap_or(&survey).after(&script);
     check_estate(&after, &mut reader);
     check_steps(&survey, &script, &mut reader);
@@ -291,7 +295,7 @@ fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Rep
             lesson: document.lesson.text.text().map(str::to_owned),
         })),
         None if lower::is_blocked(&reader) || survey.is_sound() => Stage::Unreadable,
-        None => Stage::Refused(Refusal {
+        None => Stage::Refused(RejectedScenario {
             id: document.id.text().map(str::to_owned),
             title: document.title.text().unwrap_or_default().trim().to_owned(),
             expected,
@@ -300,7 +304,7 @@ fn scenario_of(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Rep
         }),
     };
     let mut report = report(reader, Some(&after), estate);
-    // What is suggested is counted in the tables of an estate's own file, not in an overlay.
+    // Suggested edits address tables by their index in the estate file, which `[change]` may have shifted.
     report.findings.iter_mut().for_each(|finding| finding.suggestion.clear());
     if let Stage::Ready(rehearsal) = &mut stage {
         let judged = judge_findings(&report, &rehearsal.expected, Severity::default());
@@ -316,7 +320,7 @@ fn require_title(document: &ScenarioDocument, place: Place, reader: &mut Reader<
     }
 }
 
-/// The estate's file with the scenario's changes laid over it.
+/// Loads a scenario's estate file, and merges its `[change]` into it.
 fn estate_tree(
     document: &ScenarioDocument,
     source: SourceId,
@@ -376,7 +380,8 @@ fn check_estate(survey: &Survey, reader: &mut Reader<'_>) {
     acknowledge::check(survey, reader.today, reader);
     for rule in RULES {
         for check in rule.checks {
-            let mut findings = Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked);
+            let mut findings =
+                Findings::new(rule.finding_defaults(), &mut reader.findings, &mut reader.not_checked);
             match check {
                 Check::Estate(check) => check(survey, &mut findings),
                 Check::Configuration(check) => {
@@ -396,14 +401,18 @@ fn check_state(survey: &Survey, reader: &mut Reader<'_>) {
             if let Check::State(check) = check {
                 check(
                     survey,
-                    &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                    &mut Findings::new(
+                        rule.finding_defaults(),
+                        &mut reader.findings,
+                        &mut reader.not_checked,
+                    ),
                 );
             }
         }
     }
 }
 
-/// Every configuration file of an estate, each once.
+/// Returns the distinct SSIS configuration files of an estate.
 fn configuration_files(survey: &Survey) -> Vec<&ConfigurationFile> {
     let mut files: Vec<&ConfigurationFile> =
         survey.files.iter().filter_map(|file| file.content.as_ref()).collect();
@@ -419,30 +428,35 @@ fn check_steps(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {
                 check(
                     survey,
                     script,
-                    &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                    &mut Findings::new(
+                        rule.finding_defaults(),
+                        &mut reader.findings,
+                        &mut reader.not_checked,
+                    ),
                 );
             }
         }
     }
 }
 
-/// Applies acknowledgements, puts findings in order, drops repetitions.
+/// Builds the final report: applies acknowledgments, sorts the findings and removes duplicates.
 fn report(
     mut reader: Reader<'_>,
     survey: Option<&Survey>,
     estate: Option<callboard_sim::model::estate::Estate>,
 ) -> Report {
     let mut findings = std::mem::take(&mut reader.findings).into_findings();
-    findings.retain(|finding| !reader.misses_refused_key(finding));
+    findings.retain(|finding| !reader.is_about_rejected_key(finding));
     let Reader { sources, mut not_checked, today, .. } = reader;
     if let Some(survey) = survey {
-        unknown::withdraw(survey, &mut findings, &mut not_checked);
+        unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);
         for finding in &mut findings {
             acknowledge::apply(survey, today, finding);
         }
         acknowledge::unused(survey, &mut findings);
     }
-    // What is read wrongly is corrected first: a suggestion on top of it would correct the wrong thing.
+    // No fixes are suggested while there are syntax or naming errors, because they could edit the wrong
+    // entry.
     let is_misread = |finding: &crate::finding::Finding| {
         finding.severity == Severity::Error && (finding.code.starts_with("SYN") || finding.code == "CLU011")
     };
@@ -469,12 +483,13 @@ fn report(
     }
 }
 
-/// The model of an estate, without asking the rules. If there is none, the report is that of [`estate`].
+/// Converts an estate to the model without running the rules. If that fails, returns the full report of
+/// [`estate`].
 pub(crate) fn model(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let lowered = reader.text(name, None).zip(reader.toml(name, None)).and_then(|(source, tree)| {
         let document =
-            size::is_readable(&tree, &mut reader).then(|| reader.document::<EstateDocument>(tree))?;
+            size::is_within_limit(&tree, &mut reader).then(|| reader.document::<EstateDocument>(tree))?;
         lower::estate(&Survey::build(document, source, &mut reader), &Script::default(), &mut reader)
     });
     match lowered {

@@ -1,4 +1,4 @@
-//! Rules that ask what happens: the scenario is simulated once, with typical values, for all of them.
+//! Runs the rules that need a simulation. They share one run with typical values.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::scenario::Scenario;
@@ -23,7 +23,11 @@ pub(super) fn check(survey: &Survey, script: &Script, scenario: Option<&Scenario
             if let Check::Rehearsal(check) = check {
                 check(
                     &rehearsed,
-                    &mut Findings::new(rule.shared(), &mut reader.findings, &mut reader.not_checked),
+                    &mut Findings::new(
+                        rule.finding_defaults(),
+                        &mut reader.findings,
+                        &mut reader.not_checked,
+                    ),
                 );
             }
         }

@@ -1,4 +1,5 @@
-//! No finding may come from a key that was not read: it becomes a check that could not be made.
+//! Turns findings that depend on an unread key into skipped checks, so that missing data causes no false
+//! alarm.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +7,7 @@ use crate::finding::{Finding, NotChecked, SkipReason};
 use crate::survey::Survey;
 use crate::survey::unknown::Table;
 
-/// Whose key a rule reads, seen from the object of its finding.
+/// Where a rule reads a key, relative to the object of its finding.
 #[derive(Clone, Copy)]
 enum Scope {
     Itself,
@@ -14,8 +15,8 @@ enum Scope {
     Anything,
 }
 
-/// The rules that take a missing key for a statement.
-const NEEDS: &[(&[&str], Scope, &[&str])] = &[
+/// The rules that would mistake an unread key for its default, as (keys, scope, rule codes).
+const KEYS_NEEDED_BY_RULES: &[(&[&str], Scope, &[&str])] = &[
     (&["depends-on"], Scope::Itself, &["CLU016", "CLU020"]),
     (
         &["depends-on"],
@@ -41,10 +42,14 @@ const NEEDS: &[(&[&str], Scope, &[&str])] = &[
     (&["same-subnet-delay", "same-subnet-threshold", "lease-timeout"], Scope::Anything, &["CLU024"]),
 ];
 
-/// The rules that find nothing where a key is missing, though they might if it had been read.
-const SILENT: [(&str, &str); 2] = [("possible-owners", "CLU003"), ("service", "CLU021")];
+/// The rules that may miss a problem when a key was not read, as (key, rule code).
+const RULES_THAT_MAY_MISS: [(&str, &str); 2] = [("possible-owners", "CLU003"), ("service", "CLU021")];
 
-pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked: &mut Vec<NotChecked>) {
+pub(super) fn skip_findings_on_unread_keys(
+    survey: &Survey,
+    findings: &mut Vec<Finding>,
+    not_checked: &mut Vec<NotChecked>,
+) {
     let mut skip = |code, object: &str, key: &str| {
         not_checked.push(NotChecked {
             code,
@@ -55,14 +60,15 @@ pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked
     };
     let anywhere: BTreeSet<&str> = survey.unknown.iter().map(|(_, key)| *key).collect();
     findings.retain(|finding| {
-        let needs = NEEDS.iter().filter(|(.., codes)| codes.contains(&finding.code));
+        let needs = KEYS_NEEDED_BY_RULES.iter().filter(|(.., codes)| codes.contains(&finding.code));
         let mut keys = needs.flat_map(|(keys, scope, _)| keys.iter().map(move |key| (*key, *scope)));
-        let lacking = keys
-            .find(|(key, scope)| anywhere.contains(key) && concerns(survey, &finding.object, key, *scope));
+        let lacking = keys.find(|(key, scope)| {
+            anywhere.contains(key) && is_unread_for_object(survey, &finding.object, key, *scope)
+        });
         lacking.inspect(|(key, _)| skip(finding.code, &finding.object, key)).is_none()
     });
     for (table, key) in &survey.unknown {
-        match (SILENT.iter().find(|(silent, _)| silent == key), *table) {
+        match (RULES_THAT_MAY_MISS.iter().find(|(silent, _)| silent == key), *table) {
             (Some((_, code)), Table::Resource(resource)) => skip(code, survey.group_name(resource), key),
             (Some((_, code)), Table::Node(node)) if !survey.nodes[node].services.is_empty() => {
                 skip(code, &survey.nodes[node].name.value, key);
@@ -72,8 +78,8 @@ pub(super) fn withdraw(survey: &Survey, findings: &mut Vec<Finding>, not_checked
     }
 }
 
-/// Whether a key that is unknown somewhere is so for the object of a finding.
-fn concerns(survey: &Survey, object: &str, key: &'static str, scope: Scope) -> bool {
+/// Whether an unread key belongs to the object of a finding, within `scope`.
+fn is_unread_for_object(survey: &Survey, object: &str, key: &'static str, scope: Scope) -> bool {
     let resource = survey.resource(object);
     let role = survey.group(object).or_else(|| survey.resources[resource?].group);
     let lacks = |resource| survey.is_unknown(Table::Resource(resource), key);

@@ -1,5 +1,5 @@
-//! The entry point for what-ifs: an estate and the words of a command line in, a chain ready to be simulated. No rule
-//! is asked: only what leaves nothing to simulate stops it.
+//! The entry point for `what-if`: turns an estate and command-line actions into a chain of steps to simulate.
+//! Only errors that make a simulation impossible stop it.
 
 use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
 use callboard_sim::choices::Nominal;
@@ -9,13 +9,13 @@ use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::world::World;
 
-use super::{acknowledge, stored_values};
+use super::{acknowledge, pending_restarts};
 use crate::check;
 use crate::document::estate::EstateDocument;
 use crate::document::values::parse_time;
 use crate::finding::{Finding, Report, Severity};
-use crate::lower::scenario::LATEST_HORIZON;
-use crate::lower::settings::{self, Settings};
+use crate::lower::scenario::MAX_HORIZON;
+use crate::lower::settings::{self, Reconfigurations};
 use crate::lower::{self, Lowered};
 use crate::reader::Reader;
 use crate::reader::size;
@@ -28,53 +28,56 @@ use crate::syntax::tree::Tree;
 use crate::words::keywords::same_word;
 
 /// The maximum number of steps.
-const MOST_LINES: usize = 1_000;
-/// How long the cluster has to come to rest when no horizon is stated.
-const PATIENCE: Millis = Millis::hours(24);
+const MAX_STEPS: usize = 1_000;
+/// How long the simulation waits for the cluster to become stable, if no end time is given.
+const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// Why there is nothing to simulate.
+/// The reason why a what-if cannot be simulated.
 #[derive(Debug)]
 pub enum WhatIfError {
-    /// The words of the command line.
+    /// The command-line arguments are invalid.
     Words(Vec<InvalidArgument>),
-    /// The estate, as its validation reports it.
+    /// The estate has errors, which this report lists.
     Estate(Box<Report>),
 }
 
-/// The former name.
+/// The former name of [`WhatIfError`].
 #[deprecated = "use `WhatIfError`"]
+#[doc(hidden)]
 pub use WhatIfError as Refusal;
 
-/// Words that cannot be meant.
+/// An error in the command-line arguments of a what-if.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidArgument {
-    /// The fact.
+    /// The error message.
     pub message: String,
-    /// What to do about it.
+    /// Advice on how to fix the error.
     pub help: Option<String>,
 }
 
 /// The former name of [`InvalidArgument`].
 #[deprecated = "use `InvalidArgument`"]
+#[doc(hidden)]
 pub type Misspoken = InvalidArgument;
 
 impl InvalidArgument {
-    /// A fact, and what to do about it.
+    /// Creates an error from a message and a help text.
     pub fn new(message: impl Into<String>, help: impl Into<String>) -> Self {
         InvalidArgument { message: message.into(), help: Some(help.into()) }
     }
 }
 
-/// Until when it is simulated.
+/// The end time of a simulation, as given on the command line.
 #[derive(Debug, Clone, Copy)]
 pub struct Until<'a> {
-    /// The option that says so.
+    /// The name of the command-line option, for error messages.
     pub option: &'static str,
-    /// Its value.
+    /// The unparsed duration, such as `6h`.
     pub text: &'a str,
 }
 
-/// Reads an estate and what is asked of it. Without `until` it is simulated until rest.
+/// Loads an estate and parses the actions to simulate on it. Without `until`, the simulation ends when the
+/// cluster is stable.
 pub fn read(
     files: &dyn Files,
     name: &str,
@@ -84,20 +87,20 @@ pub fn read(
     read_question(files, name, asked, until, false).map(|question| question.chain)
 }
 
-/// A what-if that can be simulated.
+/// A what-if that is ready to simulate, with the findings for its estate.
 #[derive(Debug)]
 pub struct Question {
-    /// The estate and what is done to it.
+    /// The estate and the steps to simulate.
     pub chain: Chain,
-    /// The words of each turn of the chain: `patch` has become three.
+    /// The action for each step of the chain, after shorthands such as `patch` were expanded.
     pub asked: Vec<RequestedAction>,
-    /// What the rules find in the estate, as the steps leave it.
+    /// The findings for the estate, with the configuration changes of all steps applied.
     pub report: Report,
-    /// The errors and warnings of that report which its `set` steps bring about.
+    /// The errors and warnings in `report` that the `set` steps introduced.
     pub new_findings: Vec<Finding>,
 }
 
-/// The same as [`read`], with the findings that an answer should mention.
+/// Like [`read`], but also runs the rules, so that the answer can mention their findings.
 pub fn question(
     files: &dyn Files,
     name: &str,
@@ -123,37 +126,40 @@ fn read_question(
     let document = reader.document::<EstateDocument>(tree);
     let survey = Survey::build(document, source, &mut reader);
     acknowledge::check_codes(&survey, &mut reader);
-    let refused = |reader: &Reader<'_>| match words(reader) {
-        said if said.is_empty() => WhatIfError::Estate(Box::new(check::estate(files, name))),
-        said => WhatIfError::Words(said),
+    let refused = |reader: &Reader<'_>| match command_line_errors(reader) {
+        errors if errors.is_empty() => WhatIfError::Estate(Box::new(check::estate(files, name))),
+        errors => WhatIfError::Words(errors),
     };
     if !survey.is_sound() || lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    let asked = script::everyday::expand(asked, &survey, &|earlier| state_after(files, name, earlier));
-    let spoken = ParsedActions::read(&asked, &survey, &mut reader);
+    let asked = script::aliases::expand(asked, &survey, &|earlier| state_after(files, name, earlier));
+    let parsed = ParsedActions::read(&asked, &survey, &mut reader);
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
-    let Some((estate, lowered)) = lower::estate(&survey, &spoken.script, &mut reader) else {
+    let Some((estate, lowered)) = lower::estate(&survey, &parsed.script, &mut reader) else {
         return Err(refused(&reader));
     };
-    let settings =
-        kept.as_ref().map(|tree| settings::follow(tree, source, &spoken.script, Some(&estate), &mut reader));
+    let settings = kept
+        .as_ref()
+        .map(|tree| settings::reconfigurations(tree, source, &parsed.script, Some(&estate), &mut reader));
     if lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
     let mut settings = settings.unwrap_or_default();
     let mut survey = settings.last.take().unwrap_or(survey);
     if applies_rules {
-        spoken.script.lines.iter().for_each(|line| survey.apply(&line.step));
+        parsed.script.lines.iter().for_each(|line| survey.apply(&line.step));
         check::check_estate(&survey, &mut reader);
     }
-    let stored = kept.map(|tree| stored_values::at_end(&spoken.script, &tree)).unwrap_or_default();
+    let stored = kept
+        .map(|tree| pending_restarts::resources_needing_restart(&parsed.script, &tree))
+        .unwrap_or_default();
     let stored: Vec<_> = stored.into_iter().map(|resource| lowered.resource(resource)).collect();
     let chain =
-        spoken.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
-    if let Some(restart) = stored_values::restart(&chain, &stored) {
+        parsed.chain(estate, settings, &lowered, until).map_err(|wrong| WhatIfError::Words(vec![wrong]))?;
+    if let Some(restart) = pending_restarts::restart(&chain, &stored) {
         return read_question(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
     }
     let report = check::report(reader, Some(&survey), None);
@@ -163,7 +169,8 @@ fn read_question(
     Ok(Question { chain, asked, report, new_findings })
 }
 
-/// The estate in force and its state after some verbs; `None` where they cannot be simulated.
+/// Simulates some actions, and returns the resulting configuration and state. `None` if they cannot be
+/// simulated.
 fn state_after(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
     let chain = read(files, name, asked, None).ok()?;
     let world = chain::play(&chain, &mut Nominal).ok()?.run.last;
@@ -173,11 +180,11 @@ fn state_after(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Opti
 fn estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
     let source = reader.text(name, None)?;
     let tree = reader.toml(name, None)?;
-    (!check::is_scenario(&tree) && size::is_readable(&tree, reader)).then_some((source, tree))
+    (!check::is_scenario(&tree) && size::is_within_limit(&tree, reader)).then_some((source, tree))
 }
 
-/// What was found of the command line, in its words.
-fn words(reader: &Reader<'_>) -> Vec<InvalidArgument> {
+/// Collects the errors that are located in the command line.
+fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
     let is_about_the_line = |finding: &&Finding| {
         finding.severity == Severity::Error
             && finding.place.is_some_and(|place| reader.sources.get(place.source).name == COMMAND_LINE)
@@ -186,43 +193,43 @@ fn words(reader: &Reader<'_>) -> Vec<InvalidArgument> {
         .findings
         .kept()
         .filter(is_about_the_line)
-        .filter(|finding| !reader.misses_refused_key(finding));
-    let mut said: Vec<InvalidArgument> = found
+        .filter(|finding| !reader.is_about_rejected_key(finding));
+    let mut errors: Vec<InvalidArgument> = found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
         .collect();
-    said.dedup();
-    said
+    errors.dedup();
+    errors
 }
 
-/// What is asked, resolved against the estate.
+/// The command-line actions, with names resolved against the estate.
 struct ParsedActions {
     script: Script,
-    /// When each turn begins, and how many lines it has.
+    /// For each action, its start time and its number of script steps.
     turns: Vec<(Start, usize)>,
 }
 
 impl ParsedActions {
     fn read(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
-        let mut spoken = ParsedActions { script: Script::default(), turns: Vec::new() };
+        let mut parsed = ParsedActions { script: Script::default(), turns: Vec::new() };
         for lines in asked::lines(asked, survey, reader) {
-            let mut start = if spoken.turns.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
-            let before = spoken.script.lines.len();
+            let mut start = if parsed.turns.is_empty() { Start::At(SimTime::START) } else { Start::Settled };
+            let before = parsed.script.lines.len();
             for line in &lines {
-                let Some((at, step)) = script::read_asked(line, survey, reader) else { continue };
+                let Some((at, step)) = script::read_from_command_line(line, survey, reader) else { continue };
                 start = at.map_or(start, Start::At);
                 let at = if let Start::At(at) = start { at } else { SimTime::START };
-                spoken.script.lines.push(Line { at, place: line.place, step });
+                parsed.script.lines.push(Line { at, place: line.place, step });
             }
-            spoken.turns.push((start, spoken.script.lines.len() - before));
+            parsed.turns.push((start, parsed.script.lines.len() - before));
         }
-        spoken.check(reader);
-        spoken
+        parsed.check(reader);
+        parsed
     }
 
     fn check(&self, reader: &mut Reader<'_>) {
         let lines = &self.script.lines;
-        if let Some(line) = lines.get(MOST_LINES) {
-            let message = format!("too many verbs and targets ({}); the limit is {MOST_LINES}", lines.len());
+        if let Some(line) = lines.get(MAX_STEPS) {
+            let message = format!("too many verbs and targets ({}); the limit is {MAX_STEPS}", lines.len());
             reader.report("SYN008", "verbs", line.place, message).help("use fewer");
         }
         let stated = self.turns.iter().filter_map(|(start, _)| match start {
@@ -242,15 +249,15 @@ impl ParsedActions {
     fn chain(
         self,
         estate: Estate,
-        settings: Settings,
+        settings: Reconfigurations,
         lowered: &Lowered,
         until: Option<Until<'_>>,
     ) -> Result<Chain, InvalidArgument> {
         let mut steps = lower::scenario::steps(&self.script, &estate, &settings, lowered);
-        let turns = self.take_turns(&mut steps);
+        let turns = self.group_into_turns(&mut steps);
         let stated = turns.iter().filter(|turn| turn.start != Start::Settled).flat_map(|turn| &turn.lines);
         let last = stated.map(|line| steps[usize::from(*line)].at).max().unwrap_or(SimTime::START);
-        let (horizon, ends) = end(until, last)?;
+        let (horizon, ends) = end_time(until, last)?;
         let later = settings.later.into_iter().collect::<Option<Vec<_>>>();
         let later = later.expect("a setting that no cluster can have was reported");
         let scenario = Scenario {
@@ -263,9 +270,9 @@ impl ParsedActions {
         Ok(Chain { scenario, turns, ends })
     }
 
-    /// The lines of each turn; the ends of faults that last join them.
-    fn take_turns(&self, steps: &mut Vec<ScriptStep>) -> Vec<Turn> {
-        let number = |line: usize| u16::try_from(line).expect("there are at most `MOST_LINES`");
+    /// Groups the step indexes by action, and appends the steps that end temporary faults.
+    fn group_into_turns(&self, steps: &mut Vec<ScriptStep>) -> Vec<Turn> {
+        let number = |line: usize| u16::try_from(line).expect("there are at most `MAX_STEPS`");
         let mut next = 0;
         let mut turns = Vec::new();
         for (start, count) in &self.turns {
@@ -283,18 +290,18 @@ impl ParsedActions {
     }
 }
 
-/// The horizon, and whether it is simulated to it or to rest.
-fn end(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), InvalidArgument> {
-    if last.0 > LATEST_HORIZON.0 {
+/// Returns the end time of the simulation, and whether it stops earlier once the cluster is stable.
+fn end_time(until: Option<Until<'_>>, last: SimTime) -> Result<(SimTime, Ends), InvalidArgument> {
+    if last.0 > MAX_HORIZON.0 {
         return Err(InvalidArgument::new("`--at` or `lasts` is more than 100 years", "check its unit"));
     }
-    let Some(Until { option, text }) = until else { return Ok((last + PATIENCE, Ends::AtRest)) };
+    let Some(Until { option, text }) = until else { return Ok((last + SETTLE_TIMEOUT, Ends::AtRest)) };
     match parse_time(text) {
         None => Err(InvalidArgument::new(
             format!("`{text}` is not a duration"),
             format!("for example `{option} 6h`"),
         )),
-        Some(time) if time > LATEST_HORIZON => Err(InvalidArgument::new(
+        Some(time) if time > MAX_HORIZON => Err(InvalidArgument::new(
             format!("`{option} {text}` is more than 100 years"),
             "use a shorter time; a few hours are usually enough",
         )),

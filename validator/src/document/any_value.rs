@@ -1,4 +1,4 @@
-//! A value of any kind, for a key whose meaning another key decides.
+//! A value of any type, for a key whose type depends on another key.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -9,7 +9,7 @@ use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
 
-/// Whatever TOML can say, kept as it stands.
+/// Any TOML value, kept unconverted.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AnyValue(pub Node);
 

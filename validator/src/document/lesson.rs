@@ -1,5 +1,5 @@
-//! A lesson: terms, then steps that explain and ask. What is right is not written here: a choice says which result it
-//! means, and the simulated scenario says which of them came.
+//! The keys of a lesson file: terms, then steps that explain and ask. The file does not mark the right
+//! answer: each choice names a result, and a simulation decides which one occurs.
 
 use serde::Deserialize;
 
@@ -7,78 +7,78 @@ use super::values::Quantity;
 use crate::source::Located;
 use crate::syntax::field::Field;
 
-/// A whole lesson.
+/// An interactive lesson with explanations and multiple-choice questions.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct LessonDocument {
-    /// What it is called.
+    /// The title of the lesson.
     pub title: Field<String>,
-    /// What one can tell after it.
+    /// A summary of what the lesson teaches.
     pub about: Field<String>,
-    /// The statements it carries, with their sheet.
+    /// The ids of the documented statements that the lesson teaches, such as `seed:059`.
     pub sources: Vec<Located<String>>,
-    /// The words it uses, defined before their use.
+    /// The terms that the lesson defines before it uses them.
     pub term: Vec<Located<TermDocument>>,
-    /// What it explains and asks.
+    /// The steps of the lesson, in order.
     pub step: Vec<Located<StepDocument>>,
 }
 
-/// A word.
+/// A glossary entry of a lesson.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct TermDocument {
-    /// The word.
+    /// The term that is defined.
     pub name: Field<String>,
-    /// What it means.
+    /// The definition of the term.
     pub says: Field<String>,
 }
 
-/// A step.
+/// One step of a lesson: an explanation and an optional question.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct StepDocument {
-    /// Its heading.
+    /// The heading of the step.
     pub heading: Field<String>,
-    /// What is explained first.
+    /// The explanation that is shown before the question.
     pub text: Field<String>,
-    /// What is asked, if anything.
+    /// The question of this step, if it has one.
     pub question: Field<QuestionDocument>,
 }
 
-/// A question.
+/// A multiple-choice question whose answer comes from a simulation.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct QuestionDocument {
-    /// The question itself.
+    /// The wording of the question.
     pub text: Field<String>,
     /// The scenario that is simulated, relative to this file.
     pub scenario: Field<String>,
-    /// Instead: a table of delegation cases that is simulated, relative to this file.
+    /// A table of delegation cases to simulate instead of a scenario, relative to this file.
     pub table: Field<String>,
-    /// The case of the table.
+    /// The id of the case in `table`.
     pub case: Field<String>,
-    /// Asks what the last request of this client came to.
+    /// Asks for the result of this client's last request.
     pub client: Field<String>,
     /// Asks for the state of this node, group or resource.
     pub state_of: Field<String>,
-    /// At this moment; at the end when not stated.
+    /// The time at which `state-of` is read. Default: the end.
     pub at: Field<Quantity>,
-    /// The objects that the timeline shows.
+    /// The nodes, roles and resources that the timeline shows.
     pub watch: Vec<Located<String>>,
-    /// The rules behind the explanation, with their sheets.
+    /// The ids of the documented rules that the explanation is based on.
     pub rules: Vec<Located<String>>,
-    /// What can be predicted.
+    /// The answers to choose from.
     pub choice: Vec<Located<ChoiceDocument>>,
 }
 
-/// A prediction.
+/// One possible answer to a question.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
-    /// In words.
+    /// The answer as the learner sees it.
     pub text: Field<String>,
-    /// The result it means, as runs name it.
+    /// The simulation result that makes this answer right, as a run names it.
     pub means: Field<String>,
-    /// Why, should this be what comes.
+    /// The explanation that is shown if this answer is right.
     pub because: Field<String>,
 }

@@ -1,4 +1,4 @@
-//! What files say: strings with places, which may be wrong.
+//! The serde types of the input files. Values keep their source locations, and are not validated yet.
 
 pub mod any_value;
 pub mod estate;

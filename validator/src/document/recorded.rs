@@ -1,5 +1,5 @@
-//! A table of recorded delegation cases: how the directory was set up, what the actors tried, what KDCs answered, and
-//! what the published rules say of Windows. The keys are those of `tests/kdc-lab`.
+//! The keys of a JSON table of recorded Kerberos delegation cases, as `tests/kdc-lab` writes it. A case has
+//! the accounts, the attempted logon, the answers of real KDCs, and the documented behavior of Windows.
 
 use serde::Deserialize;
 
@@ -7,33 +7,33 @@ use super::any_value::AnyValue;
 use crate::source::Located;
 use crate::syntax::field::{Entries, Field};
 
-/// A whole table.
+/// A file of recorded Kerberos delegation cases.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct RecordedDocument {
-    /// The KDCs, described. Not read.
+    /// Descriptions of the KDCs that were tested. Ignored.
     pub environments: Field<AnyValue>,
-    /// The cases.
+    /// The recorded test cases.
     pub cases: Vec<Located<CaseDocument>>,
 }
 
-/// One case.
+/// One Kerberos delegation test case, with its observed and documented results.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct CaseDocument {
-    /// Its name.
+    /// The unique name of the case.
     pub id: Field<String>,
-    /// What it is about.
+    /// A one-line description of the case.
     pub title: Field<String>,
-    /// What it belongs to. Not read.
+    /// The category of the case. Ignored.
     pub group: Field<AnyValue>,
-    /// The accounts that are not in their base state.
+    /// The accounts whose settings differ from the test domain's defaults.
     pub accounts: Entries<AccountDocument>,
     /// What the actors try.
     pub hop: Field<HopDocument>,
-    /// What KDCs answered, by KDC.
+    /// The observed results, by the name of the KDC.
     pub observed: Entries<ObservedDocument>,
-    /// What the published rules say of Windows.
+    /// The result that Microsoft's specifications give for Windows.
     pub windows: Field<WindowsDocument>,
 }
 
@@ -41,13 +41,13 @@ pub struct CaseDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct AccountDocument {
-    /// Bits of userAccountControl by name; they replace the base flags.
+    /// The userAccountControl flags by name. They replace the default flags.
     pub flags: Field<Vec<Located<String>>>,
-    /// servicePrincipalName.
+    /// The service principal names (SPNs) registered on the account.
     pub spns: Vec<Located<String>>,
     /// SPNs that another account has too.
     pub duplicate_spns: Vec<Located<String>>,
-    /// msDS-AllowedToDelegateTo.
+    /// msDS-AllowedToDelegateTo: the SPNs allowed for constrained delegation.
     pub allowed_to_delegate_to: Vec<Located<String>>,
     /// msDS-AllowedToActOnBehalfOfOtherIdentity, as account names.
     pub allowed_to_act: Vec<Located<String>>,
@@ -55,11 +55,11 @@ pub struct AccountDocument {
     pub protected: Field<bool>,
 }
 
-/// What the actors try.
+/// An attempted double hop: a user connects to a front service, which connects to a back service.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct HopDocument {
-    /// Who connects.
+    /// The user who connects to the front service.
     pub user: Field<String>,
     /// The account the front process runs as.
     pub front_account: Field<String>,
@@ -69,13 +69,13 @@ pub struct HopDocument {
     pub back_account: Field<String>,
     /// The SPN the front service asks for.
     pub back_spn: Field<String>,
-    /// `kerberos` or `ntlm`.
+    /// The protocol of the first hop: `kerberos` or `ntlm`.
     pub client_auth: Field<String>,
     /// Whether the user asks for a forwardable TGT.
     pub client_forwardable: Field<bool>,
-    /// The same for the ticket to the front service.
+    /// Whether the user asks for a forwardable ticket to the front service.
     pub evidence_forwardable: Field<bool>,
-    /// How the middle service delegates.
+    /// The delegation method that the front service uses.
     pub method: Field<String>,
     /// The accounts whose keys the front process can decrypt with.
     pub front_keys: Field<Vec<Located<String>>>,
@@ -83,29 +83,29 @@ pub struct HopDocument {
     pub s4u_account: Field<String>,
     /// The name in the S4U2Self request.
     pub s4u2self_spn: Field<String>,
-    /// The resource-based bit.
+    /// Whether the request sets the flag for resource-based constrained delegation.
     pub rbcd_bit: Field<bool>,
 }
 
-/// What a KDC answered.
+/// The result that one KDC gave for a test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct ObservedDocument {
-    /// `ok` or `fail`.
+    /// Whether the double hop worked: `ok` or `fail`.
     pub outcome: Field<String>,
-    /// The way the front service went on.
+    /// The delegation mechanism that the front service used.
     pub mechanism: Field<String>,
-    /// The step that failed.
+    /// The Kerberos exchange that failed.
     pub failed_step: Field<String>,
-    /// Its error.
+    /// The error of the failed exchange.
     pub error: Field<ErrorDocument>,
-    /// The name in the ticket that the back service opened.
+    /// The user name that the back service found in its ticket.
     pub sql_sees: Field<String>,
-    /// The flags of the last ticket. Not read: its step has them too.
+    /// The flags of the last ticket. Ignored, because `steps` has them too.
     pub final_flags: Field<AnyValue>,
-    /// The exchanges.
+    /// The Kerberos exchanges, in order.
     pub steps: Vec<Located<StepDocument>>,
-    /// What the directory said to the set-up. Not read.
+    /// Messages of the directory server while the case was set up. Ignored.
     pub directory_notes: Field<AnyValue>,
 }
 
@@ -113,73 +113,73 @@ pub struct ObservedDocument {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct ErrorDocument {
-    /// Its number. Not read: the name says the same.
+    /// The numeric Kerberos error code. Ignored, because `name` is equivalent.
     pub code: Field<AnyValue>,
-    /// Its name.
+    /// The name of the Kerberos error, such as `KDC_ERR_BADOPTION`.
     pub name: Field<String>,
-    /// The number of the NTSTATUS. Not read.
+    /// The numeric NTSTATUS code. Ignored.
     pub ntstatus: Field<AnyValue>,
-    /// Its name. Not read: Samba rarely sends one.
+    /// The name of the NTSTATUS code. Ignored, because Samba rarely sends one.
     pub ntstatus_name: Field<AnyValue>,
-    /// In words. Not read.
+    /// The error message. Ignored.
     pub text: Field<AnyValue>,
 }
 
-/// An exchange.
+/// One recorded Kerberos exchange.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct StepDocument {
-    /// Which.
+    /// The name of the exchange.
     pub step: Field<String>,
-    /// `ok` or `error`.
+    /// Whether the exchange worked: `ok` or `error`.
     pub result: Field<String>,
-    /// What it gave.
+    /// The ticket that was issued.
     pub ticket: Field<TicketDocument>,
-    /// The error. Not read: the case has it too.
+    /// The error of the exchange. Ignored, because the case has it too.
     pub error: Field<AnyValue>,
-    /// Whose key opened the ticket. Not read.
+    /// The account whose key decrypted the ticket. Ignored.
     pub opened_with: Field<AnyValue>,
-    /// In whose name the ticket is. Not read.
+    /// The user that the ticket was issued for. Ignored.
     pub client: Field<AnyValue>,
-    /// The flags of the opened ticket. Not read: the exchange that gave it has them.
+    /// The flags of the decrypted ticket. Ignored, because the exchange that issued it has them.
     pub flags: Field<AnyValue>,
 }
 
-/// A ticket.
+/// A Kerberos ticket that a KDC issued.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct TicketDocument {
-    /// The service. Not read.
+    /// The service that the ticket is for. Ignored.
     #[serde(rename = "for")]
     pub service: Field<AnyValue>,
-    /// The client. Not read.
+    /// The user that the ticket was issued for. Ignored.
     pub client: Field<AnyValue>,
-    /// The flags.
+    /// The ticket flags, such as forwardable.
     pub flags: Vec<Located<String>>,
 }
 
-/// What the published rules say of Windows.
+/// The result that Microsoft's specifications give for Windows.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct WindowsDocument {
-    /// `ok`, `fail` or `unknown`.
+    /// Whether the double hop works: `ok`, `fail` or `unknown`.
     pub outcome: Field<String>,
-    /// The step that fails.
+    /// The Kerberos exchange that fails.
     pub failed_step: Field<String>,
-    /// Its error.
+    /// The name of the Kerberos error.
     pub error: Field<String>,
-    /// Whether the error is certain; without a word, it is.
+    /// Whether the specifications determine the error code. Default: true.
     pub error_code_established: Field<bool>,
-    /// Its extended error.
+    /// The NTSTATUS code that comes with the error.
     pub ntstatus: Field<String>,
-    /// The name in the ticket that the back service opens.
+    /// The user name that the back service finds in its ticket.
     pub sql_sees: Field<String>,
     /// Whether the ticket from S4U2Self is forwardable.
     pub s4u2self_forwardable: Field<bool>,
     /// Where it comes from. Not read.
     pub basis: Field<AnyValue>,
-    /// Why it is unknown. Not read.
+    /// The reason why the result is unknown. Ignored.
     pub why: Field<AnyValue>,
-    /// Whether the observations agree. Documentation; not read.
+    /// Whether the observed results agree with this one. Ignored.
     pub agrees: Field<AnyValue>,
 }

@@ -1,4 +1,4 @@
-//! `[[replica]]` of an estate. The comments are the descriptions of the JSON Schema.
+//! The keys of `[[replica]]` in an estate file. The doc comments become the descriptions in the JSON Schema.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -11,26 +11,36 @@ use crate::syntax::field::Field;
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ReplicaDocument {
-    /// The resource of the availability group.
+    /// The resource of the availability group. Required.
     pub availability_group: Field<String>,
-    /// Its instance: `NODE`, `NODE\INSTANCE`, or the virtual name of a failover cluster instance.
+    /// The SQL Server instance of the replica: `NODE`, `NODE\INSTANCE`, or the virtual name of a failover
+    /// cluster instance. Required.
     pub replica_server_name: Field<String>,
-    /// AVAILABILITY_MODE: "SYNCHRONOUS_COMMIT" or "ASYNCHRONOUS_COMMIT".
+    /// AVAILABILITY_MODE, whether a commit waits for this replica: "SYNCHRONOUS_COMMIT" or
+    /// "ASYNCHRONOUS_COMMIT". Required.
     pub availability_mode: Field<String>,
-    /// FAILOVER_MODE: "AUTOMATIC" or "MANUAL".
+    /// FAILOVER_MODE: "AUTOMATIC" or "MANUAL". Automatic failover needs synchronous commit and a stand-alone
+    /// instance. Required.
     pub failover_mode: Field<String>,
-    /// SESSION_TIMEOUT in s, from 5. Default 10.
+    /// SESSION_TIMEOUT in s, from 5: if the replica is silent for this long, the primary goes on without it.
+    /// Default 10.
     pub session_timeout: Field<Quantity>,
-    /// Its state when a scenario starts: "SYNCHRONIZED", "SYNCHRONIZING" (it stays behind) or "NOT SYNCHRONIZING" (suspended until it is resumed). Default: the first, or the second if it is asynchronous.
+    /// The initial state: "SYNCHRONIZED", "SYNCHRONIZING" (a synchronous replica then stays behind) or
+    /// "NOT SYNCHRONIZING" (suspended until it is resumed). Default "SYNCHRONIZED"; if asynchronous,
+    /// "SYNCHRONIZING".
     pub synchronization_state: Field<String>,
-    /// How long it needs to catch up after its instance has started or data movement was resumed, in s. Default 0 (assumed).
+    /// How long the replica needs to catch up after its instance has started or data movement was resumed, in
+    /// s. Default 0 (assumed).
     pub catch_up_time: Field<Quantity>,
-    /// How far it was behind the primary when that was measured, in s. Default: unknown.
+    /// How far the replica was behind the primary when that was measured, in s. Default: unknown.
     pub estimated_data_loss: Field<Quantity>,
-    /// The service account of its instance. Default: the one that its service or its failover cluster instance states.
+    /// The service account of the replica's instance. Default: the one that its service or its failover
+    /// cluster instance states. If both are stated, they must agree.
     pub account: Field<String>,
-    /// The permissions that the cluster has on the instance, as the local system account: any of "ALTER ANY AVAILABILITY GROUP", "CONNECT SQL" and "VIEW SERVER STATE". Default: all three (assumed).
+    /// The permissions of `NT AUTHORITY\SYSTEM` on the instance: any of "ALTER ANY AVAILABILITY GROUP",
+    /// "CONNECT SQL" and "VIEW SERVER STATE". The cluster needs all three. Default: all three (assumed).
     pub granted_to_system: Field<Vec<Located<String>>>,
-    /// Keys of this table that were not read: only "synchronization-state". Answers that need it say so.
+    /// Keys of this table that were not read from the real cluster: only "synchronization-state". Answers
+    /// that need it say so.
     pub unknown: Vec<Located<String>>,
 }

@@ -1,4 +1,4 @@
-//! A scenario file: the keys of the format. The comments are the descriptions of the JSON Schema.
+//! The keys of a scenario file. The doc comments become the descriptions in the JSON Schema.
 
 use std::borrow::Cow;
 
@@ -10,45 +10,53 @@ use super::values::{Flag, Quantity, Side};
 use crate::source::{Located, Place};
 use crate::syntax::field::{Entries, Field};
 
-/// An estate, what is changed in it, what happens to it, and what is expected.
+/// A test of a cluster: an estate with optional overrides, a script of faults and commands, and the expected
+/// results.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
-#[schemars(transform = with_change)]
+#[schemars(transform = add_change_property)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ScenarioDocument {
     /// A short name, such as "S01".
     pub id: Field<String>,
-    /// A sentence that can be true or false.
+    /// The claim that the scenario tests, as a sentence that can be true or false. Required.
     pub title: Field<String>,
-    /// What it is for: "R" rehearsal, "P" pre-flight failure, "L" lesson.
+    /// The purposes of the scenario: "R" rehearsal, "P" pre-flight failure, "L" lesson. Not checked.
     pub uses: Vec<Located<String>>,
-    /// The statements it demonstrates, with their sheet: "seed:059", "tension:T1".
+    /// The ids of the documented statements that the scenario demonstrates, such as "seed:059" or
+    /// "tension:T1". `callboard rules --coverage` lists them.
     pub sources: Vec<Located<String>>,
-    /// The estate file, relative to this file.
+    /// The estate file, relative to this file. Required.
     pub estate: Field<String>,
-    /// Nothing after this moment is simulated, at most 100 years. Default: ten minutes after the last moment the file names.
+    /// The end of the simulation, where `final` is checked: at most 100 years. A bare number is milliseconds.
+    /// Default: ten minutes after the last time that the script or an expectation names.
     pub horizon: Field<Quantity>,
-    /// What this scenario changes in the estate.
+    /// Overrides for keys of the estate, in this scenario only.
     #[serde(skip_deserializing)]
-    pub change: Change,
-    /// What happens.
+    pub change: EstateOverrides,
+    /// The faults, commands and client requests to simulate.
     pub script: Vec<Located<ScriptDocument>>,
-    /// Fixed outcomes of random choices; all others are typical. A sweep writes them into a counterexample.
+    /// Fixed outcomes of random choices. All others are typical, or random with `--seed`. A sweep writes them
+    /// into a counterexample.
     pub choice: Vec<Located<ChoiceDocument>>,
-    /// What is expected.
+    /// The results that the scenario expects.
     pub expect: ExpectDocument,
-    /// The point of the scenario.
+    /// The takeaway of the scenario, shown with its result.
     pub lesson: LessonDocument,
 }
 
-/// `change` is taken out of the tree before the rest is decoded, so that serde does not know it.
-fn with_change(schema: &mut Schema) {
+/// Adds `change` to the schema. The derive skips it, because it is removed from the tree before
+/// deserialization.
+fn add_change_property(schema: &mut Schema) {
     if let Some(properties) = schema.get_mut("properties").and_then(|properties| properties.as_object_mut()) {
-        properties.insert("change".to_owned(), Change::json_schema(&mut SchemaGenerator::default()).into());
+        properties.insert(
+            "change".to_owned(),
+            EstateOverrides::json_schema(&mut SchemaGenerator::default()).into(),
+        );
     }
 }
 
 impl ExpectDocument {
-    /// Where each expectation of a run is written, in the order in which they are judged.
+    /// Returns the source location of each expectation, in the order in which they are evaluated.
     pub(crate) fn places(&self) -> Vec<Place> {
         fn of<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
             list.iter().map(|one| one.place)
@@ -71,7 +79,7 @@ impl ExpectDocument {
 }
 
 impl ScenarioDocument {
-    /// Whether it simulates or expects anything that only a run could show.
+    /// Whether the scenario has a script, or an expectation that only a simulation can check.
     pub fn wants_run(&self) -> bool {
         let ExpectDocument {
             validate: _,
@@ -102,11 +110,17 @@ impl ScenarioDocument {
     }
 }
 
-/// The keys of an estate, laid over it: named things merge by `name` (files and folders by `path`), `remove = true` takes one out, `unset = ["key"]` takes keys out.
+/// The schema of `[change]`, which overrides keys of the estate. Entries merge by `name` (files and folders
+/// by `path`). `remove = true` deletes an entry, and `unset = ["key"]` deletes keys.
 #[derive(Debug, Clone, Default)]
-pub struct Change;
+pub struct EstateOverrides;
 
-impl JsonSchema for Change {
+/// The former name of [`EstateOverrides`].
+#[deprecated = "use `EstateOverrides`"]
+#[doc(hidden)]
+pub use EstateOverrides as Change;
+
+impl JsonSchema for EstateOverrides {
     fn schema_name() -> Cow<'static, str> {
         "Change".into()
     }
@@ -118,46 +132,51 @@ impl JsonSchema for Change {
     }
 }
 
-/// One line of the script: a moment, a verb, its target, its arguments.
+/// One step of the script: a time, a verb, its target and its arguments.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ScriptDocument {
-    /// When, since the start. A bare number is milliseconds.
+    /// The time of the step, since the start. A bare number is milliseconds. Required.
     pub at: Field<Quantity>,
-    /// The verb.
+    /// The fault, command or request, such as `node-power-off`. Required.
     #[serde(rename = "do")]
     pub verb: Field<String>,
-    /// What it is done to.
+    /// The name or path of the object that the verb applies to.
     pub target: Field<String>,
-    /// Where to: a node (`move`, `drain`, `failover`).
+    /// The destination node (`move`, `drain`, `failover`).
     pub to: Field<String>,
-    /// How: "cluster-service" or "shutdown" (`node-stop`); "normal", "force-quorum", "prevent-quorum" or "clear-quarantine" (`node-start`).
+    /// The variant of the verb: "cluster-service" (default) or "shutdown" for `node-stop`; "normal"
+    /// (default), "force-quorum", "prevent-quorum" or "clear-quarantine" for `node-start`; "one-way" for
+    /// `network-cut`.
     pub how: Field<String>,
-    /// On which node (`service-kill`, `service-hang`, `package-run` without a resource, `file-edit` of a local file, `disk-path-loss`, `service-start`), or that of a replica (`resume`, `set`).
+    /// The node on which the verb acts (`service-kill`, `service-hang`, `package-run` without a resource,
+    /// `file-edit` of a local file, `disk-path-loss`, `service-start`), or the node of a replica (`resume`,
+    /// `set`).
     pub node: Field<String>,
     /// A registry key relative to HKEY_LOCAL_MACHINE (`registry-edit`, `checkpoint-add`, `checkpoint-remove`).
     pub key: Field<String>,
-    /// A registry value's name; the default value without it (`registry-edit`).
+    /// The name of a registry value (`registry-edit`). Default: the key's default value.
     pub value_name: Field<String>,
     /// Registry data; without it the value is deleted (`registry-edit`).
     pub data: Field<String>,
-    /// The new content, relative to this file; without it the file is deleted (`file-edit`).
+    /// A file with the new content, relative to this file; without it the target is deleted (`file-edit`).
     pub from: Field<String>,
-    /// A package's name.
+    /// The name of an SSIS package (`package-run`, `client-list`, `client-load`, `client-save`).
     pub package: Field<String>,
     /// How long a package runs (`package-run`), or a fault lasts; without it a fault lasts to the end.
     pub lasts: Field<Quantity>,
-    /// "msdb" or "file-system" (`client-list`, `client-load`, `client-save`).
+    /// The package store: "msdb" or "file-system" (`client-list`, `client-load`, `client-save`).
     pub store: Field<String>,
-    /// Two sides, each a node, a site or a list of them (`network-cut`, `network-heal`).
+    /// The two sides of the link, each a node, a site or a list of them (`network-cut`, `network-heal`).
     pub between: Field<Vec<Located<Side>>>,
-    /// One network of several (`network-cut`, `network-heal`).
+    /// The network that the verb is limited to (`network-cut`, `network-heal`).
     pub on: Field<String>,
-    /// What drained roles do: "no", "immediate" or "policy" (`resume`).
+    /// Whether drained roles return: "no", "immediate" or "policy" (`resume`). Default: the assumption
+    /// `resume-failback`.
     pub failback: Field<String>,
     /// Whether roles that cannot move are stopped (`drain`).
     pub force: Field<bool>,
-    /// A key of an estate (`set`).
+    /// The estate key to change on the running cluster (`set`).
     pub property: Field<String>,
     /// The property's new value, as an estate would state it (`set`).
     pub value: Field<AnyValue>,
@@ -167,139 +186,148 @@ pub struct ScriptDocument {
     pub allow_data_loss: Field<Flag>,
 }
 
-/// The outcome of a random choice.
+/// A fixed outcome for one random choice of the simulation.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
-    /// Its number among all decisions of the run, from 0.
+    /// The position of the choice among all choices of the run, from 0.
     pub number: Field<u32>,
-    /// What is decided: "placement", "tie-breaker-vote", "online-time", "offline-time", "node-boot", "heartbeat-phase", "failover", "restart" or "manual-restart".
+    /// The kind of choice: "placement", "tie-breaker-vote", "online-time", "offline-time", "node-boot",
+    /// "heartbeat-phase", "failover", "restart" or "manual-restart". The entry is ignored if the run makes
+    /// another kind of choice at that number.
     pub what: Field<String>,
-    /// For a placement or vote, the option, from 0. For a time, milliseconds. For an exponential time, its quantile in millionths.
+    /// The outcome. For a placement or vote, the option, from 0. For a time, milliseconds. For an exponential
+    /// time, its quantile in millionths.
     pub takes: Field<u32>,
 }
 
-/// What is expected.
+/// The results that the scenario expects.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ExpectDocument {
-    /// Findings before the run, as "CODE:severity": these must be there, and no other finding at or above `--fail-on` may be.
+    /// The expected findings of validation, as "CODE:severity" or "CODE". Any other finding at or above
+    /// `--fail-on` fails the scenario.
     pub validate: Vec<Located<String>>,
     /// States at the end, by name: "Online", "Online@N2", "Failed", "Online (wrong configuration)", "Online (wrong-file)".
     #[serde(rename = "final")]
     pub last: Entries<String>,
-    /// States reached in time.
+    /// States that must begin at, or hold at, a given time.
     pub by: Vec<Located<ByDocument>>,
-    /// States that never occur.
+    /// States that must never last longer than an instant.
     pub never: Vec<Located<NeverDocument>>,
-    /// Answers to clients.
+    /// The expected answers to client requests of the script.
     pub client: Vec<Located<ClientExpectDocument>>,
-    /// Interruptions of resources.
+    /// The expected interruptions of resources.
     pub outage: Vec<Located<OutageDocument>>,
-    /// What happens to the estate's promises that cover the faults of the script: "kept" (each of them) or "broken" (one of them).
+    /// Whether the estate's promises that cover the script's faults are all "kept", or one is "broken". Their
+    /// time limits count from the last fault. The expectation fails if no promise covers the script.
     pub promises: Field<String>,
-    /// Windows events that a node logs.
+    /// Windows events or SQL Server messages that a node must log.
     pub event: Vec<Located<EventDocument>>,
-    /// The nodes that have a vote at the end, and `witness` if it has one.
+    /// Exactly the nodes that have a vote at the end, and `witness` if it has one.
     pub votes: Vec<Located<String>>,
-    /// States of replicas.
+    /// The expected states of availability group replicas.
     pub replica: Vec<Located<ReplicaExpectDocument>>,
-    /// The worst loss of any failover that happens, or that an availability group waits for at the end: "none", "possible" or "unknown".
+    /// The worst data loss of any failover that happens, or that an availability group waits for at the end:
+    /// "none", "possible" or "unknown".
     pub data_loss: Field<String>,
-    /// The estimate of that loss, in s.
+    /// The exact estimate of the possible data loss, in s.
     pub estimated_data_loss: Field<Quantity>,
 }
 
-/// The state of a replica.
+/// The expected role or synchronization state of a replica, or both.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ReplicaExpectDocument {
-    /// The availability group.
+    /// The name of the availability group.
     pub object: Field<String>,
     /// The node or the name of the replica.
     pub node: Field<String>,
-    /// "PRIMARY", "SECONDARY" or "RESOLVING".
+    /// The expected role of the replica: "PRIMARY", "SECONDARY" or "RESOLVING".
     pub role: Field<String>,
-    /// "SYNCHRONIZED", "SYNCHRONIZING" or "NOT SYNCHRONIZING".
+    /// The expected state of the replica: "SYNCHRONIZED", "SYNCHRONIZING" or "NOT SYNCHRONIZING".
     pub synchronization_state: Field<String>,
-    /// The moment at which it holds. Default: the end.
+    /// The time at which the replica is checked. Default: the end.
     pub at: Field<Quantity>,
 }
 
-/// A state reached in time.
+/// A state that must begin at a given time (`at`), or hold at it (`within`).
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ByDocument {
-    /// A node, role or resource.
+    /// The node, role or resource to check.
     pub object: Field<String>,
-    /// Its state.
+    /// The expected state, such as `Online@N2`.
     pub state: Field<String>,
-    /// The state begins at exactly this moment.
+    /// The exact time at which the state must begin.
     pub at: Field<Quantity>,
-    /// The state holds at this moment.
+    /// The time at which the state must hold.
     pub within: Field<Quantity>,
     /// By how much the state may begin before or after `at`.
     pub tolerance: Field<Quantity>,
 }
 
-/// A state that never occurs.
+/// A state that must never last longer than an instant.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct NeverDocument {
-    /// A node, role or resource.
+    /// The node, role or resource to check.
     pub object: Field<String>,
-    /// The state.
+    /// The state that must not occur, such as `Failed`.
     pub state: Field<String>,
 }
 
-/// The answer to a client's request of the script.
+/// The expected answer to a client request of the script.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientExpectDocument {
-    /// When the request was made.
+    /// The time of the request.
     pub at: Field<Quantity>,
-    /// By whom.
+    /// The client that makes the request.
     pub client: Field<String>,
-    /// "msdb" or "file-system", where several requests were made at that moment.
+    /// The package store, "msdb" or "file-system", to select among requests made at the same time. Of
+    /// several, the first counts.
     pub store: Field<String>,
-    /// "allowed", "denied-double-hop", "denied-dcom", "denied-permission", "unavailable", "wrong-store" or "missing-package".
+    /// The expected answer: "allowed", "denied-double-hop", "denied-dcom", "denied-permission",
+    /// "unavailable", "wrong-store" or "missing-package".
     pub verdict: Field<String>,
-    /// The connection: "ok", "denied-dcom" or "unavailable".
+    /// The expected result of connecting to the SSIS service: "ok", "denied-dcom" or "unavailable".
     pub connect: Field<String>,
-    /// What a KDC of Windows does: "allowed", "not-asked", "refused", or the error of Kerberos, such as "KDC_ERR_BADOPTION".
+    /// The expected answer of a Windows KDC: "allowed", "not-asked", "refused", or a Kerberos error such as
+    /// "KDC_ERR_BADOPTION".
     pub kdc: Field<String>,
 }
 
-/// An interruption of a resource.
+/// An expected interruption of a resource.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct OutageDocument {
-    /// The resource.
+    /// The resource that is interrupted.
     pub object: Field<String>,
-    /// When it begins. Without `from` there must be no interruption at all.
+    /// The exact time at which the outage begins. Without `from` there must be no outage at all.
     pub from: Field<Quantity>,
-    /// When it ends; without it, it lasts to the end.
+    /// The exact time at which the outage ends. Without `to` it must last to the end.
     pub to: Field<Quantity>,
 }
 
-/// A Windows event.
+/// A Windows event or SQL Server message that a node must log.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct EventDocument {
-    /// Its number, such as 1135.
+    /// The event ID, such as 1135.
     pub id: Field<u16>,
-    /// The node that logs it.
+    /// The node that must log the event.
     pub node: Field<String>,
-    /// The earliest time. Default: the start.
+    /// The earliest time at which the event may be logged. Default: the start.
     pub from: Field<Quantity>,
-    /// The latest time. Default: the end.
+    /// The latest time at which the event may be logged. Default: the end.
     pub to: Field<Quantity>,
 }
 
-/// The point of the scenario.
+/// The takeaway of the scenario, shown with its result.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct LessonDocument {
-    /// One sentence.
+    /// The takeaway, in one sentence.
     pub text: Field<String>,
 }

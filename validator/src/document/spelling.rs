@@ -1,5 +1,5 @@
-//! Gives every value of an estate or a script its plain spelling before it is decoded, so that rules and the model know
-//! only one. What isn't understood stays as it is, and is refused by whoever reads its key.
+//! Normalizes the spelling of values before deserialization, so that rules and the model see only one
+//! spelling. Unrecognized values are left unchanged, and are rejected later by the code that reads their key.
 
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::model::verb::VERBS;
@@ -10,7 +10,7 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::keywords::{self, Synonyms, one_of};
 use crate::words::{accounts, lists, names, releases, resource_types, times};
 
-const WAYS_TO_START_OR_STOP: Synonyms = &[
+const START_AND_STOP_MODES: Synonyms = &[
     &["normal"],
     &["force-quorum", "FixQuorum", "fq"],
     &["prevent-quorum", "pq"],
@@ -19,21 +19,23 @@ const WAYS_TO_START_OR_STOP: Synonyms = &[
     &["shutdown"],
 ];
 
-/// Respells what stands in the table `name`, and below it. Notes each value with a character that nobody can have meant.
-pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<char>>) {
+/// Recursively normalizes the values in the table `name`. Control and invisible characters are collected in
+/// `invisible`.
+pub(crate) fn normalize(name: &str, table: &mut Tree, invisible: &mut Vec<Located<char>>) {
     let entries = match &mut table.node {
         Node::Table(entries) => entries,
         Node::Array(items) => {
             return items
                 .iter_mut()
-                .filter(|item| !is_plain(item))
-                .for_each(|item| respell(name, item, unseen));
+                .filter(|item| !is_printable_scalar(item))
+                .for_each(|item| normalize(name, item, invisible));
         }
         Node::String(text) if !matches!(name, "title" | "text" | "reason") => {
-            // Joiners belong to emoji and to Persian and Indic spelling.
+            // Zero-width joiners are legitimate in emoji and in Persian and Indic scripts.
             let is_unseen =
                 |c: &char| c.is_control() || names::is_invisible(*c) && !matches!(c, '\u{200c}' | '\u{200d}');
-            return unseen.extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
+            return invisible
+                .extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
         }
         _ => return,
     };
@@ -41,8 +43,8 @@ pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<cha
         (matches!(name, "online" | "offline"), matches!(name, "final" | "assumptions"));
     let kind = TableKind::of_header(name);
     for (key, value) in entries {
-        if !is_plain(value) {
-            respell(&key.value, value, unseen);
+        if !is_printable_scalar(value) {
+            normalize(&key.value, value, invisible);
         }
         if keys_are_types {
             if let Some(kind) = resource_types::display_name(&key.value) {
@@ -50,15 +52,15 @@ pub(crate) fn respell(name: &str, table: &mut Tree, unseen: &mut Vec<Located<cha
             }
         } else if !keys_are_names {
             match kind.and_then(|kind| kind.key(&key.value)) {
-                Some(key) => respell_value(key.row(), value),
-                None => respell_in_scenario(&key.value, value),
+                Some(key) => normalize_value(key.row(), value),
+                None => normalize_scenario_value(&key.value, value),
             }
         }
     }
 }
 
-/// Whether nothing lies below a value, and all of it is visible ASCII.
-fn is_plain(value: &Tree) -> bool {
+/// Whether a value is a scalar that has only printable ASCII.
+fn is_printable_scalar(value: &Tree) -> bool {
     match &value.node {
         Node::Table(_) | Node::Array(_) => false,
         Node::String(text) => text.bytes().all(|byte| matches!(byte, b' '..=b'~')),
@@ -66,38 +68,40 @@ fn is_plain(value: &Tree) -> bool {
     }
 }
 
-/// Respells the value of a key that no table of an estate has.
-fn respell_in_scenario(key: &str, value: &mut Tree) {
+/// Normalizes the value of a key that only scenario files have.
+fn normalize_scenario_value(key: &str, value: &mut Tree) {
     match key {
-        "do" => respell_value(Key::FailureVerb.row(), value),
-        "between" => respell_value(Key::FailureSides.row(), value),
-        "package" => respell_value(Key::RunPackage.row(), value),
-        "from" | "estate" => respell_value(Key::FileFrom.row(), value),
-        "store" => keyword(value, &[&["msdb"], &["file-system"]]),
-        "how" => keyword(value, WAYS_TO_START_OR_STOP),
-        "failback" => keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]]),
-        "property" => text(value, &keywords::key),
-        "validate" => items(value, &separate),
+        "do" => normalize_value(Key::FailureVerb.row(), value),
+        "between" => normalize_value(Key::FailureSides.row(), value),
+        "package" => normalize_value(Key::RunPackage.row(), value),
+        "from" | "estate" => normalize_value(Key::FileFrom.row(), value),
+        "store" => normalize_keyword(value, &[&["msdb"], &["file-system"]]),
+        "how" => normalize_keyword(value, START_AND_STOP_MODES),
+        "failback" => {
+            normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]])
+        }
+        "property" => normalize_string(value, &keywords::key),
+        "validate" => items(value, &split_list),
         _ => {}
     }
 }
 
-/// Respells the value of a key of an estate.
-pub(crate) fn respell_value(row: &Row, value: &mut Tree) {
+/// Normalizes the value of an estate key, according to its row in the key table.
+pub(crate) fn normalize_value(row: &Row, value: &mut Tree) {
     match row.form {
         _ if value.text().is_some_and(|text| one_of(text, row.as_written).is_some()) => {}
-        Form::Text(meaning) => respell_text(meaning, value),
-        Form::Set(meaning) | Form::Sequence(meaning) => respell_list(meaning, value),
-        Form::Word(synonyms) => keyword(value, synonyms),
+        Form::Text(meaning) => normalize_text(meaning, value),
+        Form::Set(meaning) | Form::Sequence(meaning) => normalize_list(meaning, value),
+        Form::Word(synonyms) => normalize_keyword(value, synonyms),
         Form::Coded(codes) => {
-            word(value, &|written| {
+            normalize_word(value, &|written| {
                 codes.iter().find_map(|(_, words)| one_of(written, words).map(|_| words[0]))
             });
             if codes.iter().all(|(_, words)| words[0].parse::<u32>().is_ok()) {
                 number(value);
             }
         }
-        Form::Hour => hour(value),
+        Form::Hour => normalize_hour(value),
         _ if row.not_set.is_some() && value.node == Node::Integer(-1) => {
             value.node = Node::Integer(NOT_SET.into());
         }
@@ -108,27 +112,29 @@ pub(crate) fn respell_value(row: &Row, value: &mut Tree) {
     }
 }
 
-fn respell_text(meaning: Meaning, value: &mut Tree) {
+fn normalize_text(meaning: Meaning, value: &mut Tree) {
     match meaning {
-        Meaning::ResourceType => word(value, &resource_types::display_name),
-        Meaning::WindowsRelease => word(value, &|written| Some(releases::windows(written)?.name())),
-        Meaning::SqlRelease => word(value, &|written| Some(releases::sql_server(written)?.literals().name)),
-        Meaning::Verb => word(value, &|written| {
+        Meaning::ResourceType => normalize_word(value, &resource_types::display_name),
+        Meaning::WindowsRelease => normalize_word(value, &|written| Some(releases::windows(written)?.name())),
+        Meaning::SqlRelease => {
+            normalize_word(value, &|written| Some(releases::sql_server(written)?.literals().name))
+        }
+        Meaning::Verb => normalize_word(value, &|written| {
             VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
         }),
-        Meaning::Account => text(value, &accounts::plain_spelling),
-        Meaning::Instance => text(value, &|written| names::instance(written).to_owned()),
-        Meaning::NetworkName => text(value, &|written| names::computer(written).to_owned()),
-        Meaning::Package => text(value, &|written| names::package(written).to_owned()),
+        Meaning::Account => normalize_string(value, &accounts::plain_spelling),
+        Meaning::Instance => normalize_string(value, &|written| names::instance(written).to_owned()),
+        Meaning::NetworkName => normalize_string(value, &|written| names::computer(written).to_owned()),
+        Meaning::Package => normalize_string(value, &|written| names::package(written).to_owned()),
         Meaning::Path | Meaning::RegistryFile | Meaning::ConfigurationFile => {
-            text(value, &|written| names::path(written).to_owned());
+            normalize_string(value, &|written| names::path(written).to_owned());
         }
-        Meaning::Service => text(value, &|written| written.trim().to_owned()),
+        Meaning::Service => normalize_string(value, &|written| written.trim().to_owned()),
         _ => {}
     }
 }
 
-fn respell_list(meaning: Meaning, value: &mut Tree) {
+fn normalize_list(meaning: Meaning, value: &mut Tree) {
     match meaning {
         Meaning::Account => items(value, &|written| {
             accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
@@ -137,23 +143,23 @@ fn respell_list(meaning: Meaning, value: &mut Tree) {
             list(value);
             items(value, &|written| vec![names::package(written).to_owned()]);
         }
-        Meaning::Right => items(value, &rights),
-        Meaning::AccountFlag => items(value, &account_flags),
-        Meaning::Volume | Meaning::Endpoint => items(value, &separate),
+        Meaning::Right => items(value, &split_rights),
+        Meaning::AccountFlag => items(value, &parse_account_flags),
+        Meaning::Volume | Meaning::Endpoint => items(value, &split_list),
         // The name of a registry key may hold a comma.
         Meaning::RegistryKey => {}
         _ => list(value),
     }
 }
 
-fn text(value: &mut Tree, plain: &dyn Fn(&str) -> String) {
+fn normalize_string(value: &mut Tree, plain: &dyn Fn(&str) -> String) {
     if let Node::String(written) = &mut value.node {
         *written = plain(written);
     }
 }
 
-/// A word may have been written without quotes: `2012`, `13.0`, `true`.
-fn word(value: &mut Tree, plain: &dyn Fn(&str) -> Option<&'static str>) {
+/// Normalizes a keyword, which may have been written without quotes: `2012`, `13.0`, `true`.
+fn normalize_word(value: &mut Tree, plain: &dyn Fn(&str) -> Option<&'static str>) {
     let meant = match &value.node {
         Node::String(written) => plain(written).filter(|meant| meant != written),
         Node::Integer(number) => plain(&number.to_string()),
@@ -166,8 +172,8 @@ fn word(value: &mut Tree, plain: &dyn Fn(&str) -> Option<&'static str>) {
     }
 }
 
-fn keyword(value: &mut Tree, synonyms: Synonyms) {
-    word(value, &|written| keywords::plain(written, synonyms));
+fn normalize_keyword(value: &mut Tree, synonyms: Synonyms) {
+    normalize_word(value, &|written| keywords::plain(written, synonyms));
 }
 
 fn number(value: &mut Tree) {
@@ -176,8 +182,8 @@ fn number(value: &mut Tree) {
     }
 }
 
-/// A whole hour. PowerShell shows "no window", which is -1, as 4294967295.
-fn hour(value: &mut Tree) {
+/// Normalizes an hour of the day. PowerShell shows -1 ("no window") as 4294967295.
+fn normalize_hour(value: &mut Tree) {
     const HOUR: u64 = 3_600_000;
     number(value);
     match value.text().and_then(times::time_of_day) {
@@ -187,18 +193,18 @@ fn hour(value: &mut Tree) {
     }
 }
 
-/// One text where a list is meant. In a list, a name keeps its commas.
+/// Splits a single string into a list. Items that are already in a list keep their commas.
 fn list(value: &mut Tree) {
     if value.text().is_some() {
-        items(value, &separate);
+        items(value, &split_list);
     }
 }
 
-fn separate(written: &str) -> Vec<String> {
+fn split_list(written: &str) -> Vec<String> {
     lists::items(written).into_iter().map(str::to_owned).collect()
 }
 
-/// A list in which one item may stand for several, or one such item alone.
+/// Replaces each item of a list by the items that `plain` returns for it. A scalar counts as a list of one.
 fn items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
     let written = match &mut value.node {
         Node::Array(items) => std::mem::take(items),
@@ -220,15 +226,16 @@ fn items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
     value.node = Node::Array(meant);
 }
 
-/// `Modify, Synchronize` of `Get-Acl` and `(OI)(CI)(M)` of `icacls`, without what says nothing about access to packages.
-fn rights(written: &str) -> Vec<String> {
-    let mut rights = separate(&written.replace(['(', ')'], ","));
-    rights.retain(|right| one_of(right, &["Synchronize", "OI", "CI", "I"]).is_none());
-    rights
+/// Splits folder rights as `Get-Acl` (`Modify, Synchronize`) or `icacls` (`(OI)(CI)(M)`) print them. Flags
+/// that do not affect access to packages are dropped.
+fn split_rights(written: &str) -> Vec<String> {
+    let mut split_rights = split_list(&written.replace(['(', ')'], ","));
+    split_rights.retain(|right| one_of(right, &["Synchronize", "OI", "CI", "I"]).is_none());
+    split_rights
 }
 
-/// The names of the flags, also from the number that the directory has.
-fn account_flags(written: &str) -> Vec<String> {
+/// Parses userAccountControl flags, given by name or as a number, into their standard names.
+fn parse_account_flags(written: &str) -> Vec<String> {
     let named = UserAccountControl::NAMED;
     if let Some(bits) = keywords::number(written).and_then(|bits| u32::try_from(bits).ok()) {
         let all = UserAccountControl::from_bits(bits);
@@ -238,7 +245,7 @@ fn account_flags(written: &str) -> Vec<String> {
             .map(|(name, _)| (*name).to_owned())
             .collect();
     }
-    /// As `Get-ADUser` has them.
+    /// The property names under which `Get-ADUser` shows these flags.
     const PROPERTIES: Synonyms =
         &[&["NOT_DELEGATED", "AccountNotDelegated"], &["DONT_EXPIRE_PASSWORD", "PasswordNeverExpires"]];
     let plain = |flag: &str| {

@@ -1,4 +1,4 @@
-//! Values with more than one spelling.
+//! Value types that accept several TOML forms, such as a duration as a number or as text.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -12,7 +12,7 @@ use crate::words::keywords::yes_or_no;
 
 pub use crate::words::times::parse_time;
 
-/// A whole number in Microsoft's unit and encoding, or text: a unit (`"15min"`) or an enumeration's name.
+/// A number in the unit that Windows uses for the key, or a text: a duration (`"15min"`) or an enum name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are plain words")]
 pub enum Quantity {
@@ -20,7 +20,7 @@ pub enum Quantity {
     Text(String),
 }
 
-/// Microsoft's unit of a bare number.
+/// The time unit of a number that is written without one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are units")]
 pub enum Unit {
@@ -40,7 +40,7 @@ impl Unit {
         }
     }
 
-    /// Its name.
+    /// Returns the unit's name in the plural, for messages.
     pub fn name(self) -> &'static str {
         match self {
             Unit::Milliseconds => "milliseconds",
@@ -52,7 +52,8 @@ impl Unit {
 }
 
 impl Quantity {
-    /// The duration; a bare number is in `unit`. `None` when the text is not a duration.
+    /// Interprets the value as a duration. A bare number is in `unit`. Returns `None` if it is not a valid
+    /// duration.
     pub fn time(&self, unit: Unit) -> Option<Millis> {
         match self {
             Quantity::Number(number) => number.checked_mul(unit.milliseconds()).map(Millis),
@@ -61,7 +62,7 @@ impl Quantity {
     }
 }
 
-/// As the file writes it.
+/// Displays the value as it is written in the file.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -71,11 +72,11 @@ impl fmt::Display for Quantity {
     }
 }
 
-/// A yes or no as Windows encodes it: 0, 1, or a boolean.
+/// A boolean that can also be written as 0 or 1, as Windows does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flag(pub bool);
 
-/// A timing: a length of time, or a spread.
+/// A duration, or a probability distribution of durations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are the keys of the format")]
 pub enum Spread {
@@ -86,12 +87,13 @@ pub enum Spread {
 }
 
 impl Spread {
-    /// What it means; bare numbers are milliseconds.
+    /// Interprets the value as a timing: a plain duration is fixed, and a bare number is milliseconds.
     pub fn timing(&self) -> Option<Timing> {
         self.timing_in(Unit::Milliseconds)
     }
 
-    /// What it means as a rate: a plain length of time is a mean, and a bare number is hours.
+    /// Interprets the value as a failure or repair time: a plain duration is the mean of an exponential
+    /// distribution, and a bare number is hours.
     pub fn rate(&self) -> Option<Timing> {
         match self {
             Spread::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
@@ -99,7 +101,7 @@ impl Spread {
         }
     }
 
-    /// What it means as a schedule: a plain length of time is exactly that long, and a bare number is hours.
+    /// Interprets the value as a schedule: a plain duration is fixed, and a bare number is hours.
     pub fn schedule(&self) -> Option<Timing> {
         self.timing_in(Unit::Hours)
     }
@@ -117,7 +119,7 @@ impl Spread {
     }
 }
 
-/// A share of one, such as 0.99 or "99%", in millionths.
+/// A probability, written as 0.99 or "99%", and stored in millionths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Share(pub u32);
 
@@ -177,7 +179,7 @@ pub enum Dependencies {
     All(Vec<Located<String>>),
 }
 
-/// One side of a cut: a name, or several.
+/// One side of a network partition: the names of its nodes or sites.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Side(pub Vec<String>);
 
@@ -417,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bare_number_is_in_the_vendors_unit() {
+    fn a_bare_number_is_in_the_unit_of_its_key() {
         assert_eq!(Quantity::Number(6).time(Unit::Hours), Some(Millis::hours(6)));
         assert_eq!(Quantity::Number(500).time(Unit::Milliseconds), Some(Millis(500)));
         assert_eq!(Quantity::Number(u64::MAX).time(Unit::Hours), None);

@@ -1,9 +1,8 @@
-//! What the findings of one rule have in common. The rules under which files are read stand here: readers report before
-//! there is anything that another rule could look at.
+//! Default metadata of findings, and the `SYN` rules that are reported while files are parsed.
 
 use super::{Grade, Severity};
 
-/// What a finding has from its rule.
+/// The metadata that a finding inherits from its rule.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Code {
     pub(crate) code: &'static str,
@@ -34,16 +33,16 @@ pub(crate) const SYN011: Code = Code {
 };
 pub(crate) const SYN012: Code = Code::of_format("SYN012", Severity::Warning);
 
-/// Every code under which readers report.
-const READING: [Code; 11] =
+/// The rules that are reported while files are parsed.
+const SYNTAX_RULES: [Code; 11] =
     [SYN001, SYN002, SYN003, SYN004, SYN005, SYN006, SYN007, SYN008, SYN010, SYN011, SYN012];
 
-/// The facts of a code of the family `SYN`.
+/// Looks up the metadata of a `SYN` rule.
 ///
 /// # Panics
 ///
-/// When readers report under a code that is not theirs.
+/// If `code` is not one of the rules that are reported while files are parsed.
 pub(crate) fn of(code: &str) -> Code {
-    let known = READING.into_iter().find(|known| known.code.eq_ignore_ascii_case(code));
+    let known = SYNTAX_RULES.into_iter().find(|known| known.code.eq_ignore_ascii_case(code));
     known.expect("readers report under codes of their own")
 }

@@ -1,105 +1,112 @@
-//! Everything reported so far, bounded: a hostile file can be wrong on every line, and nobody reads all of it. Of
-//! one rule in one file so many findings are kept; the rest is counted, and one more says how many.
+//! A bounded collection of findings. A malformed file can have an error on every line, so only a fixed number
+//! is kept per rule and file. The rest are counted and summarized in one more finding.
 
 use std::collections::{BTreeMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use super::{Finding, Severity};
-use crate::source::limits::cut_to;
+use crate::source::limits::truncate_at_char_boundary;
 use crate::source::{Located, SourceId};
 use crate::syntax::nearest::nearest;
 
-pub use crate::source::limits::MOST_FINDINGS;
+pub use crate::source::limits::MAX_FINDINGS;
 
-/// The most names that misspelt ones are compared with.
-const MOST_COMPARED: usize = 500_000;
-/// Longer texts are cut: whoever wrote them knows them.
-const LONGEST_TEXT: usize = 1_000;
+/// The former name of [`MAX_FINDINGS`].
+#[deprecated = "use `MAX_FINDINGS`"]
+#[doc(hidden)]
+pub use MAX_FINDINGS as MOST_FINDINGS;
 
-type Key = (&'static str, Option<SourceId>);
+/// The maximum total number of name comparisons for "did you mean" hints.
+const MAX_NAME_COMPARISONS: usize = 500_000;
+/// The length in bytes at which messages and object names are truncated.
+const MAX_MESSAGE_LEN: usize = 1_000;
 
-/// The findings of one job.
+type RuleAndFile = (&'static str, Option<SourceId>);
+
+/// Collects the findings of one validation, without duplicates and with a limit per rule and file.
 #[derive(Debug, Default)]
 pub struct Ledger {
     kept: Vec<Finding>,
     seen: HashSet<u64>,
-    counts: BTreeMap<Key, Count>,
-    /// The last finding that is not kept: whoever reports it may still change it.
-    passing: Option<(Key, Finding)>,
+    counts: BTreeMap<RuleAndFile, FindingCounts>,
+    /// The most recent finding that will be dropped. It is stored because the caller may still modify it.
+    last_dropped: Option<(RuleAndFile, Finding)>,
     compared: usize,
 }
 
-/// What happened to the findings of one rule in one file.
+/// The numbers of kept and dropped findings for one rule and file.
 #[derive(Debug, Default)]
-struct Count {
+struct FindingCounts {
     kept: usize,
     more: usize,
-    /// The first of those that are not kept, with the worst severity of them.
+    /// The first dropped finding, with the highest severity among the dropped ones.
     first: Option<Finding>,
 }
 
 impl Ledger {
-    /// Takes a finding, and gives it back to be completed. What has been reported already is not taken again.
+    /// Adds a finding and returns it for further changes. Duplicates are dropped, and findings past the limit
+    /// are only counted.
     pub fn push(&mut self, mut finding: Finding) -> &mut Finding {
-        self.settle();
-        cut(&mut finding.message);
-        cut(&mut finding.object);
+        self.flush_last_dropped();
+        truncate_message(&mut finding.message);
+        truncate_message(&mut finding.object);
         let key = (finding.code, finding.place.map(|place| place.source));
         let known = !self.seen.insert(identity(&finding));
         let count = self.counts.entry(key).or_default();
-        if !known && count.kept < MOST_FINDINGS {
+        if !known && count.kept < MAX_FINDINGS {
             count.kept += 1;
             self.kept.push(finding);
             return self.kept.last_mut().expect("one was just pushed");
         }
         count.more += usize::from(!known);
-        let (_, passing) = self.passing.insert((key, finding));
-        passing
+        let (_, last_dropped) = self.last_dropped.insert((key, finding));
+        last_dropped
     }
 
-    /// Counts findings that nobody has formed. They are as bad as the rule is.
-    pub(crate) fn pass_over(&mut self, like: Finding, times: usize) {
+    /// Records that `times` findings similar to `like` were dropped before they were built.
+    pub(crate) fn count_dropped(&mut self, like: Finding, times: usize) {
         let key = (like.code, like.place.map(|place| place.source));
-        self.settle();
+        self.flush_last_dropped();
         let count = self.counts.entry(key).or_default();
         count.more = count.more.max(times);
-        self.passing = Some((key, like));
+        self.last_dropped = Some((key, like));
     }
 
-    /// The nearest of the names there are; not looked for where the finding will not be kept, nor without end.
+    /// Finds the most similar known name. Skips the search if the finding will be dropped or the comparison
+    /// limit is reached.
     pub(crate) fn nearest<'n>(
         &mut self,
         code: &'static str,
         name: Located<&String>,
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
-        let is_full = |count: &Count| count.kept >= MOST_FINDINGS;
+        let is_full = |count: &FindingCounts| count.kept >= MAX_FINDINGS;
         if self.counts.get(&(code, Some(name.place.source))).is_some_and(is_full) {
             return None;
         }
         let compared = self.compared + known.clone().count();
-        if compared > MOST_COMPARED {
+        if compared > MAX_NAME_COMPARISONS {
             return None;
         }
         self.compared = compared;
         nearest(name.value, known)
     }
 
-    /// Whether anything has been found that is true of `test`, kept or not.
+    /// Whether any finding satisfies `test`. The first dropped finding of each rule and file is included.
     pub(crate) fn any(&self, test: impl Fn(&Finding) -> bool) -> bool {
-        let passing = self.passing.iter().map(|(_, finding)| finding);
+        let last_dropped = self.last_dropped.iter().map(|(_, finding)| finding);
         let counted = self.counts.values().filter_map(|count| count.first.as_ref());
-        self.kept.iter().chain(passing).chain(counted).any(test)
+        self.kept.iter().chain(last_dropped).chain(counted).any(test)
     }
 
-    /// What is kept so far.
+    /// Iterates over the kept findings and the most recent dropped one.
     pub(crate) fn kept(&self) -> impl Iterator<Item = &Finding> {
-        self.kept.iter().chain(self.passing.iter().map(|(_, finding)| finding))
+        self.kept.iter().chain(self.last_dropped.iter().map(|(_, finding)| finding))
     }
 
-    /// The findings, and for every rule and file with too many one that says how many more there are.
+    /// Returns the kept findings, plus a summary for each rule and file that exceeded the limit.
     pub(crate) fn into_findings(mut self) -> Vec<Finding> {
-        self.settle();
+        self.flush_last_dropped();
         let more = self.counts.into_values().filter(|count| count.more > 0).filter_map(|count| {
             let first = count.first?;
             let message = match count.more {
@@ -109,13 +116,13 @@ impl Ledger {
             Some(Finding { message, help: None, related: Vec::new(), ..first })
         });
         self.kept.extend(more);
-        self.kept.iter_mut().filter_map(|finding| finding.help.as_mut()).for_each(cut);
+        self.kept.iter_mut().filter_map(|finding| finding.help.as_mut()).for_each(truncate_message);
         self.kept
     }
 
-    /// The finding that is not kept is complete once another one comes.
-    fn settle(&mut self) {
-        let Some((key, finding)) = self.passing.take() else { return };
+    /// Folds the most recent dropped finding into the counts, now that the caller can no longer modify it.
+    fn flush_last_dropped(&mut self) {
+        let Some((key, finding)) = self.last_dropped.take() else { return };
         let count = self.counts.entry(key).or_default();
         if count.more == 0 {
             return;
@@ -131,8 +138,8 @@ fn identity(finding: &Finding) -> u64 {
     hasher.finish()
 }
 
-fn cut(text: &mut String) {
-    if cut_to(text, LONGEST_TEXT) {
+fn truncate_message(text: &mut String) {
+    if truncate_at_char_boundary(text, MAX_MESSAGE_LEN) {
         text.push('…');
     }
 }
@@ -161,7 +168,7 @@ mod tests {
         }
         assert!(ledger.any(|finding| finding.severity == Severity::Error));
         let findings = ledger.into_findings();
-        assert_eq!(findings.len(), MOST_FINDINGS + 1);
+        assert_eq!(findings.len(), MAX_FINDINGS + 1);
         let last = findings.last().unwrap();
         assert_eq!(last.message, "800 more findings of this rule in this file are not listed");
         assert_eq!((last.severity, last.place.unwrap().start), (Severity::Error, 200));
@@ -178,6 +185,6 @@ mod tests {
         }
         let findings = ledger.into_findings();
         assert_eq!(findings.len(), 300);
-        assert!(findings.iter().all(|finding| finding.message.len() <= LONGEST_TEXT + 3));
+        assert!(findings.iter().all(|finding| finding.message.len() <= MAX_MESSAGE_LEN + 3));
     }
 }

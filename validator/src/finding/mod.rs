@@ -1,4 +1,5 @@
-//! What readers and rules report. They state facts; severity overrides, order and rendering happen elsewhere, once.
+//! Findings (diagnostics) and the report that collects them. Sorting, severity overrides and rendering happen
+//! elsewhere.
 
 pub(crate) mod codes;
 pub mod ledger;
@@ -11,20 +12,20 @@ use codes::Code;
 use ledger::Ledger;
 use suggestion::edit::Edit;
 
-/// How bad a finding is.
+/// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Severity {
-    /// Worth knowing.
+    /// Information that needs no action.
     Info,
-    /// Works now, breaks at a failover or is advised against.
+    /// The setup works now, but can break at a failover or is not recommended.
     Warning,
-    /// The goal of the documentation cannot be met.
+    /// The file is invalid, or the setup cannot work as documented.
     #[default]
     Error,
 }
 
 impl Severity {
-    /// Its name in every output.
+    /// Returns the lowercase name that all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             Severity::Info => "info",
@@ -33,7 +34,7 @@ impl Severity {
         }
     }
 
-    /// The severity of that name; `warn` is accepted for `warning`.
+    /// Parses a severity name, ignoring case. Synonyms such as `warn` and `note` are accepted.
     pub fn named(name: &str) -> Option<Severity> {
         match name.trim().to_lowercase().as_str() {
             "info" | "information" | "note" => Some(Severity::Info),
@@ -44,7 +45,7 @@ impl Severity {
     }
 }
 
-/// How far a rule may be trusted.
+/// The strength of the evidence behind a rule or finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the words are explained by `explain`")]
 pub enum Grade {
@@ -56,7 +57,7 @@ pub enum Grade {
 }
 
 impl Grade {
-    /// Its name in every output.
+    /// Returns the lowercase name that all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             Grade::Documented => "documented",
@@ -68,35 +69,35 @@ impl Grade {
     }
 }
 
-/// One thing a rule found.
+/// A diagnostic: one violation of a rule, with its message and source location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// The rule's code.
+    /// The code of the violated rule, such as `CLU001`.
     pub code: &'static str,
-    /// How bad it is here.
+    /// The severity, which may differ from the rule's default.
     pub severity: Severity,
-    /// The fact.
+    /// The message that describes the problem.
     pub message: String,
-    /// The thing it is about, as the user named it.
+    /// The name of the affected node, role, resource or file.
     pub object: String,
-    /// Where the file says so.
+    /// The source location of the problem.
     pub place: Option<Place>,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     pub help: Option<String>,
-    /// Other places that belong to it.
+    /// Related source locations, each with a label.
     pub related: Vec<(Place, String)>,
-    /// How far to trust it.
+    /// The strength of the evidence for this finding.
     pub grade: Grade,
-    /// Where it comes from.
+    /// The ids of the documentation that supports the finding.
     pub sources: Vec<&'static str>,
-    /// Why the owner accepts it, when an acknowledgement made information of a warning.
+    /// The user's reason, if an `[[acknowledge]]` entry downgraded this warning to information.
     pub acknowledged: Option<String>,
-    /// Changes to files that make it go away, where the rule knows them.
+    /// File edits that fix the problem. Empty if the rule has no automatic fix.
     pub suggestion: Vec<Edit>,
 }
 
 impl Finding {
-    /// Something found under the rule of `code`, with the rule's own severity, grade and sources.
+    /// Creates a finding with the default severity, grade and sources of a rule.
     pub(crate) fn under(code: Code, object: String, place: Option<Place>, message: String) -> Self {
         Finding {
             code: code.code,
@@ -113,34 +114,34 @@ impl Finding {
         }
     }
 
-    /// What to do about it.
+    /// Sets the advice on how to fix the problem.
     pub fn help(&mut self, help: impl Into<String>) -> &mut Self {
         self.help = Some(help.into());
         self
     }
 
-    /// Another place that belongs to it; of very many only the first are kept.
+    /// Adds a related source location with a label. Locations past a fixed limit are dropped.
     pub fn also(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
-        const MOST: usize = 32;
-        if let Some(place) = place.into().filter(|_| self.related.len() < MOST) {
+        const MAX_RELATED: usize = 32;
+        if let Some(place) = place.into().filter(|_| self.related.len() < MAX_RELATED) {
             self.related.push((place, label.into()));
         }
         self
     }
 
-    /// A change to a file that makes it go away; several are made together.
+    /// Adds a file edit to the automatic fix. All edits of a finding are applied together.
     pub fn suggest(&mut self, edit: impl Into<Option<Edit>>) -> &mut Self {
         self.suggestion.extend(edit.into());
         self
     }
 
-    /// Another severity than the rule's own.
+    /// Overrides the rule's default severity.
     pub fn severity(&mut self, severity: Severity) -> &mut Self {
         self.severity = severity;
         self
     }
 
-    /// Another grade than the rule's own.
+    /// Overrides the rule's default evidence grade.
     pub fn grade(&mut self, grade: Grade) -> &mut Self {
         self.grade = grade;
         self
@@ -150,20 +151,21 @@ impl Finding {
 /// Why a rule was not checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SkipReason {
-    /// There is nothing it could be about.
+    /// The rule does not apply to this object.
     NotApplicable,
-    /// A fact it needs is not stated.
+    /// The rule needs a value that the input does not provide.
     Unknown,
-    /// It needs an estate, and an artefact was given alone.
+    /// The rule needs an estate file, but only a configuration file or registry export was given.
     NeedsAnEstate,
 }
 
-/// The former name.
+/// The former name of [`SkipReason`].
 #[deprecated = "use `SkipReason`"]
+#[doc(hidden)]
 pub use SkipReason as Why;
 
 impl SkipReason {
-    /// Its name in every output.
+    /// Returns the lowercase name that all output formats use.
     pub fn name(self) -> &'static str {
         match self {
             SkipReason::NotApplicable => "not-applicable",
@@ -173,20 +175,20 @@ impl SkipReason {
     }
 }
 
-/// A rule that was not checked.
+/// A record that a rule was skipped for an object.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NotChecked {
-    /// The rule's code.
+    /// The code of the skipped rule.
     pub code: &'static str,
-    /// What it would have been about.
+    /// The name of the object that was not checked.
     pub object: String,
-    /// Why not.
+    /// The category of the reason.
     pub why: SkipReason,
-    /// In words.
+    /// The reason as a message for the user.
     pub detail: String,
 }
 
-/// Where a rule reports to.
+/// The sink into which one rule reports its findings.
 #[derive(Debug)]
 pub struct Findings<'a> {
     rule: Code,
@@ -199,7 +201,7 @@ impl<'a> Findings<'a> {
         Findings { rule, found, not_checked }
     }
 
-    /// Reports a fact about `object`.
+    /// Reports a finding about `object`, and returns it so that help and labels can be added.
     pub fn report(
         &mut self,
         object: impl Into<String>,
@@ -209,7 +211,7 @@ impl<'a> Findings<'a> {
         self.found.push(Finding::under(self.rule, object.into(), place.into(), message.into()))
     }
 
-    /// The nearest of the names there are to one that nothing has.
+    /// Returns the known name that is most similar to an unknown one, for a "did you mean" hint.
     pub(crate) fn nearest<'n>(
         &mut self,
         name: &Located<String>,
@@ -218,7 +220,7 @@ impl<'a> Findings<'a> {
         self.found.nearest(self.rule.code, name.as_ref(), known)
     }
 
-    /// Says that the rule was not checked, and why.
+    /// Records that the rule was skipped for `object`, and why.
     pub fn not_checked(&mut self, object: impl Into<String>, why: SkipReason, detail: impl Into<String>) {
         self.not_checked.push(NotChecked {
             code: self.rule.code,
@@ -229,18 +231,18 @@ impl<'a> Findings<'a> {
     }
 }
 
-/// Everything that one validation found.
+/// The result of one validation.
 #[derive(Debug, Clone, Default)]
 pub struct Report {
-    /// The findings, by place.
+    /// The findings, sorted by source location.
     pub findings: Vec<Finding>,
-    /// What was not checked.
+    /// The rules that were skipped, with the reasons.
     pub not_checked: Vec<NotChecked>,
     /// The files that were read.
     pub sources: Sources,
-    /// The literal profile that was used, when an estate chose another than its release's own.
+    /// The name of the naming profile that rules used, if it is not the default for the SQL Server release.
     pub profile: Option<&'static str>,
-    /// The estate, when it makes sense.
+    /// The simulator's model of the cluster, if the input could be converted to one.
     pub estate: Option<Box<Estate>>,
 }
 
@@ -258,23 +260,36 @@ impl Report {
         new.cloned().collect()
     }
 
-    /// Takes in what another look at the same things found.
-    pub fn take_in(&mut self, other: Report) {
-        let by = self.sources.take_in(other.sources);
-        self.findings.extend(other.findings.into_iter().map(|finding| Finding {
-            place: finding.place.map(|place| place.moved(by)),
-            related: finding.related.into_iter().map(|(place, label)| (place.moved(by), label)).collect(),
-            ..finding
+    /// Appends the findings, skipped rules and source files of another report.
+    pub fn merge(&mut self, other: Report) {
+        let offset = self.sources.append(other.sources);
+        self.findings.extend(other.findings.into_iter().map(|finding| {
+            Finding {
+                place: finding.place.map(|place| place.with_source_offset(offset)),
+                related: finding
+                    .related
+                    .into_iter()
+                    .map(|(place, label)| (place.with_source_offset(offset), label))
+                    .collect(),
+                ..finding
+            }
         }));
         self.not_checked.extend(other.not_checked);
     }
 
-    /// The worst severity.
+    /// The former name of [`Self::merge`].
+    #[deprecated = "use `merge`"]
+    #[doc(hidden)]
+    pub fn take_in(&mut self, other: Report) {
+        self.merge(other);
+    }
+
+    /// Returns the highest severity among the findings.
     pub fn worst(&self) -> Option<Severity> {
         self.findings.iter().map(|finding| finding.severity).max()
     }
 
-    /// How many findings of a severity.
+    /// Counts the findings that have this severity.
     pub fn count(&self, severity: Severity) -> usize {
         self.findings.iter().filter(|finding| finding.severity == severity).count()
     }

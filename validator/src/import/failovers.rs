@@ -124,8 +124,12 @@ fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Opt
     };
     let (report, rehearsal) = check::scenario(&with_draft, name);
     let begins = |what: &RecordKind| matches!(what, RecordKind::ResourceStateChanged { resource, to: ResourceState::OnlinePending, .. } if estate.resources[*resource].group == role);
-    let arrival =
-        rehearsal?.play().trace.iter().find(|record| begins(&record.what)).map_or(0, |record| record.at.0);
+    let arrival = rehearsal?
+        .simulate()
+        .trace
+        .iter()
+        .find(|record| begins(&record.what))
+        .map_or(0, |record| record.at.0);
     let errors: BTreeSet<String> = report
         .findings
         .iter()

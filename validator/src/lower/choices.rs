@@ -1,4 +1,4 @@
-//! `[[choice]]`: fixed outcomes of random choices.
+//! Lowers `[[choice]]` entries, which fix the outcomes of random choices.
 
 use callboard_sim::model::decision::{Chosen, Decision, Site};
 use callboard_sim::model::time::Millis;
@@ -9,10 +9,10 @@ use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
 pub(super) fn read(choices: &[Located<ChoiceDocument>], reader: &mut Reader<'_>) -> Vec<Chosen> {
-    choices.iter().filter_map(|choice| one(choice, reader)).collect()
+    choices.iter().filter_map(|choice| lower_choice(choice, reader)).collect()
 }
 
-fn one(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chosen> {
+fn lower_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chosen> {
     let document = &choice.value;
     let (Some(number), Some(what), Some(takes)) =
         (document.number.value(), document.what.located(), document.takes.value())

@@ -1,4 +1,4 @@
-//! The cluster, its nodes, its groups.
+//! Lowers the cluster properties, quorum, networks and nodes.
 
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
@@ -11,7 +11,7 @@ use callboard_sim::model::network::{Network, NetworkRole};
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::version::WindowsVersion;
 
-use super::registry::Registry;
+use super::registry::InternedRegistry;
 use super::rows::default_duration;
 use super::{Lowering, in_id_order};
 use crate::document::keys::Key;
@@ -23,11 +23,11 @@ use crate::words::registry;
 
 const NETWORK_ROLES: [NetworkRole; 3] =
     [NetworkRole::None, NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient];
-/// From power-on to a running Cluster service (assumed).
+/// The assumed time from power-on to a running Cluster service.
 const NODE_BOOT: Timing = Timing::Fixed(Millis::seconds(60));
 
 impl Lowering<'_, '_> {
-    pub(super) fn cluster(&mut self, registry: &Registry, assumptions: &Assumptions) -> Cluster {
+    pub(super) fn cluster(&mut self, registry: &InternedRegistry, assumptions: &Assumptions) -> Cluster {
         let document = self.survey.document.cluster.clone();
         let windows = self.survey.windows.unwrap_or(WindowsVersion::Ws2019);
         let (defaults, limits) = (self.survey.heartbeat_defaults(windows), windows.most_missed_heartbeats());
@@ -132,11 +132,11 @@ impl Lowering<'_, '_> {
                 4 | 5 => WindowsVersion::Ws2012,
                 _ => WindowsVersion::Ws2019,
             };
-            self.since(first, written.place(), &format!("hang-recovery-action = {value}"))
+            self.check_min_release(first, written.place(), &format!("hang-recovery-action = {value}"))
         });
         match stated.unwrap_or(default) {
             0 => HangRecoveryAction::Nothing,
-            // 5 breaks into a debugger, which ends nothing.
+            // 5 breaks into a debugger, which stops neither the process nor the machine.
             1 | 5 => HangRecoveryAction::Log,
             3 | 4 => HangRecoveryAction::Bugcheck,
             _ => HangRecoveryAction::EndProcess,
@@ -158,7 +158,7 @@ impl Lowering<'_, '_> {
         networks.into_iter().collect()
     }
 
-    /// `DiskArbInterval` (`wsfc:W-DISK-02`).
+    /// Returns `DiskArbInterval`, the time between renewals of a disk reservation (`wsfc:W-DISK-02`).
     pub(super) fn disk_arb_interval(&mut self) -> Millis {
         let written = self.survey.document.cluster.disk_arb_interval.clone();
         self.duration(Key::DiskArbInterval, &written)
@@ -166,7 +166,7 @@ impl Lowering<'_, '_> {
 
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
         let written = self.survey.document.cluster.lower_quorum_priority_node_id.located()?;
-        self.exists(Key::LowerQuorumPriorityNodeId, Some(written.place));
+        self.check_key_supported(Key::LowerQuorumPriorityNodeId, Some(written.place));
         let node = self.survey.nodes.iter().position(|node| node.number == *written.value);
         // Windows shows 0 where no node is chosen.
         if node.is_none() && *written.value != 0 {
@@ -202,9 +202,10 @@ impl Lowering<'_, '_> {
     }
 
     fn witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
-        // Older releases cannot set the delay, so a stated one is reported. It still stands for a slow witness.
+        // Older releases cannot set the delay, so a stated one gets a warning. It is still applied, to model
+        // a slow witness.
         let stated = self.survey.document.quorum.arbitration_delay.clone();
-        self.exists(Key::ArbitrationDelay, stated.place());
+        self.check_key_supported(Key::ArbitrationDelay, stated.place());
         let delay = self
             .duration_in_any_release(Key::ArbitrationDelay, &stated)
             .unwrap_or(default_duration(Key::ArbitrationDelay));
@@ -268,11 +269,12 @@ impl Lowering<'_, '_> {
         survey.sites().into_iter().map(site).collect()
     }
 
-    /// The type and the witness say the same (`wsfc:W-Q-02`), and the release has such a witness.
+    /// Checks that the quorum type matches the witness (`wsfc:W-Q-02`), and that the release supports that
+    /// witness.
     fn check_quorum_type(&mut self, kind: WitnessKind) {
         if matches!(kind, WitnessKind::Cloud) {
             let place = self.survey.document.quorum.quorum_resource.place();
-            self.since(WindowsVersion::Ws2016, place, "a cloud witness");
+            self.check_min_release(WindowsVersion::Ws2016, place, "a cloud witness");
         }
         let Some(written) = self.survey.document.quorum.quorum_type.located() else { return };
         let is = |name: &str| same_name(name, written.value);
@@ -295,7 +297,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn nodes(&mut self, registry: &Registry) -> IdVec<NodeId, Node> {
+    fn nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
         for index in in_id_order(&self.ids.nodes) {
             let survey = self.survey;
@@ -331,13 +333,13 @@ impl Lowering<'_, '_> {
         in_id_order(&self.ids.clients).into_iter().map(access).collect()
     }
 
-    /// Whether a name in an access list stands for a client's user or one of its groups.
+    /// Whether an access list entry matches a client's user or one of its groups.
     pub(super) fn is_principal(&self, client: usize, name: &str) -> bool {
         self.survey.clients[client].is_meant_by(name)
     }
 }
 
-/// Which of the subnets named so far this one is, ignoring case.
+/// Returns the number of a subnet name, ignoring case, and assigns the next number to a new name.
 fn number_of(subnets: &mut Vec<String>, name: &str) -> u16 {
     let name = folded(name);
     let position = subnets.iter().position(|known| *known == name).unwrap_or_else(|| {

@@ -1,4 +1,4 @@
-//! Service configurations: which instance and which folder each one means, on each node.
+//! Lowers SSIS configuration files, resolving their server names and folders for each node.
 
 use std::collections::HashMap;
 
@@ -16,11 +16,9 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{FolderKind, ServiceConfiguration};
 use crate::survey::server_names::split_server_name;
 use crate::survey::{folded, same_name};
+use crate::words::names::DEFAULT_INSTANCE;
 
-/// The instance that a server name without an instance means.
-const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
-
-/// What resolving a server name needs.
+/// Lookup tables for resolving a server name to a SQL Server instance.
 struct Instances<'a> {
     resources: &'a IdVec<ResourceId, Resource>,
     msdb: &'a Msdb,
@@ -28,8 +26,8 @@ struct Instances<'a> {
     local: HashMap<(NodeId, String), ServiceId>,
     /// Failover cluster instances by virtual server name.
     clustered: HashMap<String, Vec<ResourceId>>,
-    /// Network names that services use.
-    lent: Vec<ResourceId>,
+    /// The network names that services use as their computer name (`UseNetworkName`).
+    service_network_names: Vec<ResourceId>,
 }
 
 impl<'a> Instances<'a> {
@@ -45,22 +43,24 @@ impl<'a> Instances<'a> {
             }
         }
         let mut clustered: HashMap<String, Vec<ResourceId>> = HashMap::new();
-        let mut lent = Vec::new();
+        let mut service_network_names = Vec::new();
         for (id, resource) in resources.pairs() {
             match &resource.kind {
                 ResourceKind::SqlServer { virtual_server_name, .. } => {
                     clustered.entry(folded(virtual_server_name)).or_default().push(id);
                 }
-                ResourceKind::GenericService { network_name, .. } => lent.extend(*network_name),
+                ResourceKind::GenericService { network_name, .. } => {
+                    service_network_names.extend(*network_name)
+                }
                 _ => {}
             }
         }
-        Instances { resources, msdb, local, clustered, lent }
+        Instances { resources, msdb, local, clustered, service_network_names }
     }
 }
 
 impl Lowering<'_, '_> {
-    /// Every content, the built-in defaults first.
+    /// Lowers the content of every configuration file. The first entry is the built-in defaults of SSIS.
     pub(super) fn contents(
         &mut self,
         services: &IdVec<ServiceId, Service>,
@@ -104,7 +104,8 @@ impl Lowering<'_, '_> {
                 let location = folder.location.as_ref().map_or("", |location| &location.value);
                 let store = match folder.kind {
                     FolderKind::SqlServer => self.sql_server(location.trim(), instances),
-                    // With a line break it is the path of no folder (SSIS021).
+                    // A path with a line break must not match any folder (SSIS021), so the break is replaced
+                    // and not trimmed.
                     FolderKind::FileSystem => {
                         self.file_system(location.replace(char::is_control, "¶").trim())
                     }
@@ -135,7 +136,7 @@ impl Lowering<'_, '_> {
         };
         let on_node = |node: NodeId| elsewhere.unwrap_or_else(|| local_instance(instances, node, &instance));
         let on_network_name = instances
-            .lent
+            .service_network_names
             .iter()
             .map(|name| {
                 let name = *name;
@@ -164,7 +165,8 @@ fn local_instance(instances: &Instances<'_>, node: NodeId, instance: &str) -> Sq
     }
 }
 
-/// With a port, the instance's name does not matter.
+/// Finds a failover cluster instance by host and instance name. If `server_name` has a port, the instance
+/// name is ignored.
 fn clustered_instance(instances: &Instances<'_>, host: &str, server_name: &str, instance: &str) -> SqlTarget {
     let by_port = server_name.contains(',');
     let is_it = |resource: &&ResourceId| {

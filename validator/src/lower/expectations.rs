@@ -1,4 +1,4 @@
-//! `[expect]`, with names resolved and states checked.
+//! Lowers the `[expect]` table of a scenario: resolves names and validates states.
 
 use callboard_sim::clients::Verdict;
 use callboard_sim::delegation::refusal::KrbError;
@@ -18,13 +18,13 @@ use crate::survey::script::{moment, store_name};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{self, same_word};
 
-/// Expectations, and the moments they name.
-pub(super) struct Read {
+/// The lowered expectations, and the times that they mention.
+pub(super) struct LoweredExpectations {
     pub(super) expectations: Expectations,
     moments: Vec<SimTime>,
 }
 
-impl Read {
+impl LoweredExpectations {
     pub(super) fn moments(&self) -> impl Iterator<Item = SimTime> + '_ {
         self.moments.iter().copied()
     }
@@ -35,7 +35,7 @@ const RESOURCE_STATES: [&str; 5] = ["Online", "OnlinePending", "Offline", "Offli
 const NODE_STATES: [&str; 4] = ["Up", "Down", "Paused", "Joining"];
 const CONNECTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
-/// What reading an expectation needs.
+/// The state while expectations are lowered.
 struct ExpectationReader<'a, 'r> {
     survey: &'a Survey,
     ids: &'a Ids,
@@ -43,7 +43,12 @@ struct ExpectationReader<'a, 'r> {
     moments: Vec<SimTime>,
 }
 
-pub(super) fn read(document: &ExpectDocument, survey: &Survey, ids: &Ids, reader: &mut Reader<'_>) -> Read {
+pub(super) fn read(
+    document: &ExpectDocument,
+    survey: &Survey,
+    ids: &Ids,
+    reader: &mut Reader<'_>,
+) -> LoweredExpectations {
     let mut words = ExpectationReader { survey, ids, reader, moments: Vec::new() };
     let last = document
         .last
@@ -86,10 +91,10 @@ pub(super) fn read(document: &ExpectDocument, survey: &Survey, ids: &Ids, reader
         votes,
         ..Expectations::default()
     };
-    Read { expectations, moments: words.moments }
+    LoweredExpectations { expectations, moments: words.moments }
 }
 
-/// The state of one thing, in the words of an expectation.
+/// Parses the expected state of a node, role or resource, such as `Online@N2`.
 pub(super) fn pattern(
     survey: &Survey,
     ids: &Ids,
@@ -129,7 +134,7 @@ impl ExpectationReader<'_, '_> {
         Some(StateExpectation { subject, pattern, text })
     }
 
-    /// A resource, a group or a node; a resource wins where names collide.
+    /// Finds a resource, role or node by name, in that order of preference.
     fn subject(&mut self, name: Located<&String>) -> Option<Subject> {
         let resource =
             self.survey.resource(name.value).map(|index| Subject::Resource(self.ids.resources[index]));
@@ -149,7 +154,8 @@ impl ExpectationReader<'_, '_> {
         found
     }
 
-    /// `Online`, `Online@N2`, `Online (wrong configuration)`, `Online@N2 (wrong-file)`.
+    /// Parses a state such as `Online`, `Online@N2`, `Online (wrong configuration)` or
+    /// `Online@N2 (wrong-file)`.
     fn pattern(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
         let text = written.value.trim();
         let (state, words) = match text.split_once('(') {
@@ -214,7 +220,7 @@ impl ExpectationReader<'_, '_> {
         Some(StatePattern { state: (*state).to_owned(), node, configuration, status })
     }
 
-    /// What a node's state has in parentheses; without them any status will do.
+    /// Parses the optional status in parentheses after a node's state. `Some(None)` accepts any status.
     fn status(&mut self, words: Option<&str>, written: Located<&String>) -> Option<Option<&'static str>> {
         let Some(words) = words else { return Some(None) };
         let names = NodeStatus::ALL.map(NodeStatus::name);

@@ -1,4 +1,4 @@
-//! `event` and `votes` of `[expect]`.
+//! Lowers the keys `event` and `votes` of `[expect]`.
 
 use callboard_sim::model::expectation::{EventExpectation, VotesExpectation};
 use callboard_sim::model::ids::NodeId;
@@ -12,7 +12,7 @@ use crate::source::Located;
 use crate::survey::script::moment;
 use crate::survey::{Survey, same_name};
 
-/// Adds the moments that it names to `moments`.
+/// Lowers an expected Windows event, and adds its times to `moments`.
 pub(super) fn event(
     written: &Located<EventDocument>,
     survey: &Survey,

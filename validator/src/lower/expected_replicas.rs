@@ -1,4 +1,4 @@
-//! `replica`, `data-loss` and `estimated-data-loss` of `[expect]`.
+//! Lowers the keys `replica`, `data-loss` and `estimated-data-loss` of `[expect]`.
 
 use callboard_sim::model::availability_group::{DataLoss, ReplicaRole, SynchronizationState};
 use callboard_sim::model::expectation::{DataLossExpectation, ReplicaExpectation};
@@ -15,7 +15,7 @@ use crate::survey::replicas::{ReplicaFacts, keyword};
 use crate::survey::script::moment;
 use crate::survey::{Survey, same_name};
 
-/// Adds the moment that it names to `moments`.
+/// Lowers an expected replica state, and adds its time to `moments`.
 pub(super) fn replica(
     written: &Located<ReplicaExpectDocument>,
     survey: &Survey,

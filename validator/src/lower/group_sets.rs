@@ -1,4 +1,4 @@
-//! Group sets and affinity rules.
+//! Lowers group sets and affinity rules.
 
 use std::collections::{HashMap, HashSet};
 
@@ -7,7 +7,7 @@ use callboard_sim::model::ids::*;
 use petgraph::algo::kosaraju_scc;
 use petgraph::graph::{DiGraph, NodeIndex};
 
-use super::{Lowering, in_id_order, ranked};
+use super::{Lowering, assign_ids_by, in_id_order};
 use crate::document::estate::GroupSetDocument;
 use crate::document::keys::Key;
 use crate::reader::names::unknown_name;
@@ -15,9 +15,9 @@ use crate::source::{Located, Place};
 use crate::survey::folded;
 use crate::syntax::field::Field;
 
-/// `StartupCount` that stands for every group of the set.
+/// The `StartupCount` value that means all roles of the set.
 const ALL: u32 = u32::MAX;
-/// `StartupCount` that stands for a majority of them.
+/// The `StartupCount` value that means a majority of the set's roles.
 const MAJORITY: u32 = 0;
 
 const KINDS: [(&str, AffinityKind); 4] = [
@@ -27,7 +27,7 @@ const KINDS: [(&str, AffinityKind); 4] = [
     ("DifferentFaultDomain", AffinityKind::DifferentFaultDomain),
 ];
 
-/// Names without regard to case: how many things have each, and the first of them.
+/// Maps each case-insensitive name to its first index and its number of uses.
 struct NameCounts(HashMap<String, (usize, usize)>);
 
 impl NameCounts {
@@ -56,11 +56,11 @@ impl Lowering<'_, '_> {
         let mut known = true;
         let names = NameCounts::of(documents.iter().map(|set| &set.value.name));
         for set in &documents {
-            known = self.exists(Key::GroupSets, Some(set.place));
+            known = self.check_key_supported(Key::GroupSets, Some(set.place));
             self.check_name("group set", &set.value.name, set.place, &names);
         }
         let name = |index: usize| documents[index].value.name.text().unwrap_or("").trim().to_lowercase();
-        let ids: Vec<GroupSetId> = ranked(documents.len(), name);
+        let ids: Vec<GroupSetId> = assign_ids_by(documents.len(), name);
         let order = in_id_order(&ids);
         let sets: IdVec<GroupSetId, GroupSet> = order
             .into_iter()
@@ -109,7 +109,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Groups named in a list, by name; an unknown one is reported.
+    /// Resolves role names to sorted, distinct ids, and reports unknown names.
     fn listed_groups(&mut self, names: &[Located<String>]) -> Vec<GroupId> {
         let mut groups = Vec::new();
         for name in names {
@@ -126,7 +126,7 @@ impl Lowering<'_, '_> {
         groups
     }
 
-    /// A name is present, and nothing else of its kind has it.
+    /// Reports a missing or duplicate name.
     fn check_name(&mut self, kind: &str, name: &Field<String>, whole: Place, names: &NameCounts) {
         let Some(written) = name.located() else {
             let message = format!("this {kind} has no `name`");
@@ -141,7 +141,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// A group is in one set at most.
+    /// Reports a role that is in more than one group set.
     fn check_membership(&mut self, sets: &[Located<GroupSetDocument>]) {
         let mut listed = HashSet::new();
         for group in sets.iter().flat_map(|set| &set.value.groups) {
@@ -155,7 +155,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// No set waits for itself.
+    /// Reports group sets that depend on themselves, directly or transitively.
     fn check_cycles(
         &mut self,
         documents: &[Located<GroupSetDocument>],
@@ -188,7 +188,7 @@ impl Lowering<'_, '_> {
         let mut rules = Vec::new();
         let names = NameCounts::of(documents.iter().map(|rule| &rule.value.name));
         for rule in &documents {
-            let known = self.exists(Key::AffinityRules, Some(rule.place));
+            let known = self.check_key_supported(Key::AffinityRules, Some(rule.place));
             self.check_name("affinity rule", &rule.value.name, rule.place, &names);
             if rule.value.kind.0.is_none() {
                 let message = "an affinity rule has no `type`";

@@ -1,4 +1,4 @@
-//! Groups with their policies.
+//! Lowers roles (resource groups) with their failover and failback policies.
 
 use std::collections::HashMap;
 
@@ -105,7 +105,7 @@ impl Lowering<'_, '_> {
             ),
             default_owner: self
                 .default_owner(document)
-                .filter(|_| self.exists(Key::DefaultOwner, document.default_owner.place())),
+                .filter(|_| self.check_key_supported(Key::DefaultOwner, document.default_owner.place())),
             group_start_delay: self.duration(Key::GroupStartDelay, &document.group_start_delay),
             failback: self.failback(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
@@ -114,13 +114,13 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// `ResiliencyPeriod`; 0 and -1 are the cluster's default.
+    /// Returns `ResiliencyPeriod`. `None` for 0 and -1, which select the cluster's default.
     fn resiliency_period(&mut self, document: &GroupDocument) -> Option<Millis> {
         let period = self.duration(Key::ResiliencyPeriod, &document.resiliency_period);
         (period > Millis::ZERO && period != default_duration(Key::ResiliencyPeriod)).then_some(period)
     }
 
-    /// A NodeID, or the node's name; -1 is nobody.
+    /// Resolves `default-owner`, which is a NodeID or a node name. -1 means none.
     fn default_owner(&mut self, document: &GroupDocument) -> Option<NodeId> {
         let written = document.default_owner.located()?;
         let node = match written.value {
@@ -138,7 +138,8 @@ impl Lowering<'_, '_> {
         node.map(|node| self.ids.nodes[node])
     }
 
-    /// AutoFailbackType with its window, which exists only when both hours are set (`wsfc:W-FB-03`).
+    /// Returns when the role may fail back, or `None` if never. A time window needs both hours
+    /// (`wsfc:W-FB-03`).
     fn failback(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
         let start = Self::hour(&document.failback_window_start);
         let end = Self::hour(&document.failback_window_end);
@@ -150,20 +151,26 @@ impl Lowering<'_, '_> {
         allowed.then_some(window)
     }
 
-    /// An hour of the day. Any other value means no window, which CLU006 reports.
+    /// Returns an hour from 0 to 23. Any other value means no window, which CLU006 reports.
     fn hour(field: &Field<i64>) -> Option<u8> {
         field.value().and_then(|hour| u8::try_from(*hour).ok()).filter(|hour| *hour < 24)
     }
 
-    /// A site's name, in releases that have sites.
+    /// Returns the normalized site name, if the Windows release supports sites.
     pub(super) fn site(&mut self, key: Key, field: &Field<String>) -> Option<String> {
-        let known = self.exists(key, field.place());
+        let known = self.check_key_supported(key, field.place());
         let name = field.text().map(folded);
         name.filter(|name| known && !name.is_empty())
     }
 
-    /// Whether the release has something; what it does not have, and a file states, is reported.
-    pub(super) fn since(&mut self, first: WindowsVersion, stated: Option<Place>, what: &str) -> bool {
+    /// Whether the estate's Windows release is at least `first`. If not, warns about the feature `what` at
+    /// `stated`.
+    pub(super) fn check_min_release(
+        &mut self,
+        first: WindowsVersion,
+        stated: Option<Place>,
+        what: &str,
+    ) -> bool {
         let Some(windows) = self.survey.windows else { return true };
         if let (false, Some(place)) = (windows >= first, stated) {
             let message = format!("`{what}` has no effect on Windows Server {windows}");
@@ -174,7 +181,7 @@ impl Lowering<'_, '_> {
         windows >= first
     }
 
-    /// The owner is up, unless the whole cluster is down.
+    /// Reports a role whose owner node is down, unless the whole cluster is down.
     fn check_owner(&mut self, group: usize, cluster: &Cluster) {
         let facts = &self.survey.groups[group];
         let any_up = cluster.nodes.iter().any(|node| node.starts_up);

@@ -1,4 +1,4 @@
-//! Health checks of resources: health checks, timeouts, `sp_server_diagnostics`; and the types that state them.
+//! Lowers the health checks of resources: intervals, timeouts and `sp_server_diagnostics` results.
 
 use callboard_sim::model::resource::{Components, SqlHealth};
 use callboard_sim::model::time::Millis;
@@ -12,7 +12,7 @@ use crate::document::values::Quantity;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::Field;
 
-/// What a resource, its type or the default says.
+/// The effective health check intervals and deadlock timeout of a resource.
 pub(super) struct Intervals {
     pub(super) looks_alive: Option<Millis>,
     pub(super) is_alive: Millis,
@@ -20,21 +20,28 @@ pub(super) struct Intervals {
 }
 
 impl<'a> Lowering<'a, '_> {
-    /// Zero is not a valid interval (`wsfc:W-HP-02`).
+    /// Resolves the intervals from the resource, its type and the defaults. Zero is invalid (`wsfc:W-HP-02`).
     pub(super) fn intervals(&mut self, kind: ResourceType, document: &ResourceDocument) -> Intervals {
         let unstated = ResourceTypeDocument::default();
         let of_type = self.resource_type(document).unwrap_or(&unstated);
         let looks_alive = self.duration(Key::TypeLooksAlivePollInterval, &of_type.looks_alive_poll_interval);
         let is_alive = self.duration(Key::TypeIsAlivePollInterval, &of_type.is_alive_poll_interval);
         let deadlock_timeout = self.duration(Key::TypeDeadlockTimeout, &of_type.deadlock_timeout);
-        // `observed:O-023`, `O-042`.
+        // These two types were observed to report failures immediately (`observed:O-023`, `O-042`).
         let reports_at_once = matches!(kind, ResourceType::GenericApplication | ResourceType::IpAddress);
         let polled = !self.flag(&document.asynchronous_failure_detection, reports_at_once);
-        let looks_alive =
-            self.poll(Key::LooksAlivePollInterval, &document.looks_alive_poll_interval, looks_alive);
+        let looks_alive = self.check_interval(
+            Key::LooksAlivePollInterval,
+            &document.looks_alive_poll_interval,
+            looks_alive,
+        );
         Intervals {
             looks_alive: polled.then_some(looks_alive),
-            is_alive: self.poll(Key::IsAlivePollInterval, &document.is_alive_poll_interval, is_alive),
+            is_alive: self.check_interval(
+                Key::IsAlivePollInterval,
+                &document.is_alive_poll_interval,
+                is_alive,
+            ),
             deadlock_timeout: self
                 .stated_duration(Key::DeadlockTimeout, &document.deadlock_timeout)
                 .unwrap_or(deadlock_timeout),
@@ -49,7 +56,7 @@ impl<'a> Lowering<'a, '_> {
         own.map(|of_type| &of_type.value)
     }
 
-    fn poll(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
+    fn check_interval(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
         match field.value() {
             Some(value) if *value != INFINITE => self.stated_duration(key, field).unwrap_or(of_type),
             _ => of_type,
@@ -65,7 +72,7 @@ impl<'a> Lowering<'a, '_> {
                 .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(default),
             failure_condition_level: self
-                .small(Key::FailureConditionLevel, &document.failure_condition_level)
+                .count_u8(Key::FailureConditionLevel, &document.failure_condition_level)
                 .min(highest_level),
             components: self.components(document),
         }
@@ -73,7 +80,7 @@ impl<'a> Lowering<'a, '_> {
 
     /// The components for which `sp_server_diagnostics` reports an error.
     pub(super) fn components(&mut self, document: &ResourceDocument) -> Components {
-        // They never count; that they are one of the three words is all there is to check.
+        // These two components never cause a failure, so their values are only validated.
         for field in [&document.io_subsystem_state, &document.events_state] {
             self.is_error(field);
         }
@@ -84,7 +91,8 @@ impl<'a> Lowering<'a, '_> {
         }
     }
 
-    /// `sp_server_diagnostics` came with SQL Server 2012. Of older releases only a stopped service is known to be found.
+    /// Whether the SQL Server release has `sp_server_diagnostics` (2012 and later). On older releases only a
+    /// stopped service is known to be detected.
     fn has_server_diagnostics(&mut self, document: &ResourceDocument) -> bool {
         let Some(release) = self.survey.sql.filter(|release| *release < SqlVersion::Sql2012) else {
             return true;
@@ -106,7 +114,8 @@ impl<'a> Lowering<'a, '_> {
         self.word(field, &[("clean", false), ("warning", false), ("error", true)], false)
     }
 
-    /// What is said of a type is for one that has behavior here, or that some resource has.
+    /// Reports names in `[timings]` and `[[resource-type]]` that are neither a known type nor used by a
+    /// resource.
     pub(super) fn check_type_names(&mut self) {
         let document = &self.survey.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());

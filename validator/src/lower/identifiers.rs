@@ -9,7 +9,7 @@ use super::Lowering;
 use crate::survey::identifiers::{AddressFlaw, Identifier, ReservedBy};
 
 impl Lowering<'_, '_> {
-    /// Gives each resource the problems that the rules report of its identifiers.
+    /// Marks the resources that have invalid or duplicate addresses, DNS names or volumes.
     pub(super) fn add_identifier_problems(&self, resources: &mut IdVec<ResourceId, Resource>) {
         let problems = self.survey.identifier_problems();
         for (address, flaw) in &problems.invalid_addresses {

@@ -1,4 +1,5 @@
-//! What right means for each clustered SSIS service: stated, or derived from its group's own server and disk.
+//! Determines the intended configuration of each clustered SSIS service: as stated, or derived from the SQL
+//! Server and disk in its role.
 
 use callboard_sim::model::ssis::{Intended, SqlTarget};
 use callboard_sim::model::storage::Located;
@@ -20,13 +21,14 @@ impl Lowering<'_, '_> {
         ssis.into_iter().map(|resource| self.intended_for(resource, msdb)).collect()
     }
 
-    /// Where no resource runs SSIS, `[ssis.intended]` is about the services of the nodes, and only its server can be.
+    /// Returns the intended SQL Server of unclustered SSIS services. Without an SSIS resource, `server-name`
+    /// is the only usable key of `[ssis.intended]`.
     pub(super) fn stand_alone_sql(&mut self, msdb: &Msdb) -> Option<SqlTarget> {
         if !self.survey.ssis_resources().is_empty() {
             return None;
         }
         let stated = &self.survey.document.ssis.intended;
-        let sql = stated.server_name.text().and_then(|name| self.survey.sql_named(name));
+        let sql = stated.server_name.text().and_then(|name| self.survey.find_sql_server(name));
         let unused = [
             stated.configuration_file.located(),
             stated.store_path.located(),
@@ -41,7 +43,7 @@ impl Lowering<'_, '_> {
     }
 
     fn intended_for(&mut self, ssis: usize, msdb: &Msdb) -> Intended {
-        let stated = self.survey.stated_for(ssis).cloned().unwrap_or_default();
+        let stated = self.survey.intended_configuration_for(ssis).cloned().unwrap_or_default();
         let mut derivation = Vec::new();
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
@@ -53,7 +55,7 @@ impl Lowering<'_, '_> {
         let configuration_file = configuration_file.and_then(|path| match self.file_path(&path) {
             Located::Shared(file) => Some(file),
             Located::PerNode(_) => {
-                self.not_shared(&stated.configuration_file);
+                self.report_not_shared(&stated.configuration_file);
                 None
             }
         });
@@ -70,7 +72,7 @@ impl Lowering<'_, '_> {
         let store = store.and_then(|path| match self.folder_path(&path) {
             Some(Located::Shared(store)) => Some(store),
             _ => {
-                self.not_shared(&stated.store_path);
+                self.report_not_shared(&stated.store_path);
                 None
             }
         });
@@ -88,8 +90,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// What is intended has to be the same on every node.
-    fn not_shared(&mut self, field: &Field<String>) {
+    /// Reports an intended path that is not on shared storage, and so differs between nodes.
+    fn report_not_shared(&mut self, field: &Field<String>) {
         if let Some(written) = field.located() {
             let message = format!("`{}` is not on shared storage, so each node has its own", written.value);
             self.reader
@@ -101,13 +103,14 @@ impl Lowering<'_, '_> {
     fn check_server_name(&mut self, field: &Field<String>) {
         let Some(written) = field.located() else { return };
         let servers = self.survey.sql_servers();
-        if self.survey.sql_named(written.value).is_none() {
+        if self.survey.find_sql_server(written.value).is_none() {
             let names: Vec<&str> = servers.iter().map(|(_, name, _)| name.as_str()).collect();
             unknown_name(self.reader, "SQL Server failover cluster instance", written, names.iter().copied());
         }
     }
 
-    /// A configuration file on a disk of the group, else any shared one that a node names.
+    /// Derives the intended configuration file: one on a disk of the role, or else any shared one that a
+    /// node's registry names.
     fn derived_file(&self, ssis: usize) -> Option<&FileFacts> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
@@ -117,17 +120,19 @@ impl Lowering<'_, '_> {
         named.or(lying_there).or(shared.first().copied())
     }
 
-    /// A folder called Packages on a disk of the group, else the only folder there, else what the file says.
+    /// Derives the intended package folder: `Packages` on a disk of the role, the only folder there, or the
+    /// first `StorePath`.
     fn derived_store(&self, ssis: usize) -> Option<String> {
         let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
         let packages =
             folders.iter().find(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"));
         let only = if folders.len() == 1 { folders.first() } else { None };
-        // With two services in the role, only its own file tells which folder is whose.
+        // With two SSIS services in the role, only the configuration file shows which folder belongs to
+        // which.
         packages
             .or(only)
-            .filter(|_| self.survey.ssis_beside(ssis).next().is_none())
+            .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
             .map(|folder| folder.path.value.clone())
             .or_else(|| {
                 let file = self.derived_file(ssis)?.content.as_ref()?;

@@ -1,4 +1,5 @@
-//! Reads lessons and checks their form. Only a simulation shows whether a lesson agrees with the engine.
+//! Loads lesson files and validates their structure. Only a simulation shows whether a lesson's answers are
+//! right.
 
 use callboard_sim::model::time::SimTime;
 
@@ -11,87 +12,88 @@ use crate::syntax::decode::decode;
 use crate::syntax::field::Field;
 use crate::syntax::tree::{self, Tree};
 
-/// A lesson.
+/// An interactive lesson with explanations and multiple-choice questions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lesson {
-    /// What it is called.
+    /// The title of the lesson.
     pub title: String,
-    /// What one can tell after it.
+    /// A summary of what the lesson teaches.
     pub about: String,
-    /// The statements it carries.
+    /// The ids of the documented statements that the lesson teaches, such as `seed:059`.
     pub sources: Vec<String>,
-    /// Its words: name and meaning, in the order of their first use.
+    /// The glossary as (term, definition), in order of first use.
     pub terms: Vec<(String, String)>,
-    /// What it explains and asks.
+    /// The steps of the lesson, in order.
     pub steps: Vec<LessonStep>,
 }
 
-/// A step of a lesson.
+/// One step of a lesson: an explanation and an optional question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LessonStep {
-    /// Its heading.
+    /// The heading of the step.
     pub heading: String,
-    /// What is explained first; may be empty.
+    /// The explanation that is shown before the question. It may be empty.
     pub text: String,
-    /// What is asked, if anything.
+    /// The question of this step, if it has one.
     pub question: Option<Question>,
 }
 
 /// The former name of [`LessonStep`].
 #[deprecated = "use `LessonStep`"]
+#[doc(hidden)]
 pub type Step = LessonStep;
 
-/// A question whose answer comes from something that is simulated.
+/// A multiple-choice question whose answer comes from a simulation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Question {
-    /// The question itself.
+    /// The wording of the question.
     pub text: String,
-    /// What is simulated, and what of it is asked for.
+    /// The simulation to run, and the result that the question asks for.
     pub asks: Asks,
-    /// The objects that the timeline shows.
+    /// The nodes, roles and resources that the timeline shows.
     pub watch: Vec<String>,
-    /// The rules behind the explanation.
+    /// The ids of the documented rules that the explanation is based on.
     pub rules: Vec<String>,
-    /// What can be predicted: two or more.
+    /// The answers to choose from. There are at least two.
     pub choices: Vec<Choice>,
 }
 
-/// What is simulated, and what of it is asked for.
+/// The simulation behind a lesson's question, and the result that the question asks for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Asks {
-    /// What the last request of a client came to.
+    /// The result of a client's last request.
     Client {
-        /// The scenario's file.
+        /// The path of the scenario file.
         scenario: String,
         /// The client's name.
         client: String,
     },
     /// The state of a node, group or resource.
     State {
-        /// The scenario's file.
+        /// The path of the scenario file.
         scenario: String,
-        /// Its name.
+        /// The name of the node, role or resource.
         object: String,
-        /// When; at the end when not stated.
+        /// The time at which the state is read. `None` means the end.
         at: Option<SimTime>,
     },
-    /// Who arrives at the end of a double hop, as the KDC alone decides it.
+    /// The identity that the back service sees after a double hop, as decided by the KDC alone.
     Arrival {
-        /// The table's file.
+        /// The path of the file with the recorded delegation cases.
         table: String,
-        /// The case.
+        /// The id of the case in that file.
         case: String,
     },
 }
 
-/// A prediction.
+/// One possible answer to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
-    /// In words.
+    /// The answer as the learner sees it.
     pub text: String,
-    /// The result it means.
+    /// The simulation result that makes this answer right.
     pub means: String,
-    /// Why, should this be what comes.
+    /// The explanation that is shown if this answer is right.
     pub because: Option<String>,
 }
 
@@ -100,7 +102,7 @@ pub fn is_lesson(tree: &Tree) -> bool {
     ["step", "title"].iter().all(|key| tree.get(key).is_some()) && tree.get("estate").is_none()
 }
 
-/// Reads a lesson; none when anything is wrong with it.
+/// Parses a lesson file, or returns all its errors.
 pub fn read(name: &str, text: &str) -> Result<Lesson, Vec<Complaint>> {
     let mut sources = Sources::default();
     let source = sources.add(name, text);
@@ -109,7 +111,7 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Vec<Complaint>> {
     if complaints.is_empty() { Ok(lesson) } else { Err(complaints) }
 }
 
-/// Holds a lesson to its form.
+/// Returns the errors in a parsed lesson file.
 pub(crate) fn complaints(name: &str, place: Place, tree: Tree) -> Vec<Complaint> {
     let mut complaints = Vec::new();
     lower(name, place, tree, &mut complaints);
@@ -228,24 +230,24 @@ impl LessonReader<'_> {
 mod tests {
     use super::*;
 
-    fn wrong(text: &str) -> Vec<String> {
+    fn errors_of(text: &str) -> Vec<String> {
         read("lessons/x.toml", text).unwrap_err().into_iter().map(|complaint| complaint.message).collect()
     }
 
-    const WHOLE: &str = "title = 't'\nabout = 'a'\n[[step]]\nheading = 'h'\n[step.question]\ntext = 'q'\n\
+    const VALID_LESSON: &str = "title = 't'\nabout = 'a'\n[[step]]\nheading = 'h'\n[step.question]\ntext = 'q'\n\
         scenario = '../s.toml'\nclient = 'C'\n[[step.question.choice]]\ntext = 'x'\nmeans = '1'\nbecause = 'b'\n\
         [[step.question.choice]]\ntext = 'y'\nmeans = '2'\n";
 
     #[test]
-    fn a_lesson_is_read_and_its_files_lie_beside_it() {
-        let lesson = read("scenarios/lessons/x.toml", WHOLE).unwrap();
+    fn paths_in_a_lesson_are_relative_to_it() {
+        let lesson = read("scenarios/lessons/x.toml", VALID_LESSON).unwrap();
         let question = lesson.steps[0].question.as_ref().unwrap();
         let asks = Asks::Client { scenario: "scenarios/s.toml".to_owned(), client: "C".to_owned() };
         assert_eq!(question.asks, asks);
     }
 
     #[test]
-    fn a_question_that_nothing_or_two_things_can_answer_is_refused() {
+    fn a_question_without_exactly_one_answer_is_rejected() {
         for (from, to) in [
             ("client = 'C'\n", ""),
             ("client = 'C'", "client = 'C'\nstate-of = 'R'"),
@@ -254,9 +256,9 @@ mod tests {
             ("means = '2'", "means = '2'\nbecause = 'c'"),
             ("client = 'C'", "state-of = 'R'\nat = 'soon'"),
         ] {
-            assert_eq!(wrong(&WHOLE.replace(from, to)).len(), 1, "{to}");
+            assert_eq!(errors_of(&VALID_LESSON.replace(from, to)).len(), 1, "{to}");
         }
-        assert_eq!(wrong("title = 't'\nabout = 'a'\n"), ["a lesson needs a `step`"]);
-        assert!(!wrong("[[step]\n").is_empty());
+        assert_eq!(errors_of("title = 't'\nabout = 'a'\n"), ["a lesson needs a `step`"]);
+        assert!(!errors_of("[[step]\n").is_empty());
     }
 }

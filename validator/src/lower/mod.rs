@@ -1,5 +1,5 @@
-//! From a survey to the model: names become ids, defaults are filled in, ranges are checked. Things are put in
-//! an order of their own (nodes by NodeID, the rest by name), so that the order of declaration decides nothing.
+//! Lowers a [`Survey`] to the simulator's model: assigns ids, fills in defaults and checks ranges. Nodes are
+//! sorted by NodeID and other objects by name, so that their order in the file has no effect.
 
 mod choices;
 mod clients;
@@ -43,7 +43,7 @@ use crate::survey::Survey;
 use crate::survey::script::Script;
 use storage::Storage;
 
-/// The ids of a survey's things, by their index in the survey.
+/// Maps the survey index of each object to its id in the model.
 pub(crate) struct Ids {
     nodes: Vec<NodeId>,
     networks: Vec<NetworkId>,
@@ -53,15 +53,15 @@ pub(crate) struct Ids {
     services: Vec<Vec<ServiceId>>,
 }
 
-/// Everything of one kind, in the order of its ids.
-fn ranked<I: Id, K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<I> {
+/// Assigns ids to `count` objects in the order of `key`, and returns them by survey index.
+fn assign_ids_by<I: Id, K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<I> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by_cached_key(|index| key(*index));
-    ids_in(&order)
+    assign_ids_in_order(&order)
 }
 
-/// The ids of things by their index, in an order of all of them.
-fn ids_in<I: Id>(order: &[usize]) -> Vec<I> {
+/// Assigns ids to the survey indexes in `order`, and returns them by survey index.
+fn assign_ids_in_order<I: Id>(order: &[usize]) -> Vec<I> {
     let mut ids = vec![I::from_index(0); order.len()];
     for (rank, index) in order.iter().enumerate() {
         ids[*index] = I::from_index(rank);
@@ -69,7 +69,7 @@ fn ids_in<I: Id>(order: &[usize]) -> Vec<I> {
     ids
 }
 
-/// The indexes of a survey's things, in the order of their ids, which follow each other.
+/// Returns the survey indexes sorted by id. The ids must be consecutive.
 fn in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
     let first = ids.iter().map(|id| id.index()).min().unwrap_or(0);
     let mut order = vec![0; ids.len()];
@@ -82,41 +82,43 @@ fn in_id_order<I: Id>(ids: &[I]) -> Vec<usize> {
 impl Ids {
     fn new(survey: &Survey) -> Self {
         let name = |text: &str| text.to_lowercase();
-        let nodes: Vec<NodeId> = ranked(survey.nodes.len(), |index| (survey.nodes[index].number, index));
+        let nodes: Vec<NodeId> =
+            assign_ids_by(survey.nodes.len(), |index| (survey.nodes[index].number, index));
         let mut services = vec![Vec::new(); survey.nodes.len()];
         let mut next = 0;
         for node in in_id_order(&nodes) {
             let known = &survey.nodes[node].services;
-            let within: Vec<ServiceId> = ranked(known.len(), |index| name(&known[index].name.value));
+            let within: Vec<ServiceId> = assign_ids_by(known.len(), |index| name(&known[index].name.value));
             services[node] = within.iter().map(|id| ServiceId::from_index(next + id.index())).collect();
             next += known.len();
         }
         Ids {
-            networks: ids_in(&survey.network_names.ordered()),
-            groups: ids_in(&survey.group_names.ordered()),
-            resources: ids_in(&survey.resource_names.ordered()),
-            clients: ids_in(&survey.client_names.ordered()),
+            networks: assign_ids_in_order(&survey.network_names.ordered()),
+            groups: assign_ids_in_order(&survey.group_names.ordered()),
+            resources: assign_ids_in_order(&survey.resource_names.ordered()),
+            clients: assign_ids_in_order(&survey.client_names.ordered()),
             nodes,
             services,
         }
     }
 }
 
-/// The most entries of a table of two kinds of things.
-const LARGEST_TABLE: usize = 2_000_000;
-/// The most things of a kind that have ids.
-const MOST: usize = 60_000;
+/// The maximum size of a lookup table over two kinds of object, such as clients by folders.
+const MAX_TABLE_SIZE: usize = 2_000_000;
+/// The maximum number of objects of one kind, so that each can have an id.
+const MAX_IDS: usize = 60_000;
 
-/// Appends a thing and names it. When there are too many, `full` says so, and the estate is refused: any id will do.
-fn intern<I: Id, T>(things: &mut IdVec<I, T>, thing: T, full: &mut bool) -> I {
-    if things.len() < MOST {
+/// Appends an item and returns its id. Past the limit it sets `full` and returns a dummy id; the estate is
+/// then rejected.
+fn intern<I: Id, T>(things: &mut IdVec<I, T>, thing: T, is_over_limit: &mut bool) -> I {
+    if things.len() < MAX_IDS {
         return things.push(thing);
     }
-    *full = true;
+    *is_over_limit = true;
     I::from_index(0)
 }
 
-/// What lowering needs at hand.
+/// The state while a survey is lowered to the model.
 pub(crate) struct Lowering<'a, 'r> {
     survey: &'a Survey,
     reader: &'a mut Reader<'r>,
@@ -124,18 +126,18 @@ pub(crate) struct Lowering<'a, 'r> {
     storage: Storage,
 }
 
-/// Lowers an estate. `script` brings in what a scenario will put in place. `None` when something that was
-/// reported makes it meaningless.
+/// Lowers an estate to the model, including the files, values and packages that `script` will create. Returns
+/// `None` if reported errors prevent that.
 pub(crate) fn estate(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, Lowered)> {
     let grouped = survey.resources.iter().all(|resource| resource.group.is_some());
-    if !survey.is_sound() || !grouped || survey.nodes.is_empty() || is_too_much(survey, reader) {
+    if !survey.is_sound() || !grouped || survey.nodes.is_empty() || exceeds_size_limits(survey, reader) {
         return None;
     }
     let mut lowering = Lowering { survey, ids: Ids::new(survey), storage: Storage::default(), reader };
     let estate = lowering.estate(script);
     let (ids, storage) = (lowering.ids, lowering.storage);
     let Some(mut estate) = estate else {
-        refuse(survey, reader);
+        report_too_large(survey, reader);
         return None;
     };
     let lowered = Lowered { ids, storage };
@@ -143,26 +145,27 @@ pub(crate) fn estate(survey: &Survey, script: &Script, reader: &mut Reader<'_>) 
     (!is_blocked(reader)).then_some((estate, lowered))
 }
 
-/// What a scenario's script and expectations are lowered with.
+/// The id mappings of a lowered estate, which are needed to lower its script and expectations.
 pub(crate) struct Lowered {
     ids: Ids,
     storage: Storage,
 }
 
 impl Lowered {
-    /// The id of a resource, by its index in the survey.
+    /// Returns the model id of the resource at a survey index.
     pub(crate) fn resource(&self, index: usize) -> ResourceId {
         self.ids.resources[index]
     }
 }
 
-/// Whether the readers reported something that leaves no estate to run.
+/// Whether a `SYN` error was reported, which prevents a simulation.
 pub(crate) fn is_blocked(reader: &Reader<'_>) -> bool {
     reader.findings.any(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
 }
 
-/// Whether what the estate asks for is far more than its size: tables of everything by everything else.
-fn is_too_much(survey: &Survey, reader: &mut Reader<'_>) -> bool {
+/// Whether the model would be too large, because some of its tables grow with the product of two counts.
+/// Reports SYN008 for such a table.
+fn exceeds_size_limits(survey: &Survey, reader: &mut Reader<'_>) -> bool {
     if survey.nodes.len() > NodeSet::CAPACITY {
         return true;
     }
@@ -175,14 +178,14 @@ fn is_too_much(survey: &Survey, reader: &mut Reader<'_>) -> bool {
         folders * (names + survey.nodes.len()),
         survey.checkpoints.len() * survey.nodes.iter().map(|node| node.registry.len()).max().unwrap_or(0),
     ];
-    let is_too_much = tables.into_iter().any(|size| size > LARGEST_TABLE);
-    if is_too_much {
-        refuse(survey, reader);
+    let exceeds_size_limits = tables.into_iter().any(|size| size > MAX_TABLE_SIZE);
+    if exceeds_size_limits {
+        report_too_large(survey, reader);
     }
-    is_too_much
+    exceeds_size_limits
 }
 
-fn refuse(survey: &Survey, reader: &mut Reader<'_>) {
+fn report_too_large(survey: &Survey, reader: &mut Reader<'_>) {
     let message = "the estate has too many clients, folders, checkpoints and registry values";
     let help =
         "remove what the simulation does not need; in registry exports, keep only the keys of the services";
@@ -195,20 +198,20 @@ impl Lowering<'_, '_> {
         let assumptions = self.assumptions();
         let services = self.services();
         let resources = self.resources(&assumptions);
-        self.place_files();
+        self.intern_files();
         let msdb = self.msdb_stores(&services);
         let default_files = self.default_files(&services);
-        self.place_folders(&services);
-        self.place_script_files(script);
-        self.place_running_packages();
+        self.intern_folders(&services);
+        self.intern_script_files(script);
+        self.intern_recurring_packages();
         let registry = self.registry(script, &services);
-        if registry.full || self.storage.full {
+        if registry.is_over_limit || self.storage.is_over_limit {
             return None;
         }
         let mut contents = self.contents(&services, &resources, &msdb);
         let configuration_paths = registry.data.iter().map(|data| self.configuration_path(data)).collect();
         let intended = self.intended(&msdb);
-        if self.storage.full {
+        if self.storage.is_over_limit {
             return None;
         }
         self.mark_unlisted_files(&mut contents);
@@ -218,7 +221,7 @@ impl Lowering<'_, '_> {
         let groups = self.groups(&cluster, &resources, &group_sets);
         let clients = self.clients();
         let promises = self.promises();
-        if self.storage.full {
+        if self.storage.is_over_limit {
             return None;
         }
         let domain = self.domain();
@@ -266,11 +269,11 @@ impl Lowering<'_, '_> {
             unplaced_availability_groups: Vec::new(),
         };
         self.add_availability_groups(&mut estate);
-        self.want_standby_addresses(&mut estate);
+        self.mark_standby_addresses_persistent(&mut estate);
         Some(estate)
     }
 
-    /// Services of every node, in id order.
+    /// Lowers the Windows services of all nodes, in id order.
     fn services(&mut self) -> IdVec<ServiceId, Service> {
         let mut services = IdVec::default();
         for node in in_id_order(&self.ids.nodes) {
@@ -302,7 +305,8 @@ impl Lowering<'_, '_> {
         services
     }
 
-    /// What a service is, derived from its name; of two releases that share one, the estate's.
+    /// Classifies a service by its name. If two SSIS releases share the name, the estate's release is
+    /// preferred.
     fn service_kind(&self, name: &str) -> ServiceKind {
         let versions: Vec<_> = ssis_versions_of_service(name).collect();
         let own = versions.iter().find(|version| Some(**version) == self.survey.sql);

@@ -1,4 +1,4 @@
-//! `[[promise]]`: what must hold, how soon, after what.
+//! Lowers `[[promise]]` entries: conditions that must hold within a time limit after faults.
 
 use callboard_sim::model::expectation::{ConfigurationPattern, StateExpectation, StatePattern, Subject};
 use callboard_sim::model::promise::{After, Condition, Promise};
@@ -13,8 +13,8 @@ use crate::source::{Located, Place};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::same_word;
 
-/// What a client can be promised, as files write it.
-const CAN: [(&str, RequestAction, StoreName); 6] = [
+/// Each keyword of a promise's `can`, with its request and package store.
+const CLIENT_REQUESTS: [(&str, RequestAction, StoreName); 6] = [
     ("list-msdb", RequestAction::List, StoreName::Msdb),
     ("load-msdb", RequestAction::Load, StoreName::Msdb),
     ("save-msdb", RequestAction::Save, StoreName::Msdb),
@@ -22,25 +22,25 @@ const CAN: [(&str, RequestAction, StoreName); 6] = [
     ("load-file-system", RequestAction::Load, StoreName::FileSystem),
     ("save-file-system", RequestAction::Save, StoreName::FileSystem),
 ];
-/// The state of a clustered SSIS service that is Online and works with what it should.
+/// The state keyword for an SSIS resource that is Online with its intended configuration.
 const AS_INTENDED: &str = "as-intended";
-/// The longest limit.
-const LONGEST_HOURS: u64 = 24 * 366;
+/// The maximum value of `within`, in hours.
+const MAX_WITHIN_HOURS: u64 = 24 * 366;
 
 impl Lowering<'_, '_> {
-    /// The promises, in the order of the file; one that cannot be read is left out, and reported.
+    /// Lowers the promises in file order. Invalid ones are reported and skipped.
     pub(super) fn promises(&mut self) -> Vec<Promise> {
         self.survey.document.promise.iter().filter_map(|promise| self.promise(promise)).collect()
     }
 
     fn promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
         let document = &written.value;
-        let is = self.is(document, written.place);
-        let can = self.can(document, written.place);
+        let is = self.state_condition(document, written.place);
+        let can = self.client_condition(document, written.place);
         let after = self.after(document, written.place);
         let within = match document.within.located() {
             Some(_) => {
-                let longest = Millis::hours(LONGEST_HOURS).0;
+                let longest = Millis::hours(MAX_WITHIN_HOURS).0;
                 Some(self.time(Key::PromiseWithin, &document.within, Unit::Milliseconds, 0..=longest)?)
             }
             None => None,
@@ -48,7 +48,7 @@ impl Lowering<'_, '_> {
         let conditions: Vec<(String, Condition)> = is?.into_iter().chain(can?).collect();
         if conditions.is_empty() {
             let keys = "`client` and `can`, or `resource` or `group` and `is`";
-            self.promise_needs(keys, written.place);
+            self.report_missing_keys(keys, written.place);
             return None;
         }
         let after = after?;
@@ -59,13 +59,18 @@ impl Lowering<'_, '_> {
         Some(Promise { text, conditions, within, after })
     }
 
-    fn promise_needs(&mut self, keys: &str, place: Place) {
+    fn report_missing_keys(&mut self, keys: &str, place: Place) {
         let message = format!("a promise needs {keys}");
         self.reader.report("SYN005", "promise", place, message).help("see docs/format.md");
     }
 
-    /// The state of a group or resource; `None` when it is reported, an empty answer when nothing is said.
-    fn is(&mut self, document: &PromiseDocument, place: Place) -> Option<Option<(String, Condition)>> {
+    /// Parses a promise's condition on a role or resource. `Some(None)` if it has none, and `None` after an
+    /// error.
+    fn state_condition(
+        &mut self,
+        document: &PromiseDocument,
+        place: Place,
+    ) -> Option<Option<(String, Condition)>> {
         let (resource, group) = (document.resource.located(), document.group.located());
         let (subject, name) = match (resource, group, document.is.located()) {
             (None, None, None) => return Some(None),
@@ -77,7 +82,7 @@ impl Lowering<'_, '_> {
                 (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
-                self.promise_needs("`is` with either `resource` or `group`", place);
+                self.report_missing_keys("`is` with either `resource` or `group`", place);
                 return None;
             }
         };
@@ -103,22 +108,26 @@ impl Lowering<'_, '_> {
         Some(StatePattern { state: "Online".to_owned(), node: None, configuration, status: None })
     }
 
-    /// What a client can do; `None` when it is reported, an empty answer when nothing is said.
-    fn can(&mut self, document: &PromiseDocument, place: Place) -> Option<Option<(String, Condition)>> {
+    /// Parses a promise's condition on a client. `Some(None)` if it has none, and `None` after an error.
+    fn client_condition(
+        &mut self,
+        document: &PromiseDocument,
+        place: Place,
+    ) -> Option<Option<(String, Condition)>> {
         let (client, can) = match (document.client.located(), document.can.located()) {
             (None, None) if document.package.0.is_none() => return Some(None),
             (Some(client), Some(can)) => (client, can),
             _ => {
-                self.promise_needs("`client` and `can` together", place);
+                self.report_missing_keys("`client` and `can` together", place);
                 return None;
             }
         };
-        let words = CAN.map(|(word, ..)| word);
-        let known = self.promised_word(can, &words)?;
-        let (word, action, store) = CAN[known];
+        let words = CLIENT_REQUESTS.map(|(word, ..)| word);
+        let known = self.keyword_index(can, &words)?;
+        let (word, action, store) = CLIENT_REQUESTS[known];
         let package = document.package.text();
         if package.is_none() && action != RequestAction::List {
-            self.promise_needs(&format!("a `package` to {word}"), place);
+            self.report_missing_keys(&format!("a `package` to {word}"), place);
             return None;
         }
         let index = self.survey.client(client.value)?;
@@ -131,14 +140,14 @@ impl Lowering<'_, '_> {
 
     fn after(&mut self, document: &PromiseDocument, place: Place) -> Option<After> {
         let Some(written) = document.after.located() else {
-            self.promise_needs("`after`", place);
+            self.report_missing_keys("`after`", place);
             return None;
         };
         let words = After::WITH_SITES.map(|after| after.word);
-        self.promised_word(written, &words).map(|index| After::WITH_SITES[index])
+        self.keyword_index(written, &words).map(|index| After::WITH_SITES[index])
     }
 
-    fn promised_word(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
+    fn keyword_index(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
         let known = words.iter().position(|word| same_word(word, written.value));
         if known.is_none() {
             let help = match nearest(written.value, words.iter().copied()) {
@@ -152,7 +161,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-/// How soon, of the promises that may be judged after the faults of a script: how far it has to be simulated.
+/// Returns the longest `within` of the promises, which is how long a run must continue after its last fault.
 pub(super) fn longest_limit(promises: &[Promise]) -> Millis {
     promises.iter().filter_map(|promise| promise.within).max().unwrap_or(Millis::ZERO)
 }

@@ -1,4 +1,4 @@
-//! `[rates]`: what fails, and what undoes it.
+//! Lowers `[rates]`: recurring failures and their repairs.
 
 mod package_runs;
 
@@ -22,12 +22,12 @@ use crate::survey::script;
 use crate::syntax::field::Field;
 
 /// The maximum number of failures in an estate.
-const MOST_FAILURES: usize = 10_000;
-/// Longer than this nothing lasts that is worth a rate.
-const LONGEST: Millis = Millis::hours(24 * 366 * 10_000);
+const MAX_FAILURES: usize = 10_000;
+/// The maximum mean time to failure or repair.
+const MAX_MEAN_TIME: Millis = Millis::hours(24 * 366 * 10_000);
 
-/// What can fail by itself.
-const FAILS: [Verb; 12] = [
+/// The verbs that can be used as recurring failures.
+const FAILURE_VERBS: [Verb; 12] = [
     Verb::NodePowerOff,
     Verb::NetworkCut,
     Verb::WitnessLoss,
@@ -47,10 +47,10 @@ pub(super) fn rates(survey: &Survey, estate: &Estate, lowered: &Lowered, reader:
     let document = &survey.document.rates;
     let mut lowering = RatesLowering { survey, estate, lowered, reader };
     let mut failures = lowering.nodes(document);
-    if document.failure.len() > MOST_FAILURES {
+    if document.failure.len() > MAX_FAILURES {
         let message =
-            format!("too many failures to sample ({}); the limit is {MOST_FAILURES}", document.failure.len());
-        let place = document.failure[MOST_FAILURES].place;
+            format!("too many failures to sample ({}); the limit is {MAX_FAILURES}", document.failure.len());
+        let place = document.failure[MAX_FAILURES].place;
         lowering.reader.report("SYN008", "failure", place, message).help("remove those that matter least");
     } else {
         failures.extend(document.failure.iter().filter_map(|failure| lowering.failure(failure)));
@@ -78,13 +78,13 @@ struct RatesLowering<'a, 'r> {
 }
 
 impl RatesLowering<'_, '_> {
-    /// Every node, where the rates state how often one fails.
+    /// Creates a power failure for each node, if `[rates]` has `mttf` and `mttr`.
     fn nodes(&mut self, document: &RatesDocument) -> Vec<Failure> {
         let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
         let place = document.mttf.place().or(document.mttr.place());
         let (Some(mttf), Some(mttr)) = (mttf, mttr) else {
             if let Some(place) = place.filter(|_| document.mttf.0.is_some() != document.mttr.0.is_some()) {
-                self.incomplete("nodes", place);
+                self.report_incomplete("nodes", place);
             }
             return Vec::new();
         };
@@ -100,7 +100,7 @@ impl RatesLowering<'_, '_> {
         nodes.map(failure).collect()
     }
 
-    fn incomplete(&mut self, object: &str, place: Place) {
+    fn report_incomplete(&mut self, object: &str, place: Place) {
         let message = format!("the rates of {object} have only one of `mttf` and `mttr`");
         let help = "set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)";
         self.reader.report("SYN005", object, place, message).help(help);
@@ -108,11 +108,11 @@ impl RatesLowering<'_, '_> {
 
     fn failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
         let document = &written.value;
-        let strikes = self.strikes(written)?;
+        let strikes = self.fault_actions(written)?;
         let verb = strikes.first()?.verb();
-        let name = document.name.text().map_or_else(|| spoken(document), str::to_owned);
+        let name = document.name.text().map_or_else(|| default_name(document), str::to_owned);
         let mends: Vec<Action> = strikes.iter().filter_map(Action::end).collect();
-        if strikes.iter().any(|strike| self.restart_by_hand(strike).is_some()) {
+        if strikes.iter().any(|fault| self.manual_restart_action(fault).is_some()) {
             return self.crash_of_instance(written, name, strikes);
         }
         let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
@@ -121,11 +121,11 @@ impl RatesLowering<'_, '_> {
                 let message = format!("`{}` needs no repair, because it ends immediately", verb.info().name);
                 self.reader.report("SYN002", &name, place, message).help("remove `mttr`");
             }
-            (false, None) if document.mttf.0.is_some() => self.incomplete(&name, written.place),
+            (false, None) if document.mttf.0.is_some() => self.report_incomplete(&name, written.place),
             _ => {}
         }
         if document.mttf.0.is_none() {
-            self.lacks_mttf(&name, written.place);
+            self.report_missing_mttf(&name, written.place);
         }
         let mttr = mttr.filter(|_| !mends.is_empty());
         (mends.is_empty() || mttr.is_some()).then_some(Failure {
@@ -138,9 +138,9 @@ impl RatesLowering<'_, '_> {
         })
     }
 
-    /// The order that starts SQL Server again, if a fault ends an instance that has an availability group.
-    fn restart_by_hand(&self, strike: &Action) -> Option<Action> {
-        let Action::ServiceKill(target) = *strike else { return None };
+    /// Returns the action that restarts SQL Server, if `fault` kills an instance with an availability group.
+    fn manual_restart_action(&self, fault: &Action) -> Option<Action> {
+        let Action::ServiceKill(target) = *fault else { return None };
         let estate = self.estate;
         let is_instance = match target {
             ServiceTarget::Resource(resource) => estate.resources[resource].is_availability_group(),
@@ -152,7 +152,8 @@ impl RatesLowering<'_, '_> {
         is_instance.then_some(Action::ServiceStart(target))
     }
 
-    /// The cluster does not start such an instance, so somebody has to: after `mttr`, or else after `manual-restart`.
+    /// Builds the failure for a crashed replica instance. The cluster does not restart it, so a person does
+    /// after `mttr` or `manual-restart`.
     fn crash_of_instance(
         &mut self,
         written: &Located<FailureDocument>,
@@ -161,24 +162,24 @@ impl RatesLowering<'_, '_> {
     ) -> Option<Failure> {
         let document = &written.value;
         if document.mttf.0.is_none() {
-            self.lacks_mttf(&name, written.place);
+            self.report_missing_mttf(&name, written.place);
         }
         // Each repair belongs to the fault at the same position.
-        strikes.sort_by_key(|strike| self.restart_by_hand(strike).is_none());
-        let mends = strikes.iter().filter_map(|strike| self.restart_by_hand(strike)).collect();
+        strikes.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
+        let mends = strikes.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
         let by_hand = self.survey.document.rates.manual_restart.value().and_then(Spread::rate);
         let mttr = self.rate(&document.mttr).or(by_hand).unwrap_or(Rates::default().manual_restart);
         let (mttf, repair) = (self.rate(&document.mttf)?, self.repair(&document.repair));
         Some(Failure { name, strikes, mends, mttf, mttr: Some(mttr), repair })
     }
 
-    fn lacks_mttf(&mut self, name: &str, place: Place) {
+    fn report_missing_mttf(&mut self, name: &str, place: Place) {
         let message = format!("the failure `{name}` has no `mttf`");
         self.reader.report("SYN005", name, place, message).help("set its mean time to failure");
     }
 
-    /// The same verb on each target, read as lines of a script are.
-    fn strikes(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
+    /// Builds the fault action for each target of a failure, using the parser for script steps.
+    fn fault_actions(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
         if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
             let message = "`target` is ignored, because the failure has `targets`".to_owned();
@@ -203,8 +204,8 @@ impl RatesLowering<'_, '_> {
         for line in lines {
             let step = script::step(&line, self.survey, self.reader)?;
             let action = scenario::action(&step, self.estate, self.lowered);
-            if !FAILS.contains(&action.verb()) {
-                return self.no_failure(document);
+            if !FAILURE_VERBS.contains(&action.verb()) {
+                return self.report_not_a_failure(document);
             }
             strikes.push(action);
         }
@@ -226,10 +227,10 @@ impl RatesLowering<'_, '_> {
         }
     }
 
-    fn no_failure<T>(&mut self, document: &FailureDocument) -> Option<T> {
+    fn report_not_a_failure<T>(&mut self, document: &FailureDocument) -> Option<T> {
         let written = document.verb.located()?;
         let names: Vec<&str> =
-            VERBS.iter().filter(|info| FAILS.contains(&info.verb)).map(|info| info.name).collect();
+            VERBS.iter().filter(|info| FAILURE_VERBS.contains(&info.verb)).map(|info| info.name).collect();
         let message = format!("`{}` is not a fault", written.value);
         let help = format!("one of: {}", names.join(", "));
         self.reader.report("SYN003", written.value, written.place, message).help(help);
@@ -247,7 +248,7 @@ impl RatesLowering<'_, '_> {
 
     fn rate(&mut self, field: &Field<Spread>) -> Option<Timing> {
         let written = field.located()?;
-        let fits = |timing: &Timing| (Millis(1)..=LONGEST).contains(&timing.nominal());
+        let fits = |timing: &Timing| (Millis(1)..=MAX_MEAN_TIME).contains(&timing.nominal());
         let rate = written.value.rate().filter(fits);
         if rate.is_none() {
             let help = "a mean such as \"1000h\", or { fixed = \"4h\" }, { uniform = [\"3h\", \"8h\"] }, { exponential = \"4h\" }, \
@@ -258,8 +259,8 @@ impl RatesLowering<'_, '_> {
     }
 }
 
-/// What a failure is called that has no name.
-fn spoken(document: &FailureDocument) -> String {
+/// Returns the default name of a failure: its verb and targets.
+fn default_name(document: &FailureDocument) -> String {
     let verb = document.verb.text().unwrap_or_default();
     let targets: Vec<&str> = match document.targets.is_empty() {
         true => document.target.text().into_iter().collect(),

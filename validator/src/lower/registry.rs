@@ -1,5 +1,5 @@
-//! Registry values that matter, interned: what locates a configuration file, what a checkpoint covers, what a
-//! script edits.
+//! Interns the registry values that affect a simulation: SSIS configuration paths, checkpointed values, and
+//! values that a script edits.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -8,34 +8,34 @@ use callboard_sim::model::registry::{Checkpoint, Entry, Values as Interned, is_a
 use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::storage::FilePath;
 
-use super::{LARGEST_TABLE, Lowering, in_id_order, intern};
+use super::{Lowering, MAX_TABLE_SIZE, in_id_order, intern};
 use crate::survey::registry::{RegistryValue, RegistryValues};
 use crate::survey::script::{Script, Step};
 use crate::survey::{Survey, keys};
 
-/// The registry of an estate.
+/// The interned registry entries, data and checkpoints of an estate.
 #[derive(Default)]
-pub(super) struct Registry {
+pub(super) struct InternedRegistry {
     pub(super) entries: IdVec<EntryId, Entry>,
     pub(super) data: IdVec<DataId, String>,
     pub(super) checkpoints: IdVec<CheckpointId, Checkpoint>,
     /// The checkpoints that exist from the start.
     pub(super) stated: BTreeSet<CheckpointId>,
-    /// Whether there is too much of anything.
-    pub(super) full: bool,
-    /// How many values checkpoints hold together.
+    /// Whether a size limit was exceeded.
+    pub(super) is_over_limit: bool,
+    /// The total number of values in all checkpoints, for the size limit.
     combined: usize,
-    /// Each node's values, by index in the survey.
+    /// The registry values of each node, by survey index.
     pub(super) values: Vec<Interned>,
     pub(super) configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
     entry_ids: BTreeMap<(String, String), EntryId>,
     data_ids: BTreeMap<String, DataId>,
 }
 
-impl Registry {
+impl InternedRegistry {
     fn entry(&mut self, key: &str, value: &str) -> EntryId {
-        let (entries, full) = (&mut self.entries, &mut self.full);
-        let new = || intern(entries, Entry { key: key.to_owned(), value: value.to_owned() }, full);
+        let (entries, is_over_limit) = (&mut self.entries, &mut self.is_over_limit);
+        let new = || intern(entries, Entry { key: key.to_owned(), value: value.to_owned() }, is_over_limit);
         *self.entry_ids.entry((key.to_lowercase(), value.to_lowercase())).or_insert_with(new)
     }
 
@@ -43,16 +43,16 @@ impl Registry {
         self.entry_ids.get(&(key.to_lowercase(), value.to_lowercase())).copied()
     }
 
-    fn datum(&mut self, text: &str) -> DataId {
-        let (data, full) = (&mut self.data, &mut self.full);
-        *self.data_ids.entry(text.to_owned()).or_insert_with(|| intern(data, text.to_owned(), full))
+    fn data_id(&mut self, text: &str) -> DataId {
+        let (data, is_over_limit) = (&mut self.data, &mut self.is_over_limit);
+        *self.data_ids.entry(text.to_owned()).or_insert_with(|| intern(data, text.to_owned(), is_over_limit))
     }
 
     fn values_of(&mut self, stated: &[RegistryValue]) -> Interned {
         let mut values: Interned = self.entries.iter().map(|_| None).collect();
         for value in stated {
             if let Some(entry) = self.known_entry(&value.key, &value.name) {
-                values[entry] = Some(self.datum(&value.data));
+                values[entry] = Some(self.data_id(&value.data));
             }
         }
         values
@@ -60,8 +60,12 @@ impl Registry {
 }
 
 impl Lowering<'_, '_> {
-    pub(super) fn registry(&mut self, script: &Script, services: &IdVec<ServiceId, Service>) -> Registry {
-        let mut registry = Registry::default();
+    pub(super) fn registry(
+        &mut self,
+        script: &Script,
+        services: &IdVec<ServiceId, Service>,
+    ) -> InternedRegistry {
+        let mut registry = InternedRegistry::default();
         registry.configuration_entries = services
             .iter()
             .map(|service| match service.kind {
@@ -73,8 +77,8 @@ impl Lowering<'_, '_> {
             })
             .collect();
         let checkpointed = self.checkpointed_keys(script);
-        self.note_entries(&mut registry, script, &checkpointed);
-        self.note_checkpoints(&mut registry, &checkpointed);
+        self.intern_entries(&mut registry, script, &checkpointed);
+        self.intern_checkpoints(&mut registry, &checkpointed);
         let mut values = vec![Interned::new(); self.survey.nodes.len()];
         for node in in_id_order(&self.ids.nodes) {
             values[node] = registry.values_of(&self.survey.nodes[node].registry);
@@ -82,13 +86,14 @@ impl Lowering<'_, '_> {
         registry.values = values;
         for line in &script.lines {
             if let Step::RegistryEdit { data: Some(data), .. } = &line.step {
-                registry.datum(&data.value);
+                registry.data_id(&data.value);
             }
         }
         registry
     }
 
-    /// Resource and key of every checkpoint: the stated ones, then those that the script adds or removes.
+    /// Lists every checkpoint as (resource, key, exists initially), including those that only the script
+    /// mentions.
     fn checkpointed_keys(&self, script: &Script) -> Vec<(usize, String, bool)> {
         let stated = self.survey.checkpoints.iter();
         let mut keys: Vec<(usize, String, bool)> = stated
@@ -109,10 +114,16 @@ impl Lowering<'_, '_> {
         keys
     }
 
-    fn note_entries(&self, registry: &mut Registry, script: &Script, checkpointed: &[(usize, String, bool)]) {
+    fn intern_entries(
+        &self,
+        registry: &mut InternedRegistry,
+        script: &Script,
+        checkpointed: &[(usize, String, bool)],
+    ) {
         let copies =
             self.survey.checkpoints.iter().filter_map(|checkpoint| checkpoint.copy.as_ref()).flatten();
-        let roots: HashSet<String> = checkpointed.iter().map(|(_, key, _)| keys::root_of(key)).collect();
+        let roots: HashSet<String> =
+            checkpointed.iter().map(|(_, key, _)| keys::normalized_root(key)).collect();
         let covered = |value: &&RegistryValue| is_below_any(&value.key, &roots);
         for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
             registry.entry(&value.key, &value.name);
@@ -124,7 +135,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn note_checkpoints(&self, registry: &mut Registry, checkpointed: &[(usize, String, bool)]) {
+    fn intern_checkpoints(&self, registry: &mut InternedRegistry, checkpointed: &[(usize, String, bool)]) {
         let mut by_key: Vec<(String, EntryId)> =
             registry.entries.pairs().map(|(id, entry)| (entry.key.to_ascii_lowercase(), id)).collect();
         by_key.sort();
@@ -145,35 +156,35 @@ impl Lowering<'_, '_> {
                 covers.iter().map(|entry| values[*entry]).collect()
             });
             registry.combined += covers.len() + copy.as_ref().map_or(0, |_| registry.entries.len());
-            if registry.full || registry.combined > LARGEST_TABLE {
-                registry.full = true;
+            if registry.is_over_limit || registry.combined > MAX_TABLE_SIZE {
+                registry.is_over_limit = true;
                 return;
             }
             let resource = self.ids.resources[*resource];
             let checkpoint = Checkpoint { resource, key: key.clone(), covers, copy };
-            let id = intern(&mut registry.checkpoints, checkpoint, &mut registry.full);
+            let id = intern(&mut registry.checkpoints, checkpoint, &mut registry.is_over_limit);
             if *stated {
                 registry.stated.insert(id);
             }
         }
     }
 
-    /// What a registry datum means as the path of a configuration file.
+    /// Interprets registry data as the path of a configuration file. `None` if it is blank.
     pub(super) fn configuration_path(&mut self, data: &str) -> Option<FilePath> {
         (!data.trim().is_empty()).then(|| self.file_path(data))
     }
 }
 
-/// Whether a key is one of `roots`, in lower case, or lies below one.
+/// Whether a registry key equals or lies below one of the lowercase keys in `roots`.
 fn is_below_any(key: &str, roots: &HashSet<String>) -> bool {
     let folded = key.to_ascii_lowercase();
     let ends = folded.match_indices('\\').map(|(end, _)| end);
     ends.chain([folded.len()]).any(|end| roots.contains(&folded[..end]))
 }
 
-/// The entries at or below a key, given all of them by key in lower case.
+/// Returns the entries at or below `key`. `by_key` lists all entries, sorted by lowercase key.
 fn covered_by(key: &str, by_key: &[(String, EntryId)]) -> Vec<EntryId> {
-    let key = keys::root_of(key);
+    let key = keys::normalized_root(key);
     let from = by_key.partition_point(|(other, _)| *other < key);
     let begins_so = by_key[from..].iter().take_while(|(other, _)| other.starts_with(&key));
     let mut covers: Vec<EntryId> =

@@ -1,4 +1,4 @@
-//! Availability groups with their replicas and listeners.
+//! Lowers availability groups with their replicas and listeners.
 
 use callboard_sim::model::availability_group::{AvailabilityGroup, Instance, Listener, Replica};
 use callboard_sim::model::estate::Estate;
@@ -12,7 +12,7 @@ use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 
 impl Lowering<'_, '_> {
-    /// Adds the availability groups to an estate that has everything else.
+    /// Adds the availability groups to an otherwise complete model.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
         let survey = self.survey;
         let mut groups: Vec<usize> = survey.of_kind(ResourceType::AvailabilityGroup).collect();
@@ -51,7 +51,7 @@ impl Lowering<'_, '_> {
             health_check_timeout: self
                 .stated_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(Millis(30_000)),
-            failure_condition_level: self.small_from(
+            failure_condition_level: self.count_u8_with_min(
                 Key::FailureConditionLevel,
                 &document.failure_condition_level,
                 1,
@@ -87,7 +87,7 @@ impl Lowering<'_, '_> {
             replicas,
             primary,
             db_failover: self.is_on(Key::DbFailover, &document.db_failover),
-            required_synchronized_secondaries: self.small(
+            required_synchronized_secondaries: self.count_u8(
                 Key::RequiredSynchronizedSecondaries,
                 &document.required_synchronized_secondaries_to_commit,
             ),
@@ -96,7 +96,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// The network names that an availability group depends on.
+    /// Returns the listeners of an availability group: the network names that it depends on.
     fn listeners(&self, group: usize) -> Vec<Listener> {
         let survey = self.survey;
         let providers =

@@ -1,4 +1,4 @@
-//! Resources with their policies and timings.
+//! Lowers resources with their restart policies and timings.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +21,7 @@ use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
 use crate::words::names::folded;
 
-/// "Never", or "use the type's value".
+/// The special duration that means "never" or "use the value of the resource type".
 pub(super) const INFINITE: Quantity = Quantity::Number(NOT_SET as u64);
 
 const ACTIONS: [RestartAction; 3] =
@@ -46,7 +46,7 @@ impl Lowering<'_, '_> {
         resources
     }
 
-    pub(super) fn want_standby_addresses(&self, estate: &mut Estate) {
+    pub(super) fn mark_standby_addresses_persistent(&self, estate: &mut Estate) {
         for (document, id) in self.survey.document.resource.iter().zip(&self.ids.resources) {
             if document.value.persistent_state.value().is_none() && estate.is_standby_address(*id) {
                 estate.resources[*id].persistent_state = true;
@@ -62,8 +62,8 @@ impl Lowering<'_, '_> {
         let (restart_action, restart_action_is_assumed) =
             self.restart_action(facts.kind, document, assumptions);
         let intervals = self.intervals(facts.kind, document);
-        // Only a group with replicas uses it, but its range holds for every one.
-        self.small(
+        // Only availability groups with replicas use this key, but its range is checked for every resource.
+        self.count_u8(
             Key::RequiredSynchronizedSecondaries,
             &document.required_synchronized_secondaries_to_commit,
         );
@@ -101,7 +101,7 @@ impl Lowering<'_, '_> {
             locked: self.is_on(Key::Locked, &document.locked),
             vetoes_moves: self.is_on(Key::VetoesMoves, &document.vetoes_moves),
             embedded_failure_action: self
-                .small(Key::EmbeddedFailureAction, &document.embedded_failure_action),
+                .count_u8(Key::EmbeddedFailureAction, &document.embedded_failure_action),
             load: survey.load_of(index),
             times_are_assumed: online_time.is_none() || offline_time.is_none(),
             online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
@@ -119,7 +119,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// The error of CLU016, unless a dependency or the type of one was not read.
+    /// Returns the defect for a missing required dependency (CLU016), unless the dependencies or their types
+    /// were not read.
     fn missing_dependency(&self, index: usize) -> Option<Defect> {
         let survey = self.survey;
         let kind = survey.missing_providers(index).next()?;
@@ -150,7 +151,7 @@ impl Lowering<'_, '_> {
         DependencyExpression { parts }
     }
 
-    /// The network of an address: the one it names, or the only one for clients.
+    /// Returns the network of an IP Address resource: the stated one, or the only client network.
     fn network_of(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
         if let Some(written) = document.network.located() {
             let known = self.survey.network(written.value);
@@ -190,7 +191,7 @@ impl Lowering<'_, '_> {
                 }
             }
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
-            // Without its name, the service behind it can't be looked for.
+            // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
                 if self.survey.is_unknown(Table::Resource(index), "service-name") =>
             {
@@ -213,7 +214,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// `UseNetworkName` needs a dependency on a network name (`wsfc:W-GS-06`).
+    /// Returns the network name that a service sees as its computer name. That needs `UseNetworkName` and a
+    /// dependency on the name (`wsfc:W-GS-06`).
     fn network_name_of(&self, index: usize, document: &ResourceDocument) -> Option<ResourceId> {
         if !self.flag(&document.use_network_name, false) {
             return None;
@@ -250,7 +252,7 @@ impl Lowering<'_, '_> {
     }
 
     fn maintenance_mode(&mut self, document: &ResourceDocument) -> MaintenanceMode {
-        match self.small(Key::MaintenanceMode, &document.maintenance_mode) {
+        match self.count_u8(Key::MaintenanceMode, &document.maintenance_mode) {
             0 => MaintenanceMode::Off,
             1 => MaintenanceMode::HealthIgnored,
             2 => MaintenanceMode::OfflineInside,
@@ -258,7 +260,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// A time that is stated of the resource, else of its type.
+    /// Returns the start or stop time stated on the resource, or else the one stated for its type.
     fn stated_time(
         &mut self,
         own: &Field<Spread>,
@@ -274,7 +276,8 @@ impl Lowering<'_, '_> {
         self.timing(Some(timing.as_ref()))
     }
 
-    /// A mistake in one stops no run until the first resource of its type is added, so it is a warning.
+    /// Validates the timings of types that no resource has. Errors in them do not affect a run, so they are
+    /// warnings.
     fn check_unused_timings(&mut self) {
         let document = &self.survey.document;
         let used: BTreeSet<String> =
@@ -287,7 +290,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-/// From the Online call to Online, where nothing is stated (assumed).
+/// Returns the assumed time that a resource of this type needs to come online.
 fn default_online_time(kind: ResourceType, windows: Option<WindowsVersion>) -> Timing {
     Timing::Fixed(match kind {
         ResourceType::NetworkName => Millis::seconds(5),
@@ -301,7 +304,7 @@ fn default_online_time(kind: ResourceType, windows: Option<WindowsVersion>) -> T
     })
 }
 
-/// From the Offline call to Offline, where nothing is stated (assumed).
+/// Returns the assumed time that a resource of this type needs to go offline.
 fn default_offline_time(kind: ResourceType) -> Timing {
     Timing::Fixed(match kind {
         ResourceType::GenericService => Millis::seconds(2),

@@ -1,4 +1,4 @@
-//! Values whose unit, range, default and first release are in the row of their key.
+//! Reads values with the unit, range, default and minimum release that the key table gives for their key.
 
 use std::ops::RangeInclusive;
 
@@ -25,45 +25,48 @@ pub(super) fn default_duration(key: Key) -> Millis {
 }
 
 impl Lowering<'_, '_> {
-    /// Whether the release has a key. If not, the key does nothing, and is reported where it is stated (`wsfc.md` section 16).
-    pub(super) fn exists(&mut self, key: Key, stated: Option<Place>) -> bool {
-        key.row().since.is_none_or(|first| self.since(first, stated, key.name()))
+    /// Whether the estate's Windows release has this key. If not, the key has no effect, and a stated value
+    /// gets a warning (SYN011).
+    pub(super) fn check_key_supported(&mut self, key: Key, stated: Option<Place>) -> bool {
+        key.row().since.is_none_or(|first| self.check_min_release(first, stated, key.name()))
     }
 
-    /// A duration, or its default.
+    /// Returns the stated duration, or the key's default.
     pub(super) fn duration(&mut self, key: Key, field: &Field<Quantity>) -> Millis {
         self.stated_duration(key, field).unwrap_or_else(|| default_duration(key))
     }
 
-    /// A duration, if the estate states one that counts.
+    /// Returns the stated duration, if it is valid and the Windows release has the key.
     pub(super) fn stated_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
-        let exists = self.exists(key, Some(field.place()?));
+        let exists = self.check_key_supported(key, Some(field.place()?));
         self.duration_in_any_release(key, field).filter(|_| exists)
     }
 
-    /// A stated duration, also in a release that does not have its key.
+    /// Returns the stated duration, even if the Windows release does not have the key.
     pub(super) fn duration_in_any_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
         let (unit, min, max) = time_form(key);
         self.time(key, field, unit, min.into()..=max.into())
     }
 
-    /// A number, or its default.
+    /// Returns the stated number, or the key's default.
     pub(super) fn count(&mut self, key: Key, field: &Field<u32>) -> u32 {
         self.stated_count(key, field, u32::MAX).unwrap_or_else(|| default_of(key))
     }
 
-    /// The same for a key whose range fits a byte.
-    pub(super) fn small(&mut self, key: Key, field: &Field<u32>) -> u8 {
-        self.small_from(key, field, 0)
+    /// Returns the stated number or the default, for a key whose range fits a `u8`.
+    pub(super) fn count_u8(&mut self, key: Key, field: &Field<u32>) -> u8 {
+        self.count_u8_with_min(key, field, 0)
     }
 
-    /// The same where a type of resource has a higher minimum than the row.
-    pub(super) fn small_from(&mut self, key: Key, field: &Field<u32>, min: u32) -> u8 {
+    /// Returns the stated number or the default as a `u8`, for a resource type with a higher minimum than the
+    /// key table's.
+    pub(super) fn count_u8_with_min(&mut self, key: Key, field: &Field<u32>, min: u32) -> u8 {
         let number = self.count_within(key, field, min..=u32::MAX).unwrap_or_else(|| default_of(key));
         u8::try_from(number).expect("the range of the key fits a byte")
     }
 
-    /// A number, if the estate states one that counts. An older release may have a lower `limit` than the row.
+    /// Returns the stated number, if it is valid and the release has the key. `limit` lowers the maximum for
+    /// older releases.
     pub(super) fn stated_count(&mut self, key: Key, field: &Field<u32>, limit: u32) -> Option<u32> {
         self.count_within(key, field, 0..=limit)
     }
@@ -74,16 +77,17 @@ impl Lowering<'_, '_> {
             Form::Coded(codes) => (codes[0].0, codes[codes.len() - 1].0),
             _ => unreachable!("`{key}` is no number"),
         };
-        let exists = self.exists(key, Some(field.place()?));
+        let exists = self.check_key_supported(key, Some(field.place()?));
         self.number(key, field, min.max(*bounds.start())..=max.min(*bounds.end())).filter(|_| exists)
     }
 
-    /// A flag, or its default. It is off in a release that does not have it.
+    /// Returns the stated flag or its default. It is false if the Windows release does not have the key.
     pub(super) fn is_on(&mut self, key: Key, field: &Field<Flag>) -> bool {
-        self.exists(key, field.place()) && self.flag(field, default_of(key) == 1)
+        self.check_key_supported(key, field.place()) && self.flag(field, default_of(key) == 1)
     }
 
-    /// The variant of an enumeration, or its default. `variants` has one for each code of the row, in the same order.
+    /// Returns the stated enum variant, or the default. `variants` must be parallel to the codes in the key
+    /// table.
     pub(super) fn variant<T: Copy>(&mut self, key: Key, field: &Field<Quantity>, variants: &[T]) -> T {
         let Form::Coded(codes) = key.row().form else { unreachable!("`{key}` is no enumeration") };
         let mut stated = None;
@@ -104,9 +108,10 @@ impl Lowering<'_, '_> {
                     .help(format!("one of: {}", all.join(", ")));
             }
         }
-        let exists = self.exists(key, field.place());
+        let exists = self.check_key_supported(key, field.place());
         let default = || codes.iter().position(|(code, _)| key.row().default_number() == Some(*code));
-        // Without a fixed default, the caller asks only for a stated value; a wrong one stops the lowering anyway.
+        // The fallback to index 0 is harmless: without a fixed default a value was stated, and an invalid one
+        // stops lowering.
         variants[stated.filter(|_| exists).or_else(default).unwrap_or_default()]
     }
 }

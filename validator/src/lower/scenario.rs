@@ -1,4 +1,4 @@
-//! From a scenario's document to the model.
+//! Lowers a scenario file to the simulator's model.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -13,7 +13,7 @@ use callboard_sim::model::time::{Millis, SimTime};
 use super::Lowered;
 use crate::document::scenario::ScenarioDocument;
 use crate::document::values::Unit;
-use crate::lower::settings::Settings;
+use crate::lower::settings::Reconfigurations;
 use crate::reader::Reader;
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
@@ -21,12 +21,12 @@ use crate::survey::script::network::Cut;
 use crate::survey::script::setting::{self, Settable};
 use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 
-/// Nothing is simulated after this.
-pub(crate) const LATEST_HORIZON: Millis = Millis::hours(24 * 365 * 100);
-/// What is simulated after the last moment a file names.
-const AFTERMATH: Millis = Millis::minutes(10);
+/// The maximum simulated time.
+pub(crate) const MAX_HORIZON: Millis = Millis::hours(24 * 365 * 100);
+/// How long a simulation continues by default after the last time that the scenario mentions.
+const DEFAULT_RUN_ON_TIME: Millis = Millis::minutes(10);
 /// The maximum number of steps in a script.
-const MOST_LINES: usize = 30_000;
+const MAX_STEPS: usize = 30_000;
 
 /// Lowers a scenario whose estate has been lowered.
 pub(crate) fn scenario(
@@ -34,18 +34,18 @@ pub(crate) fn scenario(
     survey: &Survey,
     script: &Script,
     estate: Estate,
-    settings: Settings,
+    settings: Reconfigurations,
     lowered: &Lowered,
     reader: &mut Reader<'_>,
 ) -> Option<Scenario> {
     let title = document.title.text().unwrap_or("").trim().to_owned();
-    if script.lines.len() > MOST_LINES {
-        let message = format!("the script has {} steps; the limit is {MOST_LINES}", script.lines.len());
-        reader.report("SYN008", "script", script.lines[MOST_LINES].place, message).help("split the scenario");
+    if script.lines.len() > MAX_STEPS {
+        let message = format!("the script has {} steps; the limit is {MAX_STEPS}", script.lines.len());
+        reader.report("SYN008", "script", script.lines[MAX_STEPS].place, message).help("split the scenario");
     }
     let expect = super::expectations::read(&document.expect, survey, &lowered.ids, reader);
     let mut steps = steps(script, &estate, &settings, lowered);
-    add_ends(&mut steps, script);
+    add_fault_ends(&mut steps, script);
     let choices = super::choices::read(&document.choice, reader);
     let mut last = steps.iter().map(|step| step.at).chain(expect.moments()).max().unwrap_or(SimTime::START);
     if expect.expectations.promises.is_some() {
@@ -73,11 +73,11 @@ pub(crate) fn scenario(
     })
 }
 
-/// The lines of a script, in its order.
+/// Lowers the steps of a script, keeping their order.
 pub(crate) fn steps(
     script: &Script,
     estate: &Estate,
-    settings: &Settings,
+    settings: &Reconfigurations,
     lowered: &Lowered,
 ) -> Vec<ScriptStep> {
     let lines = script.lines.iter().enumerate();
@@ -92,9 +92,9 @@ pub(crate) fn steps(
 }
 
 fn horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
-    let Some(written) = document.horizon.located() else { return last + AFTERMATH };
+    let Some(written) = document.horizon.located() else { return last + DEFAULT_RUN_ON_TIME };
     match written.value.time(Unit::Milliseconds) {
-        Some(time) if time <= LATEST_HORIZON => SimTime(time.0),
+        Some(time) if time <= MAX_HORIZON => SimTime(time.0),
         Some(_) => {
             let message = format!("the horizon `{}` is more than 100 years", written.value);
             reader
@@ -110,15 +110,15 @@ fn horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) 
     }
 }
 
-/// What lasts ends by a step of its own; of one moment, ends come after everything the file says.
-fn add_ends(steps: &mut Vec<ScriptStep>, script: &Script) {
+/// Adds the steps that end temporary faults. At equal times they come after the script's own steps.
+fn add_fault_ends(steps: &mut Vec<ScriptStep>, script: &Script) {
     let lines = script.lines.iter().zip(&*steps);
     let ends: Vec<ScriptStep> = lines.filter_map(|(line, step)| end(&line.step, step)).collect();
     steps.extend(ends);
     steps.sort_by_key(|step| step.at);
 }
 
-/// The end of a fault that lasts.
+/// Returns the step that ends a fault, if the fault has a duration.
 pub(crate) fn end(written: &Step, step: &ScriptStep) -> Option<ScriptStep> {
     let (Step::Fault { lasts: Some(lasts), .. } | Step::Interruption { lasts, .. }) = written else {
         return None;
@@ -179,7 +179,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         Step::RegistryEdit { node, key, value_name, data } => Action::RegistryEdit {
             node: ids.nodes[*node],
             entry: entry(estate, key, value_name),
-            data: data.as_ref().map(|data| datum(estate, &data.value)),
+            data: data.as_ref().map(|data| data_id(estate, &data.value)),
         },
         Step::FileEdit { at, path, content } => Action::FileEdit {
             file: file(estate, ids, *at, path),
@@ -222,7 +222,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
 }
 
 fn setting(
-    written: &setting::Setting,
+    written: &setting::PropertyAssignment,
     next: Option<&Vec<(EstateId, EstateId)>>,
     Lowered { ids, .. }: &Lowered,
 ) -> model::Setting {
@@ -261,7 +261,7 @@ fn entry(estate: &Estate, key: &str, value_name: &str) -> EntryId {
     estate.entries.find(same).expect("every entry of the script is interned")
 }
 
-fn datum(estate: &Estate, text: &str) -> DataId {
+fn data_id(estate: &Estate, text: &str) -> DataId {
     estate.data.find(|known| known == text).expect("every datum of the script is interned")
 }
 

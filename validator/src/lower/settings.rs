@@ -1,5 +1,5 @@
-//! What `set` lines make of an estate. Each value is put where an estate states it, and the whole is read and lowered
-//! again: every check, range and unit of the format applies to it.
+//! Precomputes the configurations that `set` steps can lead to. Each value is written into the estate's TOML
+//! tree, which is then lowered again, so that all range and unit checks apply to it.
 
 use std::collections::BTreeMap;
 
@@ -11,38 +11,38 @@ use crate::lower;
 use crate::reader::Reader;
 use crate::source::SourceId;
 use crate::survey::Survey;
-use crate::survey::script::setting::Setting;
+use crate::survey::script::setting::PropertyAssignment;
 use crate::survey::script::{Script, Step};
 use crate::syntax::tree::Tree;
 
-/// The most lines that set a property: each may be refused in the run, so each doubles the estates there can be.
-const MOST_SETTINGS: usize = 8;
+/// The maximum number of `set` steps. Each may be refused at run time, and so doubles the number of possible
+/// configurations.
+const MAX_SET_STEPS: usize = 8;
 
-/// The estates that a script's settings lead to.
+/// The configurations that the `set` steps of a script can lead to.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Settings {
-    /// The estates behind the first, by id; `None` for one that makes no sense.
+pub(crate) struct Reconfigurations {
+    /// The configurations after the initial one, in id order. `None` for an invalid one.
     pub(crate) later: Vec<Option<Estate>>,
-    /// By line of the script: what follows on which estate.
+    /// For the index of each `set` step, its transitions as (configuration before, configuration after).
     pub(crate) next: BTreeMap<usize, Vec<(EstateId, EstateId)>>,
-    /// What is configured once every setting has been made.
+    /// The survey after all `set` steps have been applied.
     pub(crate) last: Option<Survey>,
 }
 
-/// Follows the script through the estates that can be in force: before each setting those before it, after it also
-/// what it makes of them.
-pub(crate) fn follow(
+/// Applies each `set` step to every configuration that can be active before it, and lowers the results.
+pub(crate) fn reconfigurations(
     tree: &Tree,
     source: SourceId,
     script: &Script,
     first: Option<&Estate>,
     reader: &mut Reader<'_>,
-) -> Settings {
-    let mut settings = Settings::default();
+) -> Reconfigurations {
+    let mut settings = Reconfigurations::default();
     let mut trees = vec![tree.clone()];
     for (count, (line, setting)) in settings_of(script).enumerate() {
-        if count == MOST_SETTINGS {
-            let message = format!("the script has more than {MOST_SETTINGS} `set` steps");
+        if count == MAX_SET_STEPS {
+            let message = format!("the script has more than {MAX_SET_STEPS} `set` steps");
             reader.report("SYN008", "set", setting.property.place, message).help("split the scenario");
             return settings;
         }
@@ -51,7 +51,7 @@ pub(crate) fn follow(
             let mut changed = trees[from].clone();
             setting.apply(&mut changed);
             let (survey, estate) = read(changed.clone(), source, script, reader);
-            check_same_things(setting, first, estate.as_ref(), reader);
+            check_same_objects(setting, first, estate.as_ref(), reader);
             trees.push(changed);
             settings.later.push(estate);
             settings.last = Some(survey);
@@ -62,7 +62,7 @@ pub(crate) fn follow(
     settings
 }
 
-fn settings_of(script: &Script) -> impl Iterator<Item = (usize, &Setting)> {
+fn settings_of(script: &Script) -> impl Iterator<Item = (usize, &PropertyAssignment)> {
     script.lines.iter().enumerate().filter_map(|(line, step)| match &step.step {
         Step::Set(setting) => Some((line, setting)),
         _ => None,
@@ -76,9 +76,9 @@ fn read(tree: Tree, source: SourceId, script: &Script, reader: &mut Reader<'_>) 
     (survey, estate)
 }
 
-/// A setting changes how things are, not which things there are.
-fn check_same_things(
-    setting: &Setting,
+/// Reports a `set` step that adds or removes objects, or that makes the configuration invalid.
+fn check_same_objects(
+    setting: &PropertyAssignment,
     first: Option<&Estate>,
     changed: Option<&Estate>,
     reader: &mut Reader<'_>,
@@ -86,13 +86,13 @@ fn check_same_things(
     let Some(first) = first else { return };
     let property = &setting.property;
     match changed {
-        Some(changed) if things(first) == things(changed) => {}
+        Some(changed) if object_summary(first) == object_summary(changed) => {}
         Some(_) => {
             let message = format!("`set` cannot change `{}`", property.value);
             let help = "`set` changes properties; it cannot add or remove objects";
             reader.report("SYN003", &property.value, property.place, message).help(help);
         }
-        // The value itself has been refused, with its own cause.
+        // The value was already reported with a more specific error.
         None if lower::is_blocked(reader) => {}
         None => {
             let message = format!("Windows would reject this value of `{}`", property.value);
@@ -102,8 +102,8 @@ fn check_same_things(
     }
 }
 
-/// Everything that has an id, by name.
-fn things(estate: &Estate) -> impl PartialEq {
+/// Returns a comparable summary of all objects that have an id.
+fn object_summary(estate: &Estate) -> impl PartialEq {
     let nodes = estate.cluster.nodes.iter().map(|node| node.name.clone());
     let groups = estate.groups.iter().map(|group| group.name.clone());
     let resources = estate.resources.iter().map(|resource| resource.name.clone());

@@ -1,4 +1,4 @@
-//! Volumes, files, folders and package stores, interned by place and canonical path.
+//! Interns files, folders and package stores by volume and normalized path.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::ssis::built_in_defaults;
 use callboard_sim::model::storage::{File, FilePath, FolderPath, Located, Store, StoreKind, Volume};
 
-use super::{Lowering, MOST, in_id_order, intern};
+use super::{Lowering, MAX_IDS, in_id_order, intern};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
 use crate::survey::paths::{PathKind, canonical, expand};
 use crate::survey::script::{Script, Step};
@@ -17,19 +17,19 @@ use crate::syntax::nearest::nearest;
 use crate::words::keywords::{RIGHTS, plain};
 use crate::words::names::folded;
 
-/// What has been interned so far.
+/// The files, package stores and packages that were interned so far.
 #[derive(Default)]
 pub(super) struct Storage {
     pub(super) files: IdVec<FileId, File>,
     pub(super) file_contents: IdVec<FileId, Option<ContentId>>,
     pub(super) stores: IdVec<StoreId, Store>,
     pub(super) packages: IdVec<PackageId, String>,
-    /// Configuration files in the order of their contents; the first content is the built-in defaults.
+    /// The configuration files in content id order, from id 1. Id 0 is the built-in defaults.
     pub(super) configurations: Vec<ConfigurationFile>,
-    /// Whether there is too much of anything.
-    pub(super) full: bool,
-    /// Whether any folder is shown on a disk.
-    shown_on: BTreeSet<FileLocation>,
+    /// Whether a size limit was exceeded.
+    pub(super) is_over_limit: bool,
+    /// The nodes, disks and shares on which the estate lists at least one folder.
+    volumes_with_folders: BTreeSet<FileLocation>,
     file_ids: BTreeMap<(Volume, String), FileId>,
     folder_ids: BTreeMap<(Volume, String), StoreId>,
     content_ids: BTreeMap<String, ContentId>,
@@ -38,25 +38,26 @@ pub(super) struct Storage {
 
 impl Storage {
     pub(super) fn file(&mut self, volume: Volume, path: &str) -> FileId {
-        let (files, contents, full) = (&mut self.files, &mut self.file_contents, &mut self.full);
+        let (files, contents, is_over_limit) =
+            (&mut self.files, &mut self.file_contents, &mut self.is_over_limit);
         *self.file_ids.entry((volume, canonical(path))).or_insert_with(|| {
-            intern(contents, None, full);
-            intern(files, File { volume, path: path.to_owned() }, full)
+            intern(contents, None, is_over_limit);
+            intern(files, File { volume, path: path.to_owned() }, is_over_limit)
         })
     }
 
     pub(super) fn content(&mut self, file: &ConfigurationFile) -> ContentId {
-        let (configurations, full) = (&mut self.configurations, &mut self.full);
+        let (configurations, is_over_limit) = (&mut self.configurations, &mut self.is_over_limit);
         *self.content_ids.entry(file.name.clone()).or_insert_with(|| {
-            *full |= configurations.len() >= MOST;
+            *is_over_limit |= configurations.len() >= MAX_IDS;
             configurations.push(file.clone());
-            ContentId::from_index(configurations.len().min(MOST))
+            ContentId::from_index(configurations.len().min(MAX_IDS))
         })
     }
 
     pub(super) fn package(&mut self, name: &str) -> PackageId {
-        let (packages, full) = (&mut self.packages, &mut self.full);
-        let new = || intern(packages, name.to_owned(), full);
+        let (packages, is_over_limit) = (&mut self.packages, &mut self.is_over_limit);
+        let new = || intern(packages, name.to_owned(), is_over_limit);
         *self.package_ids.entry(folded(name)).or_insert_with(new)
     }
 
@@ -65,15 +66,15 @@ impl Storage {
     }
 
     fn store(&mut self, kind: StoreKind, packages: Vec<PackageId>) -> StoreId {
-        intern(&mut self.stores, Store { kind, packages }, &mut self.full)
+        intern(&mut self.stores, Store { kind, packages }, &mut self.is_over_limit)
     }
 
     fn folder(&mut self, volume: Volume, path: &str, exists: bool, clients: usize) -> StoreId {
-        let (stores, full) = (&mut self.stores, &mut self.full);
+        let (stores, is_over_limit) = (&mut self.stores, &mut self.is_over_limit);
         *self.folder_ids.entry((volume, canonical(path))).or_insert_with(|| {
             let kind =
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
-            intern(stores, Store { kind, packages: Vec::new() }, full)
+            intern(stores, Store { kind, packages: Vec::new() }, is_over_limit)
         })
     }
 }
@@ -87,7 +88,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    pub(super) fn place_files(&mut self) {
+    pub(super) fn intern_files(&mut self) {
         for file in &self.survey.files {
             let id = self.storage.file(self.volume(file.at), &file.path.value);
             if let Some(content) = &file.content {
@@ -96,8 +97,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Packages that run again and again have a name, wherever they are.
-    pub(super) fn place_running_packages(&mut self) {
+    /// Interns the names of the recurring packages in `[rates]`.
+    pub(super) fn intern_recurring_packages(&mut self) {
         for runs in &self.survey.document.rates.package_run {
             if let Some(package) = runs.value.package.text() {
                 self.storage.package(package);
@@ -105,8 +106,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Files that a script puts in place exist as names from the start.
-    pub(super) fn place_script_files(&mut self, script: &Script) {
+    /// Interns the files and packages that a script mentions, so that they have ids from the start.
+    pub(super) fn intern_script_files(&mut self, script: &Script) {
         for line in &script.lines {
             match &line.step {
                 Step::FileEdit { at, path, content } => {
@@ -123,8 +124,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// The file setup put on a node with each SSIS service. Where the estate does not show it, it is as shipped,
-    /// which says the same as the built-in defaults.
+    /// Interns the default configuration file of each SSIS service. If the estate does not provide it, it has
+    /// the built-in defaults.
     pub(super) fn default_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
@@ -142,8 +143,8 @@ impl Lowering<'_, '_> {
         services.iter().map(default_file).collect()
     }
 
-    /// The folders the estate shows, and the one setup creates beside each SSIS service.
-    pub(super) fn place_folders(&mut self, services: &IdVec<ServiceId, Service>) {
+    /// Interns the listed folders, and the default package folder of each SSIS service.
+    pub(super) fn intern_folders(&mut self, services: &IdVec<ServiceId, Service>) {
         let clients = self.survey.clients.len();
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
@@ -156,7 +157,7 @@ impl Lowering<'_, '_> {
             }
         }
         for folder in &self.survey.folders {
-            self.storage.shown_on.insert(folder.at);
+            self.storage.volumes_with_folders.insert(folder.at);
             let id = self.storage.folder(self.volume(folder.at), &folder.path.value, true, clients);
             let stated = self.rights(folder);
             if let StoreKind::Folder { rights, .. } = &mut self.storage.stores[id].kind {
@@ -193,7 +194,7 @@ impl Lowering<'_, '_> {
         in_id_order(&self.ids.clients).into_iter().map(of_client).collect()
     }
 
-    /// msdb of every SQL Server: failover cluster instances by resource, stand-alone ones by service.
+    /// Creates the msdb package store of every failover cluster instance and stand-alone instance.
     pub(super) fn msdb_stores(&mut self, services: &IdVec<ServiceId, Service>) -> Msdb {
         let mut msdb = Msdb::default();
         for &(sql, ..) in self.survey.sql_servers() {
@@ -220,7 +221,7 @@ impl Lowering<'_, '_> {
         (0..self.survey.nodes.len()).map(NodeId::from_index).map(|node| of(self, node)).collect()
     }
 
-    /// What a file path means on each node.
+    /// Resolves a file path to one shared file, or to a separate local file on each node.
     pub(super) fn file_path(&mut self, path: &str) -> FilePath {
         match self.survey.path_kind(path) {
             PathKind::Disk(disk) => {
@@ -238,14 +239,15 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// What a folder path means on each node; a relative one starts from the service's own folder.
+    /// Resolves a folder path to one shared folder, or to one on each node. A relative path starts at the
+    /// SSIS program folder.
     pub(super) fn folder_path(&mut self, path: &str) -> Option<FolderPath> {
         let clients = self.survey.clients.len();
         Some(match self.survey.path_kind(path) {
             PathKind::Empty => return None,
             PathKind::Disk(disk) => {
                 let at = FileLocation::Disk(disk);
-                let exists = !self.storage.shown_on.contains(&at);
+                let exists = !self.storage.volumes_with_folders.contains(&at);
                 Located::Shared(self.storage.folder(self.volume(at), path, exists, clients))
             }
             PathKind::Unc | PathKind::ClusterStorage => {
@@ -262,7 +264,7 @@ impl Lowering<'_, '_> {
                 }))
             }
             PathKind::Relative => {
-                let path = self.beside_the_service(path);
+                let path = self.resolve_in_program_folder(path);
                 Located::PerNode(self.per_node(|lowering, node| {
                     lowering.storage.folder(Volume::Local(node), &path, false, clients)
                 }))
@@ -270,8 +272,8 @@ impl Lowering<'_, '_> {
         })
     }
 
-    /// `..\Packages` seen from `DTS\Binn` of the estate's release.
-    fn beside_the_service(&self, relative: &str) -> String {
+    /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn`.
+    fn resolve_in_program_folder(&self, relative: &str) -> String {
         let version = self.survey.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
         let file = version.default_configuration_file();
         let mut parts: Vec<&str> = file.split('\\').collect();
@@ -289,7 +291,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-/// msdb stores by what holds them.
+/// The msdb package stores, by SQL Server resource or stand-alone service.
 #[derive(Default)]
 pub(super) struct Msdb {
     pub(super) clustered: BTreeMap<ResourceId, StoreId>,

@@ -1,4 +1,4 @@
-//! `[transfer]`: amounts with units, and what is assumed where nothing is stated.
+//! Lowers `[transfer]`, the parameters for the cost of sending a package over the network.
 
 use std::ops::RangeInclusive;
 
@@ -14,7 +14,7 @@ const BYTES: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("G
 const BITS_PER_SECOND: [(&str, u64); 4] =
     [("bps", 1), ("Kbps", 1_000), ("Mbps", 1_000_000), ("Gbps", 1_000_000_000)];
 
-/// 5 MB over 1 Gbps in ten round trips of a millisecond: nothing public says it, so the owner should.
+/// Assumed defaults, because none are published: 5 MB over 1 Gbps, in ten round trips of 1 ms.
 const PACKAGE_SIZE: u64 = 5 << 20;
 const LINK_SPEED: u64 = 1_000_000_000;
 const ROUND_TRIPS: u64 = 10;
@@ -35,7 +35,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// A whole number, or a text with one of `units`.
+    /// Parses a number, or a text with one of `units`, and reports it if it is invalid or out of range.
     fn amount(
         &mut self,
         field: &Field<Quantity>,

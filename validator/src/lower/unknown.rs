@@ -1,4 +1,4 @@
-//! What the estate doesn't say, for the answers that need it.
+//! Carries missing information into the model, so that answers can say when they depend on it.
 
 use callboard_sim::model::ids::*;
 use callboard_sim::model::object::Object;
@@ -22,7 +22,8 @@ impl Lowering<'_, '_> {
         self.survey.unknown.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
     }
 
-    /// Gives unknown content to the files that something names, on disks and shares whose files are not listed.
+    /// Marks referenced files as having unknown content, if they are on storage whose files the estate does
+    /// not list.
     pub(super) fn mark_unlisted_files(&mut self, contents: &mut IdVec<ContentId, ServiceConfig>) {
         let (nodes, resources) = (in_id_order(&self.ids.nodes), in_id_order(&self.ids.resources));
         let mut unknown = None;

@@ -1,4 +1,4 @@
-//! Values with their ranges and defaults.
+//! Parses durations, numbers and keywords, and checks their ranges.
 
 use std::ops::RangeInclusive;
 
@@ -15,7 +15,7 @@ use crate::syntax::nearest::nearest;
 use crate::words::keywords::{self, same_word};
 
 impl Lowering<'_, '_> {
-    /// A duration in Microsoft's unit; the range counts that unit.
+    /// Parses a duration and checks its range. Both `range` and bare numbers are in `unit`.
     pub(super) fn time(
         &mut self,
         key: Key,
@@ -45,7 +45,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// A regroup timeout, whose key may end in `-in-seconds`.
+    /// Reads a regroup timeout from either spelling of its key, with or without `-in-seconds`.
     pub(super) fn regroup_timeout(
         &mut self,
         key: Key,
@@ -62,7 +62,7 @@ impl Lowering<'_, '_> {
         self.duration(key, plain)
     }
 
-    /// A number in a range.
+    /// Returns the stated number, or reports it if it is outside `range`.
     pub(super) fn number(&mut self, key: Key, field: &Field<u32>, range: RangeInclusive<u32>) -> Option<u32> {
         let written = field.located()?;
         if range.contains(written.value) {
@@ -74,7 +74,7 @@ impl Lowering<'_, '_> {
         None
     }
 
-    /// One of some words, ignoring case.
+    /// Maps a keyword to its value in `words`. Returns `default` if it is missing, or invalid and reported.
     pub(super) fn word<T: Copy>(&mut self, field: &Field<String>, words: &[(&str, T)], default: T) -> T {
         let Some(written) = field.located() else { return default };
         let known = words.iter().find(|(word, _)| same_word(word, written.value));
@@ -93,20 +93,20 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// A yes or no.
+    /// Returns the stated boolean, or `default`.
     pub(super) fn flag(&self, field: &Field<Flag>, default: bool) -> bool {
         field.value().map_or(default, |flag| flag.0)
     }
 
-    /// A timing, when it is stated and makes sense.
+    /// Parses an optional duration or distribution, and reports an invalid one as an error.
     pub(super) fn timing(&mut self, written: Option<Located<&Spread>>) -> Option<Timing> {
         self.checked_timing(written?, Severity::Error)
     }
 
-    /// The same, with the severity that a mistake in it has.
+    /// Parses a duration or distribution, and reports an invalid one with `severity`.
     pub(super) fn checked_timing(&mut self, written: Located<&Spread>, severity: Severity) -> Option<Timing> {
-        const LONGEST: Millis = Millis::hours(24 * 366);
-        let timing = written.value.timing().filter(|timing| timing.nominal() <= LONGEST);
+        const MAX_TIMING: Millis = Millis::hours(24 * 366);
+        let timing = written.value.timing().filter(|timing| timing.nominal() <= MAX_TIMING);
         if timing.is_none() {
             let help = "a number of milliseconds, \"5s\", { uniform = [\"3s\", \"8s\"] } or { exponential = \"5s\" }, at most a year";
             let finding = self.reader.report("SYN003", "timing", written.place, "this is not a valid timing");
@@ -115,22 +115,28 @@ impl Lowering<'_, '_> {
         timing
     }
 
-    /// Disk arbitration takes two renewals, where nothing else is stated (`wsfc:W-Q-17m`).
+    /// Sets the disk arbitration wait to twice `DiskArbInterval`, unless the estate states that assumption
+    /// (`wsfc:W-Q-17m`).
     fn follow_disk_arb_interval(&mut self, assumptions: &mut Assumptions) {
         let name = Assumption::DiskChallengeWait.name();
-        let stated =
-            self.survey.document.assumptions.0.iter().any(|(knob, _)| keywords::key(&knob.value) == name);
+        let stated = self
+            .survey
+            .document
+            .assumptions
+            .0
+            .iter()
+            .any(|(assumption, _)| keywords::key(&assumption.value) == name);
         if !stated && self.survey.document.cluster.disk_arb_interval.0.is_some() {
             let wait = self.disk_arb_interval().times(2).0.to_string();
             assumptions.set(Assumption::DiskChallengeWait, &wait).expect("a number of milliseconds");
         }
     }
 
-    /// `[assumptions]`.
+    /// Lowers `[assumptions]`, the overrides for values that Microsoft does not document.
     pub(super) fn assumptions(&mut self) -> Assumptions {
         let mut assumptions = Assumptions::default();
         for (name, value) in &self.survey.document.assumptions.0 {
-            let Some(knob) = Assumption::named(&keywords::key(&name.value)) else {
+            let Some(assumption) = Assumption::named(&keywords::key(&name.value)) else {
                 let message = format!("no assumption is named `{}`", name.value);
                 let names: Vec<&str> = KNOBS.iter().map(|info| info.name).collect();
                 let help = match nearest(&name.value, names.iter().copied()) {
@@ -140,7 +146,7 @@ impl Lowering<'_, '_> {
                 self.reader.report("SYN006", &name.value, name.place, message).help(help);
                 continue;
             };
-            let text = match (knob.info().domain, value.value.time(Unit::Milliseconds)) {
+            let text = match (assumption.info().domain, value.value.time(Unit::Milliseconds)) {
                 (AllowedValues::Time(_), Some(time)) => time.0.to_string(),
                 (AllowedValues::Words(words), _) => {
                     let written = value.value.to_string();
@@ -148,7 +154,7 @@ impl Lowering<'_, '_> {
                 }
                 (AllowedValues::Time(_), None) => value.value.to_string(),
             };
-            if let Err(expected) = assumptions.set(knob, &text) {
+            if let Err(expected) = assumptions.set(assumption, &text) {
                 let message = format!("`{}` is not a valid value for `{}`", value.value, name.value);
                 self.reader
                     .report("SYN003", &name.value, value.place, message)

@@ -1,30 +1,30 @@
-//! From a tree to an estate, a scenario or a line of a script.
+//! Deserializes a parsed tree into an estate, a scenario or a script step.
 
 use serde::de::DeserializeOwned;
 
 use super::Reader;
-use crate::document::spelling::respell;
+use crate::document::spelling::normalize;
 use crate::finding::{Finding, Severity};
 use crate::source::Located;
-use crate::syntax::decode::decode_in_detail;
+use crate::syntax::decode::decode_with_rejected_keys;
 use crate::syntax::tree::{Node, Tree};
 
 impl Reader<'_> {
-    /// Decodes a document, however its values are spelled.
+    /// Normalizes the spelling of a tree's values, deserializes it, and reports any errors.
     pub(crate) fn document<T: DeserializeOwned + Default>(&mut self, mut tree: Tree) -> T {
-        let mut unseen = Vec::new();
-        respell("", &mut tree, &mut unseen);
-        unseen.into_iter().for_each(|character| self.report_unseen(character));
-        self.note_what_is_stated(&mut tree);
-        let (document, mut complaints) = decode_in_detail(tree);
-        self.refused_keys.append(&mut complaints.refused_keys);
+        let mut invisible = Vec::new();
+        normalize("", &mut tree, &mut invisible);
+        invisible.into_iter().for_each(|character| self.report_invisible_character(character));
+        self.prune_unknown_keys(&mut tree);
+        let (document, mut complaints) = decode_with_rejected_keys(tree);
+        self.rejected_keys.append(&mut complaints.rejected_keys);
         self.complain(complaints.into_list());
         document
     }
 
-    /// Takes out of `unknown` what has been filled in since. A list of tables stays there: it may be incomplete.
-    /// So does `directory`, which is such a list beside the name of the domain.
-    fn note_what_is_stated(&mut self, tree: &mut Tree) {
+    /// Removes keys from `unknown` that the user has filled in since the import. Arrays of tables and
+    /// `directory` stay listed, because they may still be incomplete.
+    fn prune_unknown_keys(&mut self, tree: &mut Tree) {
         if tree.get("file").or_else(|| tree.get("folder")).is_some() {
             self.tables_with_files.insert(tree.place);
         }
@@ -40,7 +40,7 @@ impl Reader<'_> {
         }
         let mut descend = |inner: &mut Tree| {
             if matches!(inner.node, Node::Table(_) | Node::Array(_)) {
-                self.note_what_is_stated(inner);
+                self.prune_unknown_keys(inner);
             }
         };
         match &mut tree.node {
@@ -50,7 +50,7 @@ impl Reader<'_> {
         }
     }
 
-    fn report_unseen(&mut self, Located { value: character, place }: Located<char>) {
+    fn report_invisible_character(&mut self, Located { value: character, place }: Located<char>) {
         let (kind, help) = match character.is_control() {
             true => (
                 "control",
@@ -63,10 +63,10 @@ impl Reader<'_> {
         self.report("SYN003", file, place, message).severity(Severity::Warning).help(help);
     }
 
-    /// Whether a finding misses a key that is there, with a value that has been refused.
-    pub(crate) fn misses_refused_key(&self, finding: &Finding) -> bool {
+    /// Whether a "missing key" finding is about a key that is present but was rejected for its value.
+    pub(crate) fn is_about_rejected_key(&self, finding: &Finding) -> bool {
         let is_about =
             |key: &&str| finding.object == *key || finding.message.split(['`', '=']).any(|part| part == *key);
-        finding.code == "SYN005" && self.refused_keys.iter().filter(|key| !key.is_empty()).any(is_about)
+        finding.code == "SYN005" && self.rejected_keys.iter().filter(|key| !key.is_empty()).any(is_about)
     }
 }

@@ -1,4 +1,4 @@
-//! Reads files by name: decodes bytes, parses artefacts, and turns whatever is wrong into findings.
+//! Loads input files by name: decodes and parses them, and reports their errors as findings.
 
 mod document;
 pub(crate) mod names;
@@ -16,38 +16,40 @@ use crate::artefact::{Problem, ProblemClass, text};
 use crate::document::estate::EstateDocument;
 use crate::finding::ledger::Ledger;
 use crate::finding::{Finding, NotChecked, Severity, codes};
-use crate::source::files::{Files, LARGEST_FILE, Origin};
+use crate::source::files::{Files, MAX_FILE_SIZE, Origin};
 use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::{Place, SourceId, Sources};
 use crate::syntax::Complaint;
 use crate::syntax::decode::decode;
 use crate::syntax::tree::{self, Tree};
 
-/// The most that is read in one job, in bytes of estates. A format with a higher limit counts that much less.
-const MOST_BYTES: usize = 4 * LARGEST_FILE;
+/// The maximum total input of one validation, in bytes. Formats with a higher size limit count proportionally
+/// less.
+const MAX_TOTAL_BYTES: usize = 4 * MAX_FILE_SIZE;
 
-/// What has been read so far. Each file is read once.
+/// Loads and caches the files of one validation, and collects its findings.
 pub struct Reader<'a> {
     files: &'a dyn Files,
-    /// The texts.
+    /// The files that were loaded so far.
     pub sources: Sources,
-    /// What was wrong.
+    /// The findings that were reported so far.
     pub findings: Ledger,
-    /// What was not checked.
+    /// The rules that were skipped so far.
     pub not_checked: Vec<NotChecked>,
-    /// The day against which dates are judged, when one is given.
+    /// The date against which expiry dates are checked, if the user gave one.
     pub today: Option<Date>,
     texts: BTreeMap<String, Option<SourceId>>,
     registry_values: BTreeMap<String, Option<RegistryValues>>,
     bytes_left: usize,
-    refused_keys: BTreeSet<&'static str>,
-    /// The tables that have `file` or `folder`: a decoded document can't tell an empty list from none.
+    rejected_keys: BTreeSet<&'static str>,
+    /// The tables that have a `file` or `folder` key. After deserialization an empty list looks like a
+    /// missing one.
     pub(crate) tables_with_files: BTreeSet<Place>,
     configurations: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
 impl<'a> Reader<'a> {
-    /// Reads from `files`.
+    /// Creates a reader that loads from `files`.
     pub fn new(files: &'a dyn Files) -> Self {
         Reader {
             files,
@@ -57,14 +59,14 @@ impl<'a> Reader<'a> {
             today: None,
             texts: BTreeMap::new(),
             registry_values: BTreeMap::new(),
-            bytes_left: MOST_BYTES,
-            refused_keys: BTreeSet::new(),
+            bytes_left: MAX_TOTAL_BYTES,
+            rejected_keys: BTreeSet::new(),
             tables_with_files: BTreeSet::new(),
             configurations: BTreeMap::new(),
         }
     }
 
-    /// Reports under a rule of the reading family.
+    /// Reports a finding under the `SYN` rule `code`, and returns it so that help can be added.
     pub fn report(
         &mut self,
         code: &str,
@@ -75,14 +77,14 @@ impl<'a> Reader<'a> {
         self.findings.push(Finding::under(codes::of(code), object.into(), place.into(), message.into()))
     }
 
-    /// Reports complaints of the TOML reader.
+    /// Reports syntax and type errors as findings.
     pub fn complain(&mut self, complaints: Vec<Complaint>) {
         for complaint in complaints {
             let name = self.sources.get(complaint.place.source).name.clone();
             if complaint.times > 1 {
                 let code = codes::of(complaint.code);
                 let like = Finding::under(code, name, Some(complaint.place), complaint.message);
-                self.findings.pass_over(like, complaint.times);
+                self.findings.count_dropped(like, complaint.times);
                 continue;
             }
             let finding = self.report(complaint.code, name, complaint.place, complaint.message);
@@ -90,7 +92,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Decodes a file. `asked_at` is where another file names it.
+    /// Loads a file as text, or reports why that failed. `asked_at` is the location in another file that
+    /// refers to it.
     pub fn text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
         if let Some(known) = self.texts.get(name) {
             return *known;
@@ -118,7 +121,7 @@ impl<'a> Reader<'a> {
                 return None;
             }
         };
-        let share = bytes.len() / (FileFormat::of("", &text::start(&bytes)).limit() / LARGEST_FILE);
+        let share = bytes.len() / (FileFormat::of("", &text::start(&bytes)).limit() / MAX_FILE_SIZE);
         self.bytes_left = match self.bytes_left.checked_sub(share) {
             Some(left) => left,
             None => {
@@ -154,13 +157,14 @@ impl<'a> Reader<'a> {
                 _ => "use the estate that refers to this file, or check the file with `callboard validate`",
             };
             let message = format!("`{name}` is {}; estates and scenarios are TOML", format.name());
-            // An export may hold a key, so none of it is quoted.
+            // A registry export or JSON file may contain secrets, so the finding must not quote it.
             let place = asked_at.unwrap_or_else(|| Place::new(self.sources.add(name, ""), 0..0));
             self.report("SYN001", name, place, message).help(help);
             return None;
         }
         let (tree, complaints) = tree::parse(source, text);
-        // A scenario may state nearly all of its estate as a change.
+        // A file with only valid estate keys is accepted, because a scenario may supply nearly all keys in
+        // `[change]`.
         let has_foreign_parts =
             || !complaints.is_empty() || !decode::<EstateDocument>(tree.clone()).1.is_empty();
         if asked_at.is_some() && !recognition::is_estate(&tree) && has_foreign_parts() {
@@ -173,7 +177,7 @@ impl<'a> Reader<'a> {
         readable.then_some(tree)
     }
 
-    /// Parses a registry export; what is wrong with it is SYN010.
+    /// Parses a registry export, and reports its errors as SYN010.
     pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
         let source = self.text(name, asked_at)?;
         let text = &self.sources.get(source).text;
@@ -195,7 +199,7 @@ impl<'a> Reader<'a> {
         Some(export)
     }
 
-    /// The values of a registry export.
+    /// Parses a registry export and returns its values. The result is cached.
     pub(crate) fn registry_values(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryValues> {
         if let Some(known) = self.registry_values.get(name) {
             return known.clone();
@@ -205,7 +209,7 @@ impl<'a> Reader<'a> {
         values
     }
 
-    /// Parses a service configuration file; its own problems are kept with it.
+    /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
     pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
         if let Some(known) = self.configurations.get(name) {
             return known.clone();
@@ -216,7 +220,7 @@ impl<'a> Reader<'a> {
                 Some(place)
                     if !source.text.trim().is_empty() && !recognition::is_configuration(&source.text) =>
                 {
-                    ConfigurationFile::foreign(name, id, place)
+                    ConfigurationFile::not_a_configuration(name, id, place)
                 }
                 _ => ConfigurationFile::of(id, source),
             }

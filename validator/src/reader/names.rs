@@ -1,11 +1,11 @@
-//! Reports unknown words and names.
+//! Reports invalid keywords and unknown names.
 
 use super::Reader;
 use crate::source::Located;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::listed;
 
-/// A word out of a list; anything else is a finding that names the list.
+/// Parses a keyword with `named`. An invalid one is reported with the list of `known` values.
 pub(crate) fn choice<T>(
     reader: &mut Reader<'_>,
     field: &Field<String>,
@@ -22,7 +22,7 @@ pub(crate) fn choice<T>(
     value
 }
 
-/// Reports a name that nothing has, with the nearest that something has.
+/// Reports an unknown name, and suggests the most similar known one.
 pub(crate) fn unknown_name<'a>(
     reader: &mut Reader<'_>,
     kind: &str,
@@ -33,7 +33,7 @@ pub(crate) fn unknown_name<'a>(
     report_unknown(reader, kind, name, near, &mut { known });
 }
 
-/// Compiled once, and not for every kind of list.
+/// The non-generic body of [`unknown_name`], so that it is compiled only once.
 fn report_unknown(
     reader: &mut Reader<'_>,
     kind: &str,

@@ -1,10 +1,10 @@
-//! Whether a file is of a kind at all, however damaged. An estate from outside may name any file of this computer, and no line
-//! of a file that is something else may reach a log.
+//! Checks whether a file looks like the expected type, even if it is damaged. An untrusted estate can refer
+//! to any local file, so the content of unrelated files must never appear in a message.
 
 use crate::syntax::tree::Tree;
 use crate::words::names::after;
 
-/// Keys of which every estate has one, and other programs' settings none.
+/// Top-level keys that identify an estate file. Every estate has at least one.
 const ESTATE_KEYS: [&str; 12] = [
     "cluster",
     "node",
@@ -20,19 +20,21 @@ const ESTATE_KEYS: [&str; 12] = [
     "directory",
 ];
 
-/// Whether what lies in a folder could be meant as an estate.
-pub(crate) fn has_key_of_estate(tree: &Tree) -> bool {
+/// Whether a TOML file found in a folder looks like an estate.
+pub(crate) fn has_estate_key(tree: &Tree) -> bool {
     ESTATE_KEYS.iter().any(|key| tree.get(key).is_some())
 }
 
-/// A stricter question, for a file that another one names: `[client]` also heads the file with a database's password.
+/// Whether a file that another one refers to is an estate. This is stricter than [`has_estate_key`],
+/// because `[client]` also occurs in database password files.
 pub(super) fn is_estate(tree: &Tree) -> bool {
     ["windows-server", "sql-server", "node", "resource", "quorum", "ssis"]
         .iter()
         .any(|key| tree.get(key).is_some())
 }
 
-/// By its elements: a report may well mention them, but not as tags.
+/// Whether a text has the XML tags of an SSIS configuration file. Merely mentioning their names is not
+/// enough.
 pub(crate) fn is_configuration(text: &str) -> bool {
     let is_ours = |tag: &str| {
         ["DtsService", "TopLevelFolders", "StopExecutingPackages"]
@@ -42,7 +44,7 @@ pub(crate) fn is_configuration(text: &str) -> bool {
     text.split('<').skip(1).any(is_ours)
 }
 
-/// By its header, or by a key.
+/// Whether a text has the header or a key line of a registry export.
 pub(crate) fn is_export(text: &str) -> bool {
     let is_ours = |line: &str| {
         ["Windows Registry Editor", "REGEDIT", "[HK", "[-HK"]

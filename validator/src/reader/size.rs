@@ -1,17 +1,17 @@
-//! How large an estate may be: far beyond any cluster, so that what a file asks for stays bounded.
+//! The size limit for estates. It is far above any real cluster, and keeps time and memory bounded.
 
 use super::Reader;
 use crate::source::Place;
 use crate::syntax::tree::{Node, Tree};
 
-/// The most tables of an estate: nodes, groups, resources, services, files and the rest together.
-pub(super) const MOST_THINGS: usize = 60_000;
+/// The maximum total number of TOML tables in an estate: nodes, roles, resources, services, files and so on.
+pub(super) const MAX_TABLES: usize = 60_000;
 
-/// Whether an estate is small enough to be read; one that is not is reported.
-pub(crate) fn is_readable(tree: &Tree, reader: &mut Reader<'_>) -> bool {
-    let mut left = MOST_THINGS;
+/// Whether an estate is within the size limit. Reports SYN008 if not.
+pub(crate) fn is_within_limit(tree: &Tree, reader: &mut Reader<'_>) -> bool {
+    let mut left = MAX_TABLES;
     let Err(beyond) = count(tree, &mut left) else { return true };
-    let message = format!("the estate exceeds the limit of {MOST_THINGS} entries");
+    let message = format!("the estate exceeds the limit of {MAX_TABLES} entries");
     reader.report("SYN008", "estate", beyond, message).help("describe one cluster per estate");
     false
 }

@@ -32,6 +32,7 @@ pub struct CaseTable {
 
 /// The former name of [`CaseTable`].
 #[deprecated = "use `CaseTable`"]
+#[doc(hidden)]
 pub type Table = CaseTable;
 
 /// A case.

@@ -11,7 +11,7 @@ use crate::syntax::decode::decode;
 use crate::syntax::{Complaint, json};
 
 /// The maximum number of complaints about one file.
-const MOST_COMPLAINTS: usize = 50;
+const MAX_SYNTAX_ERRORS: usize = 50;
 
 /// Reads a table. Whatever is wrong with it is a complaint with a place.
 pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
@@ -33,8 +33,8 @@ pub fn read(name: &str, bytes: Vec<u8>) -> Result<CaseTable, Undecodable> {
             .collect();
         complain_of_doubles(&table.cases, &mut table.complaints);
     }
-    table.complaints.truncate(MOST_COMPLAINTS);
-    table.notes.truncate(MOST_COMPLAINTS);
+    table.complaints.truncate(MAX_SYNTAX_ERRORS);
+    table.notes.truncate(MAX_SYNTAX_ERRORS);
     if !table.complaints.is_empty() {
         table.cases.clear();
     }

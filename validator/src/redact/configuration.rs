@@ -1,4 +1,5 @@
-//! Rewrites a configuration file of the SSIS service. It does not parse the XML, because a damaged file must stay damaged.
+//! Redacts an SSIS configuration file. It does not use the XML parser, because a damaged file must stay
+//! damaged.
 
 use super::line_breaks;
 use super::pieces::Kind;
@@ -57,7 +58,7 @@ pub(super) fn redact(source: &Source, stand_ins: &mut StandIns) -> String {
     copy
 }
 
-/// What stands before `end`, `end` if it is there, and what follows.
+/// Splits a text into the part before `end`, `end` itself if present, and the rest.
 fn until<'a>(text: &'a str, end: &'a str) -> (&'a str, &'a str, &'a str) {
     text.split_once(end).map_or((text, "", ""), |(inside, after)| (inside, end, after))
 }
@@ -73,13 +74,14 @@ fn content(element: &str, text: &str, stand_ins: &mut StandIns) -> String {
     }
 }
 
-/// People paste connection strings here, with a password after a semicolon.
+/// Redacts a `ServerName`. Anything after a semicolon is removed, because users paste connection strings with
+/// passwords.
 fn server_name(text: &str, stand_ins: &mut StandIns) -> String {
     let (server, semicolon, options) = until(text, ";");
     stand_ins.text(server, Kind::Endpoint) + semicolon + &stand_ins.secret(options) + &line_breaks(options)
 }
 
-/// What stands between `<` and `>`.
+/// Redacts the text between `<` and `>`.
 fn markup(tag: &str, stand_ins: &mut StandIns) -> String {
     let is_punctuation = |c: char| c.is_whitespace() || "<!?/=:\"'\u{201c}\u{201d}\\[]".contains(c);
     let is_encoding =

@@ -1,4 +1,4 @@
-//! Rewrites the TOML of an estate token by token, so that nothing is copied unseen.
+//! Redacts the TOML of an estate token by token, so that no text is copied unchecked.
 
 use std::collections::HashMap;
 
@@ -9,16 +9,17 @@ use super::pieces::{Kind, is_given};
 use super::stand_ins::StandIns;
 use super::{format_words, line_breaks};
 use crate::document::keys::{Key, TableKind};
-use crate::document::spelling::respell_value;
+use crate::document::spelling::normalize_value;
+use crate::syntax::quoted;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::{lists, resource_types};
 
-/// One string, number or boolean, alone or in a list.
+/// A scalar value in an estate, with the table and key that it belongs to.
 pub(super) struct Value<'a> {
     table: &'a str,
     key: &'a str,
     is_in_list: bool,
-    /// Whether the format has its key, and those of the tables around it.
+    /// Whether its key and all enclosing keys are valid estate keys.
     is_known: bool,
     pub(super) tree: &'a Tree,
 }
@@ -28,31 +29,33 @@ impl Value<'_> {
         self.known_key().map_or(Content::Setting, Content::of)
     }
 
-    /// A key in the wrong table is redacted as in its own.
+    /// Looks up the value's key, falling back to other tables so that a misplaced key is still redacted
+    /// correctly.
     fn known_key(&self) -> Option<Key> {
         TableKind::of_header(self.table)
             .and_then(|table| table.key(self.key))
             .or_else(|| Key::in_any_table(self.key))
     }
 
-    /// As rules see it. One text may stand for a list.
+    /// Returns the normalized value, as rules see it. A single string may expand to a list.
     fn in_plain_spelling(&self) -> Node {
         let mut tree = self.tree.clone();
         if self.is_in_list {
             tree.node = Node::Array(vec![self.tree.clone()]);
         }
         if let Some(key) = self.known_key() {
-            respell_value(key.row(), &mut tree);
+            normalize_value(key.row(), &mut tree);
         }
         match tree.node {
-            // The comma after an item stays, so the item must too.
+            // An item that normalizes to nothing is kept, because the comma after it is copied.
             Node::Array(items) if items.is_empty() && self.is_in_list => self.tree.node.clone(),
             plain => plain,
         }
     }
 }
 
-/// Every value of an estate. Names come before the texts that contain them, so that `N1` becomes `node-1` and not `path-1`.
+/// Collects all scalar values of an estate. Names are sorted before the paths that contain them, so that `N1`
+/// becomes `node-1` and not `path-1`.
 pub(super) fn values(estate: &Tree) -> Vec<Value<'_>> {
     let mut values = Vec::new();
     collect(Value { table: "", key: "", is_in_list: false, is_known: true, tree: estate }, &mut values);
@@ -80,7 +83,7 @@ fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
     }
 }
 
-/// The text of the copy. `file_names` has the new name for each path of a file.
+/// Returns the redacted TOML text. `file_names` maps the path of each referenced file to its new name.
 pub(super) fn redact(
     text: &str,
     values: &[Value<'_>],
@@ -124,7 +127,8 @@ struct Rewriter<'a> {
 }
 
 impl Rewriter<'_> {
-    /// The only keys that people choose are the resource types in `[timings]`.
+    /// Redacts a key. Unknown keys are treated as resource types, the only user-defined keys (in
+    /// `[timings]`).
     fn key(&mut self, key: &str) -> String {
         let (start, rest) = key.split_at(key.find('(').unwrap_or(key.len()));
         let redacted = if format_words::is_key(start)
@@ -148,7 +152,7 @@ impl Rewriter<'_> {
             Node::Boolean(yes) => yes.to_string(),
             Node::Integer(number) if keeps_number(&number.to_string()) => number.to_string(),
             Node::Float(number) if keeps_number(&number.to_string()) => format!("{number:?}"),
-            // The key takes no number, so 0 is the same mistake.
+            // This key accepts no number, so 0 hides the value and causes the same error.
             Node::Integer(_) | Node::Float(_) | Node::Table(_) => "0".to_owned(),
         }
     }
@@ -165,7 +169,7 @@ impl Rewriter<'_> {
             Content::Volume => stand_ins.text(text, Kind::Path),
             Content::RegistryKey => stand_ins.registry_key(text),
             Content::Prose => stand_ins.prose(text),
-            // Rules know SSIS by its program.
+            // The program name is kept, because rules recognize SSIS by it.
             Content::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {
                 format!("{SSIS_PROGRAM}.exe")
             }
@@ -184,7 +188,7 @@ impl Rewriter<'_> {
     }
 }
 
-/// `([a] or [b]) and [c]`, or names with commas between them.
+/// Redacts a dependency expression such as `([a] or [b]) and [c]`, or a comma-separated list of names.
 fn dependencies(text: &str, stand_ins: &mut StandIns) -> String {
     let names = lists::names(text, |name| stand_ins.known(name).is_some());
     // Brackets may also be part of a name, or stand around a whole list.
@@ -208,15 +212,6 @@ fn dependencies(text: &str, stand_ins: &mut StandIns) -> String {
         }
     }
     redacted
-}
-
-/// A TOML string on one line.
-fn quoted(text: &str) -> String {
-    if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
-        return format!("'{text}'");
-    }
-    // TOML has JSON's escapes, and one more character that needs them.
-    serde_json::Value::from(text).to_string().replace('\u{7f}', r"\u007f")
 }
 
 fn is_mask(text: &str) -> bool {

@@ -1,4 +1,5 @@
-//! The keys and fixed words of the estate format. They are read from its schema, so that a new key needs no entry here.
+//! The allowlist of estate keys and keywords. It is built from the JSON Schema, so that a new key needs no
+//! entry here.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -16,7 +17,7 @@ use crate::rules;
 use crate::words::names::after;
 use crate::words::{keywords, releases, times};
 
-/// Words that the schema does not quote.
+/// Further allowed keywords, which the schema's descriptions do not mention in quotes.
 #[rustfmt::skip]
 const FURTHER_WORDS: [&str; 14] = [
     "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
@@ -29,7 +30,7 @@ const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps"
 struct Format {
     keys: HashSet<String>,
     keys_of_numbers: HashSet<String>,
-    /// As [`keywords::letters`] has them.
+    /// The allowed keywords, normalized with [`keywords::letters`].
     words: HashSet<String>,
 }
 
@@ -71,7 +72,7 @@ impl Format {
                 self.keys_of_numbers.insert(key.clone());
             }
             let quoted = property["description"].as_str().unwrap_or_default().split('"').skip(1).step_by(2);
-            // What has digits or punctuation is an example, and may be somebody's name too.
+            // Quoted text with digits or punctuation is an example value, which could match a real name.
             let is_word = |text: &&str| text.chars().all(|c| c.is_ascii_alphabetic() || " -_".contains(c));
             self.words.extend(quoted.filter(is_word).map(letters));
         }
@@ -92,7 +93,7 @@ pub(super) fn is_key(key: &str) -> bool {
     FORMAT.keys.contains(&keywords::key(key))
 }
 
-/// Whether a value in its plain spelling is one that the format provides, rather than one that somebody made up.
+/// Whether a normalized value is a keyword, number or date that is safe to keep, and not a user-chosen name.
 pub(super) fn is_setting(key: &str, text: &str) -> bool {
     let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
     match Key::in_any_table(key) {
@@ -103,7 +104,7 @@ pub(super) fn is_setting(key: &str, text: &str) -> bool {
             rules::by_code(text.trim()).or_else(|| rules::by_name(text.trim())).is_some()
         }
         Some(Key::KdcUpdate) => text.parse::<KdcUpdate>().is_ok(),
-        // It takes a NodeID or a name, and a name may look like anything else.
+        // This key takes a NodeID or a node name, and a name could look like a keyword.
         Some(Key::DefaultOwner) => text.parse::<u32>().is_ok(),
         None if key == "unknown" => is_key(text),
         _ if FORMAT.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
@@ -121,7 +122,8 @@ fn is_quantity(text: &str) -> bool {
         || times::parse_time(text).is_some()
 }
 
-/// A time zone in brackets would name a place.
+/// Whether a text is a date. One with a time zone in brackets is rejected, because that would reveal a
+/// location.
 fn is_date(text: &str) -> bool {
     text.contains('-') && !text.contains('[') && text.parse::<Date>().is_ok()
 }

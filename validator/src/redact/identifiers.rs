@@ -1,4 +1,4 @@
-//! Stand-ins that keep the form of an address, a SID or a GUID.
+//! Pseudonyms for IP addresses, SIDs and GUIDs that keep their format.
 
 use std::collections::{HashMap, HashSet};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
@@ -6,23 +6,26 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use crate::words::names::after;
 use crate::words::subnets::Subnet;
 
-/// Reserved for benchmarks (RFC 2544). The ranges for documentation have only three subnets.
+/// The first replacement IPv4 address, in the benchmark range (RFC 2544). The documentation ranges have only
+/// three subnets.
 const FIRST_V4: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
-/// Reserved for documentation (RFC 3849).
+/// The first replacement IPv6 address, in the documentation range (RFC 3849).
 const FIRST_V6: Ipv6Addr = Ipv6Addr::new(0x2001, 0xdb8, 0xffff, 0, 0, 0, 0, 0);
 
-/// Ranges whose meaning rules know: link-local and multicast. Their addresses stay in them.
+/// The link-local and multicast ranges. Their addresses are replaced within the range, because rules treat
+/// them specially.
 const SPECIAL: [(Ipv4Addr, u32); 2] = [(Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
 const USUAL_PREFIX_LENGTH: u32 = 24;
 
-/// Hands out addresses. Those that share a network of the estate, else a /24 or a /64, go on sharing one.
+/// Allocates replacement IP addresses. Addresses in the same cluster network, or else the same /24 or /64,
+/// stay in one subnet.
 #[derive(Default)]
 pub(super) struct Addresses {
-    /// The /24 and /64 subnets of the originals.
+    /// The /24 and /64 subnets that occur in the original files, and so must not be used as replacements.
     taken: HashSet<IpAddr>,
     /// The subnets of the estate's networks.
     pub(super) networks: HashSet<Subnet>,
-    /// For the first address and the size of each subnet: its stand-in, and how many hosts it has.
+    /// Maps each original (subnet, prefix length) to its replacement and the number of hosts allocated in it.
     subnets: HashMap<(IpAddr, u32), (IpAddr, u32)>,
     next_subnet: u32,
 }
@@ -33,7 +36,7 @@ impl Addresses {
         self.taken.extend(runs.filter_map(|run| run.parse().ok()).map(subnet_of));
     }
 
-    /// To be asked once for each address.
+    /// Allocates a replacement for an address. Each call gives a new one, so the caller must cache it.
     pub(super) fn stand_in(&mut self, address: IpAddr) -> IpAddr {
         let network = match address {
             IpAddr::V4(address) => Some(self.network_of(address)),
@@ -107,11 +110,11 @@ fn numbered_subnet(like: IpAddr, number: u32) -> IpAddr {
     }
 }
 
-/// What the stand-ins of SIDs and of GUIDs begin with.
+/// The prefixes of replacement SIDs and GUIDs.
 pub(super) const SID: &str = "S-1-5-21-0-0-0";
 pub(super) const GUID: &str = "00000000-0000-4000-8000";
 
-/// [`SID`] or [`GUID`], if a name is one.
+/// Returns the prefix [`SID`] or [`GUID`] if a name has that format.
 pub(super) fn form_of(name: &str) -> Option<&'static str> {
     let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
     let bare = name.trim_matches(['{', '}']);

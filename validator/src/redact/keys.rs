@@ -1,14 +1,14 @@
-//! What the keys of an estate hold.
+//! Chooses the redaction strategy for each estate key.
 
 use super::pieces::Kind;
 use crate::document::keys::{Form, Key, Meaning};
 
-/// What a key holds, as far as redaction cares.
+/// The kind of value that a key holds, which decides how it is redacted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Content {
-    /// A text whose pieces occur elsewhere too: the computer in a path, the domain in an account.
+    /// Text that is redacted part by part, because parts such as a host or domain also occur elsewhere.
     Pieces(Kind),
-    /// The name of something that the estate describes.
+    /// The name of an object in the estate, which is replaced as a whole.
     Reference,
     /// A dependency expression, or one name of a list.
     Dependencies,
@@ -16,15 +16,15 @@ pub(super) enum Content {
     Volume,
     /// A key below `HKEY_LOCAL_MACHINE`.
     RegistryKey,
-    /// A sentence of somebody's.
+    /// Free text that the user wrote.
     Prose,
-    /// What a program is started with. It may hold a password.
+    /// A command line, which may contain a password.
     CommandLine,
-    /// A file beside the estate.
+    /// The path of a file that the estate refers to, with the extension for its copy.
     File { ending: &'static str },
     /// A subnet mask, which tells a size and nothing of an address.
     Mask,
-    /// A number or a word of the format. Any other text is replaced as a name.
+    /// A number or keyword, which is kept. Any other text is replaced like a name.
     Setting,
 }
 

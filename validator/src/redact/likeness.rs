@@ -1,4 +1,5 @@
-//! Holds a copy against its original. Some findings are about the spelling of a name, and go away with it.
+//! Compares a redacted copy with its original. Findings about the spelling of a name can disappear in the
+//! copy.
 
 use std::collections::BTreeMap;
 
@@ -8,14 +9,14 @@ use super::private_list::PrivateList;
 use crate::finding::Report;
 use crate::words::names::folded;
 
-/// How far a copy answers as its original does.
+/// How closely a redacted copy behaves like its original.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Likeness {
     /// How many findings the original has.
     pub findings: usize,
-    /// The rules that find more, less or worse in the copy.
+    /// The codes of the rules whose findings differ in number or severity.
     pub rules_that_differ: Vec<&'static str>,
-    /// Whether the names sort alike, which decides ties in a run.
+    /// Whether the pseudonyms sort like the original names. Name order breaks ties in a simulation.
     pub has_same_order: bool,
 }
 

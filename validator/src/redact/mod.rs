@@ -1,7 +1,8 @@
-//! A copy of an estate and of its files that can be shown to others.
+//! Makes an anonymized copy of an estate and its files, which is safe to share.
 //!
-//! Nothing is searched for. A text stays only if it is known to be Windows' own or callboard's, and all else is replaced.
-//! A name has one stand-in in all files, and every line keeps its number, so an answer about the copy holds for the original.
+//! Redaction uses an allowlist: only text known to belong to Windows or callboard is kept. Each name gets the
+//! same pseudonym ("stand-in") in all files, and line numbers are preserved, so that answers about the copy
+//! also hold for the original.
 
 mod configuration;
 mod estate;
@@ -33,21 +34,22 @@ use crate::words::names;
 use keys::Content;
 use stand_ins::StandIns;
 
-/// The name of the estate among the files of a copy.
+/// The file name of the estate in a redacted copy.
 pub const ESTATE: &str = "estate.toml";
 
-/// A redacted copy.
+/// An anonymized copy of an estate, with the mapping back to the original names.
 #[derive(Debug, Clone)]
 pub struct Redaction {
-    /// [`ESTATE`] and the files that it points at, all in one folder.
+    /// The redacted [`ESTATE`] and the files that it refers to, all in one folder.
     pub files: MemoryFiles,
-    /// What each stand-in stands for.
+    /// The mapping from pseudonyms to original names, which must not be shared.
     pub private_list: PrivateList,
-    /// Whether the copy answers as the original does.
+    /// How closely the findings and name order of the copy match the original.
     pub likeness: Likeness,
 }
 
-/// Redacts an estate, also one with findings. If the file can't be read as an estate at all, the report says why.
+/// Redacts an estate, even one with findings. Returns the validation report if the file is not a readable
+/// estate.
 pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let original = check::estate(files, name);
     let mut reader = Reader::new(files);
@@ -92,11 +94,12 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
 
 fn estate_tree(name: &str, reader: &mut Reader<'_>) -> Option<Tree> {
     let tree = reader.toml(name, None)?;
-    let is_estate = recognition::has_key_of_estate(&tree) && !check::is_scenario(&tree);
-    (is_estate && size::is_readable(&tree, reader)).then_some(tree)
+    let is_estate = recognition::has_estate_key(&tree) && !check::is_scenario(&tree);
+    (is_estate && size::is_within_limit(&tree, reader)).then_some(tree)
 }
 
-/// The encoding stays, because it decides whether SSIS can read a file.
+/// Redacts a registry export or SSIS configuration file. The encoding is kept, because it decides whether
+/// SSIS can read the file.
 fn artefact(id: SourceId, source: &Source, stand_ins: &mut StandIns) -> Vec<u8> {
     let text = if recognition::is_export(&source.text) {
         registry::redact(id, &source.text, stand_ins)
@@ -110,7 +113,7 @@ fn artefact(id: SourceId, source: &Source, stand_ins: &mut StandIns) -> Vec<u8> 
     encode(&text, source.encoding)
 }
 
-/// What is left of a text that is dropped, so that the lines below it keep their numbers.
+/// Returns only the line breaks of a text, so that dropping it preserves line numbers.
 fn line_breaks(text: &str) -> String {
     text.matches(['\r', '\n']).collect()
 }

@@ -1,7 +1,8 @@
-//! Stand-ins that sort as their names do.
+//! Generates pseudonyms that sort in the same order as the original names.
 //!
-//! The engine breaks ties between roles, resources, networks, services and clients by the order of their names. A stand-in
-//! such as `d07-disk` keeps it: the letter gives its place among the names that stay, and the number its place among the others.
+//! The simulator breaks ties between roles, resources, networks, services and clients by name. In a pseudonym
+//! such as `d07-disk`, the letter fixes its position among the unchanged names, and the number among the
+//! replaced ones.
 
 use std::collections::BTreeMap;
 
@@ -11,13 +12,13 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
 use crate::words::resource_types::ResourceType;
 
-/// A name that is replaced, and a word for what it is.
+/// A name to replace, and the word for its kind, such as "disk".
 type Chosen<'a> = (&'a str, &'static str);
 
-/// By the folded name; nothing for a name that stays.
+/// All names, sorted by their lowercase form. The value is `None` for a name that is kept.
 type Sorted<'a> = BTreeMap<String, Option<Chosen<'a>>>;
 
-/// Gives a stand-in to each name whose place in the alphabet counts.
+/// Assigns a pseudonym to each name whose sort order affects a simulation.
 pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
     let sorted = sorted_names(estate);
     let digits = sorted.len().to_string().len();
@@ -84,7 +85,8 @@ fn word_for(resource: &Tree) -> &'static str {
     }
 }
 
-/// The start that stays and the instance or host, of `SQL Server (SALES)` or `MSSQL$SALES`.
+/// Splits a name that SQL Server Setup generates, such as `SQL Server (SALES)` or `MSSQL$SALES`, into its
+/// fixed prefix and the user's part.
 fn named_by_setup(name: &str) -> Option<(&str, &str)> {
     let (start, rest) = name.split_at(name.find(['(', '$'])? + 1);
     let own = if start.ends_with('(') { rest.strip_suffix(')')? } else { rest };
@@ -93,7 +95,8 @@ fn named_by_setup(name: &str) -> Option<(&str, &str)> {
         .then_some((start, own))
 }
 
-/// The shortest start that sorts between two names that stay, whatever digits follow it. It is made from these two alone.
+/// Finds the shortest prefix that sorts between two kept names, whatever digits follow it. It reveals nothing
+/// about replaced names.
 fn start_between(lower: &str, upper: Option<&str>) -> String {
     let stem = lower.split(SEPARATORS).next().unwrap_or_default();
     let fits = |start: &String| {
@@ -103,6 +106,6 @@ fn start_between(lower: &str, upper: Option<&str>) -> String {
     let with_letter = stems().flat_map(|stem| ('a'..='z').map(move |letter| format!("{stem}{letter}")));
     let with_sign =
         stems().skip(1).flat_map(|stem| ["-", "_", " ", " #"].map(|sign| format!("{stem}{sign}")));
-    // Where nothing fits, `Likeness` finds that the order differs.
+    // If no prefix fits, `Likeness` reports that the order differs.
     with_letter.chain(with_sign).chain(["0".to_owned()]).find(fits).unwrap_or_default()
 }

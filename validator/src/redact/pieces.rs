@@ -1,4 +1,5 @@
-//! Cuts a text where its parts have a meaning of their own: `N1` is one computer in `\\N1\share`, `HOST/n1.example` and `N1$`.
+//! Splits paths, accounts and server names into parts, so that `N1` is redacted alike in `\\N1\share`,
+//! `HOST/n1.example` and `N1$`.
 
 use std::net::IpAddr;
 
@@ -11,7 +12,7 @@ use crate::words::names;
 pub(super) const SEPARATORS: [char; 17] =
     ['\\', '/', '.', ',', ';', ':', '@', '$', '%', '=', '(', ')', '[', ']', '"', '\r', '\n'];
 
-/// What a text names.
+/// The kind of name that a text holds, which decides how it is split and what its pseudonyms are called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     Node,
@@ -22,23 +23,23 @@ pub(super) enum Kind {
     Package,
     Type,
     Account,
-    /// A host with a protocol, a class of service, an instance or a port.
+    /// A host with a protocol, a service class, an instance or a port.
     Endpoint,
     Path,
     Other,
 }
 
-/// A part of a text.
+/// A part of a text, classified by whether it must be replaced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Piece<'a> {
-    /// Punctuation, or a name that Windows gives.
+    /// Punctuation or a standard Windows name, which is kept.
     Given(&'a str),
-    /// A name that somebody chose, and a word for what it is.
+    /// A user-chosen name, with the word that its pseudonym starts with.
     Chosen(&'a str, &'static str),
     Address(&'a str, IpAddr),
 }
 
-/// The pieces that make up a text.
+/// Splits a text into parts to keep and parts to replace.
 pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
     let mut pieces = Vec::new();
     let mut at = 0;
@@ -66,13 +67,14 @@ pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
     pieces
 }
 
-/// Whether nobody chose any part of a text.
+/// Whether a text consists only of standard Windows names and punctuation.
 pub(super) fn is_given(text: &str, kind: Kind) -> bool {
     text.contains(char::is_alphanumeric)
         && pieces(text, kind).iter().all(|piece| matches!(piece, Piece::Given(_)))
 }
 
-/// The address with which a text begins. Masks and the loopback address are nobody's.
+/// Parses an IP address at the start of a text. Masks and loopback addresses identify nobody, so they are
+/// kept.
 fn address(text: &str) -> Option<Piece<'_>> {
     const LONGEST: usize = 45;
     let is_part = |byte: &u8| byte.is_ascii_hexdigit() || b".:".contains(byte);
@@ -88,14 +90,15 @@ fn address(text: &str) -> Option<Piece<'_>> {
 }
 
 impl Kind {
-    /// Words that are Windows' own only in their place: a computer may be called `WWW` or `S`.
+    /// Whether a word is a standard Windows name in this context. Context matters, because a computer may be
+    /// called `WWW` or `S`.
     fn gives(self, before: &str, name: &str, after: &str) -> bool {
         let is_among = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(name));
         match (self, after.chars().next()) {
             (Kind::Path, Some(':' | '$')) => {
                 matches!(name.as_bytes(), [drive] if drive.is_ascii_alphabetic())
             }
-            // The folder and the key of an instance: `MSSQL15.SALES`.
+            // The folder and registry key of an instance have the form `MSSQL15.SALES`.
             (Kind::Path, Some('.')) if before != r"\\" => {
                 names::after(name, "MSSQL").is_some_and(|release| release.parse::<u8>().is_ok())
             }

@@ -1,27 +1,27 @@
-//! The list that translates an answer about a redacted copy back.
+//! The mapping from pseudonyms back to original names.
 
 use std::collections::{BTreeSet, HashMap};
 
 use serde::{Deserialize, Serialize};
 
-/// Far beyond any stand-in. It bounds the work that an edited list can ask for.
+/// The maximum length of a pseudonym. It is far above real ones, and bounds the work for a hand-edited list.
 const LONGEST_STAND_IN: usize = 80;
 
-/// What each stand-in of one copy stands for.
+/// The mapping from the pseudonyms of a redacted copy to the original names. It must not be shared.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrivateList {
-    /// `private-list/1`.
+    /// The format identifier, `private-list/1`.
     pub schema: String,
-    /// One for each name.
+    /// One entry for each replaced name.
     pub replacements: Vec<Replacement>,
 }
 
-/// A name and its stand-in.
+/// An original name and the pseudonym that replaces it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replacement {
-    /// What the copy says.
+    /// The pseudonym in the redacted copy.
     pub stand_in: String,
-    /// What the original says, in one of its spellings.
+    /// The original name, in one of its spellings.
     pub original: String,
 }
 
@@ -30,7 +30,8 @@ impl PrivateList {
         PrivateList { schema: "private-list/1".to_owned(), replacements }
     }
 
-    /// A text with the originals in place of their stand-ins, in any letter case. `escape` fits an original to the text's format.
+    /// Replaces the pseudonyms in a text by the original names, ignoring case. `escape` adapts each name to
+    /// the text's format.
     pub fn restore(&self, text: &str, escape: &dyn Fn(&str) -> String) -> String {
         let usable =
             self.replacements.iter().filter(|one| (1..=LONGEST_STAND_IN).contains(&one.stand_in.len()));
@@ -56,7 +57,7 @@ impl PrivateList {
     }
 }
 
-/// Whether a word can begin after these bytes. In JSON, a line begins after `\n`.
+/// Whether there is a word boundary after these bytes. The JSON escape `\n` counts as one.
 fn begins_word(before: &[u8]) -> bool {
     !before.last().is_some_and(u8::is_ascii_alphanumeric) || before.ends_with(br"\n")
 }

@@ -1,4 +1,4 @@
-//! Rewrites a registry export. Only what its reader understood is carried over.
+//! Redacts a registry export. Lines that the parser did not understand are not copied.
 
 use std::ops::Range;
 
@@ -20,7 +20,7 @@ pub(super) fn redact(id: SourceId, text: &str, stand_ins: &mut StandIns) -> Stri
                 copy.replace(name.place.span(), &stand_ins.text(&text[name.place.span()], Kind::Path));
             }
             // Rules read the path of the configuration file, also in a wrong place. Other texts are only compared.
-            let is_path = keys::is_attempt(&key.path.value)
+            let is_path = keys::looks_like_ssis_key(&key.path.value)
                 && value.name.as_ref().is_none_or(|name| is_given(&name.value, Kind::Path));
             let span = value.data.place.span();
             let mut data = Data { version: export.version, is_path, stand_ins };
@@ -38,7 +38,8 @@ struct Rewriter<'a> {
 }
 
 impl Rewriter<'_> {
-    /// Goes on to the end of `span`. On the way there are punctuation, comments, and lines that can't be read.
+    /// Writes `redacted` in place of `span`. Of the text before it, punctuation is kept, comments are
+    /// dropped, and unparsed lines are masked.
     fn replace(&mut self, span: Range<usize>, redacted: &str) {
         for line in self.original[self.done..span.start].split_inclusive('\n') {
             let content = line.split([';', '\r', '\n']).next().unwrap_or_default();
@@ -59,7 +60,7 @@ impl Rewriter<'_> {
     }
 }
 
-/// Writes what stands right of a `=`.
+/// Redacts the data of a registry value.
 struct Data<'a> {
     version: HeaderVersion,
     is_path: bool,
@@ -69,7 +70,7 @@ struct Data<'a> {
 impl Data<'_> {
     fn redacted(&mut self, data: &ExportedData, written: &str) -> String {
         match data {
-            // As written, because a backslash that is not doubled is a finding.
+            // The original escaping is kept, because a backslash that is not doubled is a finding.
             ExportedData::Sz(_) if self.is_path && written.starts_with('"') => self.string(written),
             ExportedData::Sz(text) => {
                 format!("\"{}\"", self.string(text).replace('\\', r"\\").replace('"', "\\\""))

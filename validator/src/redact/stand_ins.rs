@@ -1,4 +1,5 @@
-//! Gives each name one stand-in. Stand-ins are counted and not computed from the name, so nobody can test a guess.
+//! Assigns one pseudonym ("stand-in") to each name. They are numbered and not hashed, so that nobody can test
+//! a guess.
 
 use std::collections::{HashMap, HashSet};
 
@@ -10,15 +11,15 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{after, folded};
 use crate::words::subnets::Subnet;
 
-/// The stand-ins that were given so far.
+/// The pseudonyms that were assigned so far.
 #[derive(Default)]
 pub(super) struct StandIns {
-    /// By the folded name.
+    /// Maps each lowercase name to its pseudonym.
     of_names: HashMap<String, String>,
     of_prose: HashMap<String, String>,
     of_secrets: HashMap<Vec<u8>, usize>,
     addresses: Addresses,
-    /// Words of the originals that look like stand-ins. As one, such a word would be a leak.
+    /// Words in the original files that look like pseudonyms. Using one as a pseudonym would leak it.
     taken: HashSet<String>,
     counts: HashMap<&'static str, usize>,
     replacements: Vec<Replacement>,
@@ -45,7 +46,7 @@ impl StandIns {
         }));
     }
 
-    /// A text with each chosen piece replaced.
+    /// Replaces each user-chosen name and address in a text.
     pub(super) fn text(&mut self, text: &str, kind: Kind) -> String {
         let mut redacted = String::new();
         for piece in pieces(text, kind) {
@@ -63,7 +64,7 @@ impl StandIns {
         redacted
     }
 
-    /// The same for a text that may be the name of a role or a resource, which are replaced as a whole.
+    /// Redacts a text that may be the name of a role or resource, which is replaced as a whole.
     pub(super) fn reference(&mut self, text: &str) -> String {
         if let Some(stand_in) = self.known(text) {
             return stand_in;
@@ -75,14 +76,14 @@ impl StandIns {
         prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, Kind::Other))
     }
 
-    /// The key of a service has the service's name, which is replaced as a whole.
+    /// Redacts a registry key. A component that is a known name, such as a service's, is replaced as a whole.
     pub(super) fn registry_key(&mut self, key: &str) -> String {
         let parts =
             key.split('\\').map(|part| self.known(part).unwrap_or_else(|| self.text(part, Kind::Path)));
         parts.collect::<Vec<_>>().join("\\")
     }
 
-    /// The stand-in of one name. A new one is made from `word`.
+    /// Returns the pseudonym of a name. A new one starts with `word`.
     pub(super) fn name(&mut self, name: &str, word: &'static str) -> String {
         self.known(name).unwrap_or_else(|| {
             let stand_in = self.unused(identifiers::form_of(name).unwrap_or(word));
@@ -90,7 +91,7 @@ impl StandIns {
         })
     }
 
-    /// One word for a whole sentence. An empty one stays empty, because that can be a finding.
+    /// Replaces free text by a single pseudonym. Blank text stays empty, because that can be a finding.
     pub(super) fn prose(&mut self, text: &str) -> String {
         if text.trim().is_empty() {
             return String::new();
@@ -103,7 +104,8 @@ impl StandIns {
         })
     }
 
-    /// For what may be a password or a key: equal data get the same number, and not even the private list has them.
+    /// Returns a number for data that may be a password or key. Equal data get the same number, and are not
+    /// recorded in the private list.
     pub(super) fn secret_number(&mut self, data: &[u8]) -> usize {
         let next = self.of_secrets.len() + 1;
         *self.of_secrets.entry(data.to_vec()).or_insert(next)
@@ -125,7 +127,7 @@ impl StandIns {
         self.taken.contains(&folded(stand_in))
     }
 
-    /// The next of `node-1`, `node-2` and so on.
+    /// Returns the next unused pseudonym of the form `node-1`, `node-2` and so on.
     pub(super) fn unused(&mut self, word: &'static str) -> String {
         let digits = if word == identifiers::GUID { 12 } else { 1 };
         loop {
@@ -144,7 +146,7 @@ impl StandIns {
         stand_in
     }
 
-    /// Adds a line to the private list.
+    /// Records a pseudonym and its original in the private list.
     pub(super) fn note(&mut self, stand_in: &str, original: &str) {
         self.replacements.push(Replacement { stand_in: stand_in.to_owned(), original: original.to_owned() });
     }

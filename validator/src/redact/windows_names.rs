@@ -1,4 +1,4 @@
-//! Names that Windows and SQL Server give. They are the same everywhere, and rules look for them.
+//! The allowlist of standard Windows and SQL Server names. They identify nobody, and rules depend on them.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -44,7 +44,7 @@ const IN_THE_REGISTRY: &[&str] = &[
     "Instance Names", "SQL", "Cluster", "ClusterName",
 ];
 
-/// Windows counts these: `Cluster Disk 3`.
+/// Prefixes of names that Windows numbers automatically, such as `Cluster Disk 3`.
 const NUMBERED: [&str; 7] = [
     "cluster disk ",
     "cluster network ",
@@ -55,7 +55,7 @@ const NUMBERED: [&str; 7] = [
     "sql server integration services ",
 ];
 
-/// A slip of the finger in one of these is a finding, and must stay one.
+/// Names whose misspellings are kept, because rules report them.
 const OFTEN_MISTYPED: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
 
 static NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
@@ -68,7 +68,7 @@ static NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
     pieces.chain(accounts.iter().map(|name| folded(name).replace(' ', ""))).collect()
 });
 
-/// Whether a piece of a text is such a name.
+/// Whether a part of a text is a standard Windows or SQL Server name.
 pub(super) fn contains(piece: &str) -> bool {
     let piece = folded(piece);
     let is_count = |digits: &str| digits.len() <= 3 && digits.parse::<u16>().is_ok();
@@ -79,12 +79,12 @@ pub(super) fn contains(piece: &str) -> bool {
         || LITERALS.iter().any(|row| is_slip_for(&piece, row.service_name))
 }
 
-/// Whether a type of resource is a known one with a slip of the finger.
+/// Whether a text is a known resource type with at most one typo.
 pub(super) fn is_mistyped_type(piece: &str) -> bool {
     ResourceType::NAMED.iter().any(|(_, name)| is_slip_for(piece, name))
 }
 
-/// Whether at most one character is added, missing or wrong, or two are swapped: too little to hold a name.
+/// Whether `written` differs from `known` by at most one typo, which is too little to reveal a name.
 pub(super) fn is_slip_for(written: &str, known: &str) -> bool {
     let is_same = |(a, b): &(&u8, &u8)| a.eq_ignore_ascii_case(b);
     let (written, known) = (written.as_bytes(), known.as_bytes());

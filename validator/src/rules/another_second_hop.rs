@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             for path in file.folders(FolderKind::FileSystem).filter_map(|folder| folder.location.as_ref()) {
                 let remote = survey.path_kind(&path.value) == PathKind::Unc;
                 let host = unc_host(&path.value).unwrap_or_default();
-                // A node's share is SSIS016's.
+                // SSIS016 reports a share on a cluster node.
                 let is_node = survey.node_of_share(&path.value).is_some();
                 if !remote || is_node || is_own_name(survey, resource, &host) {
                     continue;
@@ -34,7 +34,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 applies = true;
                 let message = format!(
                     "users on {} cannot open the packages in `{}`: `{name}` cannot pass credentials to `{host}` (double hop)",
-                    survey.third_computers(),
+                    survey.describe_client_computers(),
                     path.value
                 );
                 findings.report(name, path.place, message).help(
@@ -52,7 +52,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// A network name of SSIS's own group is on the same node, whichever that is.
+/// Whether `host` is a network name in the role of SSIS, and so always on the same node.
 fn is_own_name(survey: &Survey, ssis: usize, host: &str) -> bool {
     let host = host.split('.').next().unwrap_or(host);
     survey

@@ -3,7 +3,7 @@
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::paths::canonical;
-use crate::survey::script::{Line, Script, Step, Whereabouts};
+use crate::survey::script::{Line, ResourceTracker, Script, Step};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -21,11 +21,11 @@ pub(super) static RULE: Rule = Rule {
 fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
-        let mut at = Whereabouts::of(survey, ssis);
+        let mut at = ResourceTracker::of(survey, ssis);
         for (position, line) in script.lines.iter().enumerate() {
             at.follow(survey, &line.step);
-            let Some(what) = changes(survey, ssis, at.owner, &line.step) else { continue };
-            if at.is_online && !restarted(survey, ssis, &script.lines[position + 1..]) {
+            let Some(what) = changed_configuration(survey, ssis, at.owner, &line.step) else { continue };
+            if at.is_online && !is_restarted_later(survey, ssis, &script.lines[position + 1..]) {
                 let message = format!(
                     "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
                 );
@@ -38,7 +38,7 @@ fn check(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
 }
 
 /// The configuration file or registry entry that a step changes for this resource.
-fn changes(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
+fn changed_configuration(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
     match step {
         Step::FileEdit { path, .. } => {
             let edited = canonical(path);
@@ -46,14 +46,16 @@ fn changes(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> O
             used.then(|| path.clone())
         }
         Step::RegistryEdit { node, key, value_name, .. } if owner.is_none_or(|owner| owner == *node) => {
-            keys::is_entry(survey.intended_version(ssis)?, key, value_name).then(|| key.clone())
+            keys::is_configuration_path_value(survey.intended_version(ssis)?, key, value_name)
+                .then(|| key.clone())
         }
         _ => None,
     }
 }
 
-/// An operator's restart, offline or move; a fault does not count, it is what the warning is about.
-fn restarted(survey: &Survey, ssis: usize, after: &[Line]) -> bool {
+/// Whether a later step restarts, stops or moves the resource on purpose. Faults do not count, because the
+/// warning is about them.
+fn is_restarted_later(survey: &Survey, ssis: usize, after: &[Line]) -> bool {
     let group = survey.resources[ssis].group;
     after.iter().any(|line| match line.step {
         Step::Restart(resource) | Step::OfflineResource(resource) => {

@@ -41,12 +41,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 continue;
             }
             judged.push(canonical);
-            judge(survey, resource, &found, findings);
+            check_path(survey, resource, &found, findings);
         }
     }
 }
 
-fn judge(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findings: &mut Findings<'_>) {
+fn check_path(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findings: &mut Findings<'_>) {
     let facts = &survey.resources[resource];
     let (path, place) = (&found.value.data, found.value.place);
     let right = survey.only_configuration_file(resource);
@@ -56,7 +56,7 @@ fn judge(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findi
         PathKind::Local => {
             let message = format!(
                 "the configuration file `{path}` is on a local disk ({}), so it does not fail over",
-                survey.no_disk_has(path)
+                survey.describe_missing_volume(path)
             );
             findings
                 .report(&facts.name.value, place, message)
@@ -97,7 +97,8 @@ fn judge(survey: &Survey, resource: usize, found: &ConfigurationValue<'_>, findi
     }
 }
 
-/// A service outside the cluster sees a clustered disk only while its node owns it.
+/// Reports an unclustered SSIS service whose configuration file is on a clustered disk, which only the owner
+/// node can read.
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     for node in survey.ssis_nodes() {
         let Some(entry) = survey.stand_alone_entry(node) else { continue };

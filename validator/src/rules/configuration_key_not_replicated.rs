@@ -28,7 +28,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             );
             continue;
         };
-        let meant = |key: &str| keys::is_attempt(key) || keys::covers(key, profile.configuration_key);
+        let meant =
+            |key: &str| keys::looks_like_ssis_key(key) || keys::covers(key, profile.configuration_key);
         if survey.checkpoints_of(resource).any(|checkpoint| meant(&checkpoint.key.value)) {
             continue;
         }

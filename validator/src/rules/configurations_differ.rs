@@ -43,7 +43,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     compare(&known, findings);
 }
 
-/// Files given side by side are taken for those of the nodes of one installation.
+/// Compares configuration files given without an estate, as if they came from the nodes of one cluster.
 fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
     let known: Vec<Configuration<'_>> = artefacts
         .configurations
@@ -54,24 +54,24 @@ fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
     compare(&known, findings);
 }
 
-/// What one node's service shows.
+/// The SQL Server instances that one node's SSIS configuration lists.
 struct Configuration<'a> {
-    whose: &'a str,
+    owner: &'a str,
     place: Place,
-    /// Each instance in one spelling, and as the file writes it.
+    /// Maps each normalized instance name to its spelling in the file.
     instances: BTreeMap<String, &'a str>,
 }
 
 impl<'a> Configuration<'a> {
-    fn new(whose: &'a str, place: Place, file: &'a ConfigurationFile) -> Self {
+    fn new(owner: &'a str, place: Place, file: &'a ConfigurationFile) -> Self {
         let names = file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref());
-        let instances = names.map(|name| (normal(&name.value), name.value.as_str())).collect();
-        Configuration { whose, place, instances }
+        let instances = names.map(|name| (normalized_name(&name.value), name.value.as_str())).collect();
+        Configuration { owner, place, instances }
     }
 }
 
-/// One spelling of an instance's name.
-fn normal(server_name: &str) -> String {
+/// Normalizes a SQL Server name for comparison.
+fn normalized_name(server_name: &str) -> String {
     let (host, instance) = split_server_name(server_name);
     let instance = instance.map_or(String::new(), |instance| format!("\\{instance}"));
     format!("{host}{instance}").to_lowercase()
@@ -91,18 +91,18 @@ fn compare(known: &[Configuration<'_>], findings: &mut Findings<'_>) {
         };
         let message = format!(
             "the SSIS configuration of `{}` does not list {}, but that of `{}` does",
-            one.whose,
+            one.owner,
             missing.join(", "),
-            other.whose
+            other.owner
         );
-        let finding = findings.report(one.whose, one.place, message);
+        let finding = findings.report(one.owner, one.place, message);
         finding.help("use the same file on every node, with one folder for each instance");
         let others = known.iter().filter(|other| !lacks(other).is_empty());
-        for other in others.take(MOST_OTHERS) {
+        for other in others.take(MAX_RELATED_FILES) {
             finding.also(other.place, "another configuration");
         }
     }
 }
 
-/// More places than these help nobody.
-const MOST_OTHERS: usize = 3;
+/// The maximum number of other files that a finding points to.
+const MAX_RELATED_FILES: usize = 3;

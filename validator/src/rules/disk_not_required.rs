@@ -25,11 +25,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for role in 0..survey.groups.len() {
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
-        // An instance without any disk is CLU035's.
+        // CLU035 reports an instance that depends on no disk.
         let Some(sql) = sql.filter(|sql| survey.depends_on_disk(*sql)) else { continue };
         let required = required_by_services(survey, role);
         let has_ssis = survey.resources_in(role).any(|one| survey.is_ssis(one));
-        // A disk with packages is SSIS007's.
+        // SSIS007 reports a disk that holds packages.
         let has_packages = |disk: usize| has_ssis && !survey.document.resource[disk].value.folder.is_empty();
         let is_unused = |disk: &usize| !required.contains(disk) && !has_packages(*disk);
         for disk in survey.data_disks_in(role).into_iter().filter(is_unused) {

@@ -52,7 +52,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The disks with volumes that nothing depends on. Every node reaches a Cluster Shared Volume, wherever its disk is.
+/// Returns the disks with volumes that nothing depends on. Cluster Shared Volumes are excluded, because every
+/// node can reach them.
 fn unused_disks(survey: &Survey) -> Vec<usize> {
     let providers = survey
         .resources

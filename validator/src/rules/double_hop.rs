@@ -43,7 +43,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 
 fn report(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<'_>) {
     let facts = &survey.resources[resource];
-    let who = survey.third_computers();
+    let who = survey.describe_client_computers();
     let sql = &survey.resources[sql].name;
     let message = format!(
         "users on {who} cannot manage packages in msdb: `{}` cannot pass credentials to `{}` (double hop). Packages still run.",
@@ -55,7 +55,7 @@ fn report(survey: &Survey, resource: usize, sql: usize, findings: &mut Findings<
         .also(sql.place, "runs as a separate server");
 }
 
-/// A service outside the cluster and a clustered SQL Server are separate servers too.
+/// Reports the double hop from an unclustered SSIS service to a clustered SQL Server.
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
     let Some((sql, ..)) = survey.sql_servers().first() else { return };

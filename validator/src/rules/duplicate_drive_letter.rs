@@ -44,7 +44,7 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
         };
         let (other, volume) = (clash.resources[first], &clash.value);
         let [name, other_name] = [disk, other].map(|one| &survey.resources[one].name.value);
-        let wanted = [disk, other].map(|one| survey.is_meant_online(one));
+        let wanted = [disk, other].map(|one| survey.should_be_online(one));
         let (severity, consequence) = if wanted.contains(&Some(false)) {
             (Severity::Info, "so they cannot be online on one node".to_owned())
         } else if is_together(first) {

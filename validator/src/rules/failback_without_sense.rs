@@ -25,22 +25,22 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let end = hour(document.failback_window_end.value());
         let place = document.failback_window_start.place().or(document.failback_window_end.place());
         match (start, end) {
-            (Hour::Beyond(hour), _) | (_, Hour::Beyond(hour)) => {
+            (Hour::OutOfRange(hour), _) | (_, Hour::OutOfRange(hour)) => {
                 report(
                     group,
                     place,
                     &format!("has the hour {hour} in its failback window, which is not from 0 to 23"),
-                    WINDOW,
+                    WINDOW_HELP,
                     findings,
                 );
             }
             (Hour::At(_), Hour::None) | (Hour::None, Hour::At(_)) => {
                 let message = "has only one of the two failback hours, so it has no failback window";
-                report(group, place, message, WINDOW, findings);
+                report(group, place, message, WINDOW_HELP, findings);
             }
             (Hour::At(start), Hour::At(end)) if start == end => {
                 let message = format!("has an empty failback window, from {start}:00 to {end}:00");
-                report(group, place, &message, WINDOW, findings);
+                report(group, place, &message, WINDOW_HELP, findings);
             }
             _ => check_policy(
                 group,
@@ -53,25 +53,26 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-const WINDOW: &str = "set `failback-window-start` and `failback-window-end` to different hours from 0 to 23";
+const WINDOW_HELP: &str =
+    "set `failback-window-start` and `failback-window-end` to different hours from 0 to 23";
 
-/// An hour of a window, as written.
+/// The start or end hour of a failback window: not set, valid, or out of range.
 #[derive(Clone, Copy)]
 enum Hour {
     None,
     At(i64),
-    Beyond(i64),
+    OutOfRange(i64),
 }
 
 fn hour(written: Option<&i64>) -> Hour {
     match written.copied() {
         None | Some(-1 | 0xFFFF_FFFF) => Hour::None,
         Some(hour @ 0..=23) => Hour::At(hour),
-        Some(hour) => Hour::Beyond(hour),
+        Some(hour) => Hour::OutOfRange(hour),
     }
 }
 
-/// Allowed failback needs a preferred owner, and should not come in the middle of the day.
+/// Reports failback that has no preferred owner, or that can happen at any time of day.
 fn check_policy(
     group: &GroupFacts,
     is_availability_group: bool,

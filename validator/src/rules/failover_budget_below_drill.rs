@@ -38,13 +38,14 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
                     .report(&group.name, rehearsed.cause(at), message)
                     .help("raise `failover-threshold` during the test, or wait for FailoverPeriod between the failures");
             }
-            None => check_no_budget(rehearsed, group, findings),
+            None => check_zero_threshold(rehearsed, group, findings),
         }
     }
 }
 
-/// FailoverThreshold 0 forbids what RestartAction 2 asks for (`wsfc:W-FO-11`).
-fn check_no_budget(rehearsed: &Rehearsed<'_>, group: &Group, findings: &mut Findings<'_>) {
+/// Reports a role with FailoverThreshold 0 and a resource whose RestartAction asks for a failover
+/// (`wsfc:W-FO-11`).
+fn check_zero_threshold(rehearsed: &Rehearsed<'_>, group: &Group, findings: &mut Findings<'_>) {
     let (estate, survey) = (&rehearsed.scenario.estate, rehearsed.survey);
     let asks = |action: RestartAction| action == RestartAction::RestartNotify;
     let asking = group.resources.iter().find(|resource| asks(estate.resources[**resource].restart_action));

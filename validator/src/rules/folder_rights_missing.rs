@@ -74,7 +74,8 @@ fn report(folder: &FolderFacts, message: String, severity: Severity, findings: &
     findings.report(&folder.path.value, folder.path.place, message).severity(severity).help(help);
 }
 
-/// List Folders and Write do not plainly include reading (`tension:T9`): advice, never an error.
+/// Notes that a user can save packages but not open them. Microsoft's procedure omits Read (`tension:T9`), so
+/// this is never an error.
 fn advise_read(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
     let message =
         format!("`{user}` can list and save packages in `{}`, but cannot open them", folder.path.value);
@@ -84,7 +85,8 @@ fn advise_read(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
         .help("grant Read too, although Microsoft's procedure does not mention it");
 }
 
-/// The service works in the folder too, under its own account (inferred).
+/// Notes an SSIS service account without rights on the folder. That it needs them is inferred, not
+/// documented.
 fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &mut Findings<'_>) {
     let lacking = survey.service_accounts(ssis).into_iter().find(|account| {
         let held = folder.rights_of(|name| Rights::is_for(name, account));
@@ -103,7 +105,8 @@ fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, fin
     }
 }
 
-/// The permissions travel with the disk, the accounts of one node do not (inferred).
+/// Reports permissions granted to a node's local account, which does not exist on the next owner node
+/// (inferred).
 fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Findings<'_>) {
     for name in folder.grantees() {
         let Some((machine, _)) = name.split_once('\\') else { continue };

@@ -21,7 +21,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         return;
     }
     for (group, facts) in survey.groups.iter().enumerate() {
-        // With replicas this is CLU042's.
+        // CLU042 covers availability groups with replicas.
         if survey.availability_group_in(group).is_some() {
             continue;
         }
@@ -43,7 +43,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         });
         for resource in survey.resources_in(group) {
             if survey.resources[resource].owners.len() < survey.nodes.len() {
-                finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));
+                finding
+                    .also(survey.resources[resource].name.place, survey.describe_possible_owners(resource));
             }
         }
     }

@@ -31,7 +31,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             });
             for resource in survey.resources_in(group) {
                 if survey.resources[resource].owners.len() < survey.nodes.len() {
-                    finding.also(survey.resources[resource].name.place, survey.may_run_on(resource));
+                    finding.also(
+                        survey.resources[resource].name.place,
+                        survey.describe_possible_owners(resource),
+                    );
                 }
             }
         }

@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         else {
             continue;
         };
-        // Two services of SSIS are SSIS023's.
+        // SSIS023 reports two SSIS resources that conflict.
         if survey.is_ssis(a) && survey.is_ssis(b) {
             continue;
         }

@@ -44,7 +44,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Delay x Threshold within a subnet.
+/// Returns SameSubnetDelay times SameSubnetThreshold, in milliseconds.
 fn heartbeat_timeout(survey: &Survey, windows: WindowsVersion) -> u64 {
     let cluster = &survey.document.cluster;
     let delay = cluster.same_subnet_delay.value().and_then(|delay| delay.time(Unit::Milliseconds));

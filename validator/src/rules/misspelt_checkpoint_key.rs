@@ -25,9 +25,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .any(|checkpoint| keys::covers(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
             let key = &checkpoint.key;
-            match keys::judge(&key.value, profile.configuration_key) {
-                keys::Judgement::LocatesNothing if replicated => {}
-                keys::Judgement::LocatesNothing => {
+            match keys::classify(&key.value, profile.configuration_key) {
+                keys::KeyMatch::MissesConfigurationPath if replicated => {}
+                keys::KeyMatch::MissesConfigurationPath => {
                     let message = format!(
                         "the checkpoint key `{}` does not hold the configuration path of this SSIS release",
                         key.value
@@ -37,16 +37,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
                         .suggest(checkpoint.with_key(profile.configuration_key));
                 }
-                keys::Judgement::Right | keys::Judgement::OtherRelease(_) | keys::Judgement::Unrelated => {}
-                keys::Judgement::Doubled => {
+                keys::KeyMatch::Covers | keys::KeyMatch::OtherRelease(_) | keys::KeyMatch::Unrelated => {}
+                keys::KeyMatch::DoubledBackslashes => {
                     let message = format!("the checkpoint key `{}` has doubled backslashes", key.value);
                     findings
                         .report(name, key.place, message)
                         .severity(Severity::Info)
-                        .help(format!("write it as `{}`", keys::undoubled(&key.value)))
-                        .suggest(checkpoint.with_key(&keys::undoubled(&key.value)));
+                        .help(format!("write it as `{}`", keys::collapse_backslashes(&key.value)))
+                        .suggest(checkpoint.with_key(&keys::collapse_backslashes(&key.value)));
                 }
-                keys::Judgement::Wrong(why) => {
+                keys::KeyMatch::Invalid(why) => {
                     let message = format!("the checkpoint key `{}` {why}", key.value);
                     findings
                         .report(name, key.place, message)
@@ -59,7 +59,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// A checkpoint names a key; where the entry is a named value, the seed's text names none.
+/// Reports a checkpoint of `...\ServiceConfigFile` where that is a named value and not a key, because a
+/// checkpoint must name a key.
 fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
     let (Some(profile), Some(version)) = (survey.profile_for(resource), survey.intended_version(resource))
     else {
@@ -68,7 +69,7 @@ fn report_named_value(survey: &Survey, resource: usize, findings: &mut Findings<
     let values = survey.configuration_values(resource, version);
     let Some(named) = values.iter().find(|found| found.named) else { return };
     for checkpoint in survey.checkpoints_of(resource) {
-        if keys::judge(&checkpoint.key.value, profile.configuration_key) == keys::Judgement::Right
+        if keys::classify(&checkpoint.key.value, profile.configuration_key) == keys::KeyMatch::Covers
             && checkpoint.key.value.to_lowercase().ends_with("serviceconfigfile")
         {
             let name = &survey.resources[resource].name.value;

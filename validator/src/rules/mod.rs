@@ -1,4 +1,4 @@
-//! The rules: one file, one page and one line in the table each.
+//! The validation rules. Each has a source file, a Markdown page and an entry in [`RULES`].
 
 mod ambiguous_name;
 mod another_second_hop;
@@ -207,18 +207,18 @@ pub static RULES: &[&Rule] = &[
     &failed_expectation::RULE,
 ];
 
-/// The rule of a code, ignoring case.
+/// Finds a rule by its code, such as `CLU001`, ignoring case.
 pub fn by_code(code: &str) -> Option<&'static Rule> {
     RULES.iter().copied().find(|rule| rule.code.eq_ignore_ascii_case(code))
 }
 
-/// The rule of a name, such as `double-hop`.
+/// Finds a rule by its name, such as `double-hop`, ignoring case.
 pub fn by_name(name: &str) -> Option<&'static Rule> {
     RULES.iter().copied().find(|rule| rule.name.eq_ignore_ascii_case(name))
 }
 
-/// Whether a change that brings this finding must not go ahead: an error, or a warning about an end state that cannot work as
-/// it is meant.
+/// Whether a change plan that introduces this finding must be rejected: any error, or a warning that the
+/// result cannot work.
 pub fn blocks_plan(finding: &Finding) -> bool {
     let unworkable = [
         &invalid_address::RULE,
@@ -240,7 +240,7 @@ pub fn describes_state(code: &str) -> bool {
         .is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_) | Check::Import)))
 }
 
-/// The value of a property in the largest unit that keeps it exact.
+/// Formats a duration in the largest unit that keeps it exact.
 fn with_unit(milliseconds: u64) -> String {
     match milliseconds {
         1.. if milliseconds.is_multiple_of(60_000) => format!("{} min", milliseconds / 60_000),

@@ -42,7 +42,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The other clustered disk that holds the folder of a mount point. Of disks with the same letter it is that of the same role.
+/// Finds the other clustered disk that holds the folder of a mount point. If several have that drive letter,
+/// one in the same role is preferred.
 fn root_disk(survey: &Survey, disk: usize, mount_point: &str) -> Option<usize> {
     let path = paths::volume(mount_point);
     let (parent, _) = path.rsplit_once('\\')?;

@@ -49,7 +49,7 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// False if an administrator only took it offline, which is intended.
+/// Whether SSIS should be online at the end. False if the script only takes it offline on purpose.
 fn is_meant_to_run(survey: &Survey, ssis: usize, lines: &[Line]) -> bool {
     let starts_offline = starts_offline(survey, ssis);
     let group = survey.resources[ssis].group;
@@ -77,7 +77,7 @@ fn place(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
     last.or(stated).unwrap_or(survey.resources[ssis].name.place)
 }
 
-/// Steps that are not part of configuring the service.
+/// Whether a step is a fault or a node operation, and so is not part of configuring SSIS.
 fn is_fault(step: &Step) -> bool {
     matches!(
         step,

@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-const SET_MODES: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
+const SET_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.of_kind(ResourceType::AvailabilityGroup) {
@@ -32,9 +32,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let obstacles: Vec<String> =
             partners.iter().filter_map(|partner| obstacle(survey, partner)).collect();
         let (reason, help) = if !primary.modes.is_automatic() {
-            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES)
+            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES_HELP)
         } else if partners.is_empty() {
-            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_MODES)
+            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_MODES_HELP)
         } else if obstacles.len() == partners.len() {
             (obstacles.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
         } else {

@@ -23,8 +23,8 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Rehearsal(check)],
 };
 
-/// Every failover has ended long before this.
-const LONG_ENOUGH: Millis = Millis::hours(1);
+/// The simulated time after a node loss, by which every failover has ended.
+const FAILOVER_TIMEOUT: Millis = Millis::hours(1);
 
 fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
@@ -36,31 +36,33 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
     for overload in &before {
         report(rehearsed, overload, "in normal operation", findings);
     }
-    let mut told = before.clone();
+    let mut reported = before.clone();
     for lost in rehearsed.scenario.estate.cluster.nodes.ids() {
         if !start.view.contains(lost) {
             continue;
         }
-        let after = run::run(&without(rehearsed.scenario, lost), &mut Nominal).last;
+        let after = run::run(&scenario_losing(rehearsed.scenario, lost), &mut Nominal).last;
         let when = format!("if `{}` fails", rehearsed.scenario.estate.cluster.nodes[lost].name);
         for overload in overloads(&rehearsed.scenario.estate, &after) {
             if !before.contains(&overload) {
                 report(rehearsed, &overload, &when, findings);
-                told.push(overload);
+                reported.push(overload);
             }
         }
     }
-    for (at, overload) in overloads_during(rehearsed.scenario).iter().filter(|(_, one)| !told.contains(one)) {
+    for (at, overload) in
+        overloads_during(rehearsed.scenario).iter().filter(|(_, one)| !reported.contains(one))
+    {
         report(rehearsed, overload, &format!("{} into the scenario", at.spoken()), findings);
     }
 }
 
-/// The estate, and the loss of one node.
-fn without(scenario: &Scenario, lost: NodeId) -> Scenario {
+/// Builds a scenario on the same estate in which one node loses power.
+fn scenario_losing(scenario: &Scenario, lost: NodeId) -> Scenario {
     let power_off = ScriptStep { at: SimTime::START, action: Action::NodePowerOff(lost) };
     Scenario {
         script: vec![power_off],
-        horizon: SimTime::START + LONG_ENOUGH,
+        horizon: SimTime::START + FAILOVER_TIMEOUT,
         ..Scenario::of_nothing(scenario.estate.clone())
     }
 }

@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, facts) in survey.resources.iter().enumerate() {
         let document = &survey.document.resource[resource].value;
-        // A resource that is meant to run SSIS is SSIS004's.
+        // SSIS004 reports an SSIS resource of the wrong type.
         let is_simulated = facts.kind.is_modelled()
             || survey.is_ssis(resource)
             || survey.replicas_of(resource).next().is_some();

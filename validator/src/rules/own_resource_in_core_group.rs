@@ -29,7 +29,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 ResourceType::FileShareWitness | ResourceType::CloudWitness => witness.is_none(),
                 _ => false,
             };
-            // Where no witness is configured, a disk there was one, or is meant to be.
+            // If no witness is configured, a disk in the core group is probably a former or future witness.
             let spare = facts.kind == ResourceType::PhysicalDisk && witness.is_none();
             if belongs || spare || witness.is_some_and(|witness| same_name(witness, &facts.name.value)) {
                 continue;
@@ -46,7 +46,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Whether a name in the core group is another than the cluster's, while that one is there.
+/// Whether a network name in the core group is an extra one beside the cluster's own name.
 fn is_foreign_name(survey: &Survey, name: usize) -> bool {
     let Some(cluster) = survey.document.cluster.name.text() else { return false };
     let is_clusters = |name: usize| {

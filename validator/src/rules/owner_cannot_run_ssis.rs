@@ -56,7 +56,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Where the group's SQL Server may run and SSIS may not, the whole group may not (derived).
+/// Reports nodes that can own SQL Server but not SSIS in the same role, so that the role cannot fail over to
+/// them.
 fn check_owners_of_sql(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
     // CLU003 and CLU002 report a role with one possible owner or none.
     let hosts = survey.resources[ssis].group.map_or(0, |group| survey.hosts_of(group).len());

@@ -70,10 +70,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The names that a group depends on must be able to follow it to every replica.
+/// Reports a listener that is not allowed on the node of every replica.
 fn check_listener(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
     let is_name = |one: &usize| survey.resources[*one].kind == ResourceType::NetworkName;
-    for listener in survey.providers_first(resource).into_iter().filter(is_name) {
+    for listener in survey.transitive_dependencies(resource).into_iter().filter(is_name) {
         let facts = &survey.resources[listener];
         let is_barred = |replica: &&ReplicaFacts| matches!(replica.instance, InstanceRef::StandAlone(node, _) if !facts.owners.contains(&node));
         let Some(replica) = survey.replicas_of(resource).find(is_barred) else { continue };

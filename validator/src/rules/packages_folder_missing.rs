@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-/// The name that the documented steps give the folder (`seed:080`).
+/// The name of the package folder in Microsoft's procedure (`seed:080`).
 const NAME: &str = "Packages";
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -64,7 +64,7 @@ fn check_store(
             findings.report(store.path, folder.path.place, message).severity(severity).help(help);
         }
         Some(_) => {}
-        // Another folder of that name shows that it is `StorePath` that errs: SSIS016.
+        // A folder `Packages` exists elsewhere, so `StorePath` is wrong, which SSIS016 reports.
         None if survey.only_packages_folder(ssis).is_some() => {}
         None if !survey.folders_are_known(store.disk) => {}
         None => {

@@ -61,7 +61,7 @@ fn deadlock_timeout_of_type(survey: &Survey, kind: &str) -> Option<u64> {
     own.filter_map(|of_type| milliseconds(&of_type.deadlock_timeout)).next()
 }
 
-/// Where a type states its DeadlockTimeout.
+/// Returns the source location of a resource type's `deadlock-timeout`.
 fn place_of_type(survey: &Survey, kind: &str) -> Option<Place> {
     let types = survey.document.resource_type.iter().map(|of_type| &of_type.value);
     let mut own = types.filter(|of_type| of_type.name.text().is_some_and(|name| same_name(name, kind)));

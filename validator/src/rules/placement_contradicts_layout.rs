@@ -52,7 +52,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Where the resource is, seen from SQL Server.
+/// Returns whether an SSIS resource actually shares its role with a SQL Server.
 fn layout(survey: &Survey, ssis: usize) -> Placement {
     match survey.of_kind(ResourceType::SqlServer).any(|sql| survey.shares_group(sql, ssis)) {
         true => Placement::SameGroup,

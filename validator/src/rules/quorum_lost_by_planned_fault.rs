@@ -45,16 +45,16 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
 
 /// Reports single failures that would stop the cluster in its initial state.
 fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findings: &mut Findings<'_>) {
-    let at_risk = AtRisk::new(rehearsed, estate);
+    let quorum = InitialQuorum::new(rehearsed, estate);
     let cluster = &estate.cluster;
-    if at_risk.view.len() < 2 {
+    if quorum.view.len() < 2 {
         return;
     }
     let voters = cluster.weighted_nodes().len();
-    let nodes: Vec<&str> = at_risk
+    let nodes: Vec<&str> = quorum
         .view
         .iter()
-        .filter(|node| at_risk.stops(NodeSet::from_iter([*node]), false))
+        .filter(|node| quorum.can_lose_quorum(NodeSet::from_iter([*node]), false))
         .map(|node| cluster.nodes[node].name.as_str())
         .collect();
     let even = cluster.witness.is_none() && voters.is_multiple_of(2);
@@ -73,7 +73,7 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
         };
         report(rehearsed, &facts.join(": "), help, 1, findings);
     }
-    if at_risk.stops(NodeSet::EMPTY, true) {
+    if quorum.can_lose_quorum(NodeSet::EMPTY, true) {
         report(
             rehearsed,
             "the cluster stops if the witness fails",
@@ -82,8 +82,8 @@ fn check_single_losses<'a>(rehearsed: &Rehearsed<'a>, estate: &'a Estate, findin
             findings,
         );
     }
-    for part in at_risk.parts(rehearsed) {
-        if part.members.len() > 1 && at_risk.stops(part.members, part.has_witness) {
+    for part in quorum.fault_domains(rehearsed) {
+        if part.members.len() > 1 && quorum.can_lose_quorum(part.members, part.has_witness) {
             let with = if part.has_witness { " with the witness in it" } else { "" };
             let lost = match part.name.as_str() {
                 "" => format!("the nodes that have no `{}`", part.what),
@@ -105,7 +105,7 @@ fn place_of_quorum(rehearsed: &Rehearsed<'_>) -> Place {
     place.unwrap_or(rehearsed.survey.place)
 }
 
-/// It is an error if the estate promises something after that many losses.
+/// Reports a quorum risk. It is an error if the estate has a promise that covers this many node losses.
 fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, losses: usize, findings: &mut Findings<'_>) {
     let document = &rehearsed.survey.document;
     let promised = document.promise.iter().any(|promise| {
@@ -119,15 +119,15 @@ fn report(rehearsed: &Rehearsed<'_>, fact: &str, help: &str, losses: usize, find
     }
 }
 
-/// A cluster and the votes it may have: where chance takes a vote away, each outcome.
-struct AtRisk<'a> {
+/// The initial quorum state of a cluster, with every vote assignment that dynamic quorum may choose.
+struct InitialQuorum<'a> {
     estate: &'a Estate,
     view: NodeSet,
     witness: WitnessStanding,
     votes: Vec<Votes>,
 }
 
-impl<'a> AtRisk<'a> {
+impl<'a> InitialQuorum<'a> {
     fn new(rehearsed: &Rehearsed<'a>, estate: &'a Estate) -> Self {
         let VotesAtStart { view, weighing, witness } = rehearsed.start;
         let without = |node| {
@@ -139,11 +139,11 @@ impl<'a> AtRisk<'a> {
             true => vec![weighing.votes],
             false => weighing.tie_breakers.iter().map(|node| without(*node)).collect(),
         };
-        AtRisk { estate, view: *view, witness: *witness, votes }
+        InitialQuorum { estate, view: *view, witness: *witness, votes }
     }
 
     /// Whether the cluster may stop when these nodes, or the witness, are lost at once.
-    fn stops(&self, lost: NodeSet, witness: bool) -> bool {
+    fn can_lose_quorum(&self, lost: NodeSet, witness: bool) -> bool {
         let left = self.view.difference(lost);
         let witness = if witness { WitnessStanding::LOST } else { self.witness };
         let lost_with = |votes: &Votes| {
@@ -154,8 +154,8 @@ impl<'a> AtRisk<'a> {
         !left.is_empty() && self.votes.iter().any(lost_with)
     }
 
-    /// The sites; the subnets where no site is stated.
-    fn parts(&self, rehearsed: &Rehearsed<'_>) -> Vec<FaultDomain> {
+    /// Groups the nodes by site, or by subnet if they have no site.
+    fn fault_domains(&self, rehearsed: &Rehearsed<'_>) -> Vec<FaultDomain> {
         let survey = rehearsed.survey;
         let witness_site = survey.witness_site();
         let mut parts: Vec<FaultDomain> = Vec::new();
@@ -180,11 +180,11 @@ impl<'a> AtRisk<'a> {
     }
 }
 
-/// A place whose nodes can be lost together.
+/// A site or subnet whose nodes can fail together.
 struct FaultDomain {
     what: &'static str,
     name: String,
     members: NodeSet,
-    /// Whether the share that holds the witness is there too.
+    /// Whether the file share witness is in this site too.
     has_witness: bool,
 }

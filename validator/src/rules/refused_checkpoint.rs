@@ -21,9 +21,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(resource) = checkpoint.resource else { continue };
         let name = &survey.resources[resource].name.value;
         let key = &checkpoint.key;
-        // What is meant to locate the configuration file of SSIS is SSIS011's.
-        let is_ssis = keys::is_attempt(&key.value) && survey.is_ssis(resource);
-        if let Some(why) = keys::refused(&key.value).filter(|_| !is_ssis) {
+        // SSIS011 reports keys that are meant to locate the SSIS configuration file.
+        let is_ssis = keys::looks_like_ssis_key(&key.value) && survey.is_ssis(resource);
+        if let Some(why) = keys::rejection_reason(&key.value).filter(|_| !is_ssis) {
             let message = format!("the checkpoint key `{}` of `{name}` {why}", key.value);
             let right = keys::relative(&key.value);
             let help = match right.is_empty() {

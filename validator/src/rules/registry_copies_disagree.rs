@@ -41,7 +41,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let key = version.literals().configuration_key;
         let replicated =
             survey.checkpoints_of(resource).any(|checkpoint| keys::covers(&checkpoint.key.value, key));
-        if let Some(empty) = survey.copy_without_entry(resource, version) {
+        if let Some(empty) = survey.checkpoint_without_path_value(resource, version) {
             let name = &survey.resources[resource].name.value;
             let message = format!(
                 "the checkpoint of `{}` has no configuration path, so SSIS loads its default file (event 274)",
@@ -50,7 +50,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(name, empty.key.place, message)
                 .help("remove the checkpoint, set the path on every node, and add the checkpoint again");
-        } else if let Some(copy) = survey.saved_copy(resource, version) {
+        } else if let Some(copy) = survey.checkpointed_path_value(resource, version) {
             compare_with_copy(survey, resource, copy, &values, findings);
         } else if let Some(right) = reference_value(survey, resource, &values) {
             compare_nodes(survey, resource, right, &values, replicated, findings);
@@ -58,7 +58,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The value the others are compared with: the owner's, or one that names a shared file.
+/// Picks the configuration path that the others are compared with: one on shared storage, or else the owner
+/// node's.
 fn reference_value<'a>(
     survey: &Survey,
     ssis: usize,
@@ -84,25 +85,25 @@ fn compare_with_copy(
         let node = &survey.nodes[found.node].name.value;
         let message = format!(
             "the configuration path on `{node}` is {}, but the checkpoint will overwrite it with {}",
-            held(&found.value.data),
-            held(&copy.data)
+            describe_data(&found.value.data),
+            describe_data(&copy.data)
         );
         findings
             .report(resource, found.value.place, message)
             .help("remove the checkpoint, set the path on every node, and add the checkpoint again")
-            .suggest(right_at(found.value, right))
-            .suggest(right_at(copy, right))
+            .suggest(correcting_edit(found.value, right))
+            .suggest(correcting_edit(copy, right))
             .also(copy.place, "the registry checkpoint");
     }
 }
 
-/// What an entry holds, in words.
-fn held(data: &str) -> String {
+/// Describes the data of a registry value for a message.
+fn describe_data(data: &str) -> String {
     if data.trim().is_empty() { "an empty value (event 274)".to_owned() } else { format!("`{data}`") }
 }
 
-/// The right path in place of another one.
-fn right_at(value: &RegistryValue, right: Option<&str>) -> Option<Edit> {
+/// Creates an edit that sets a registry value to the correct path, if that is known and differs.
+fn correcting_edit(value: &RegistryValue, right: Option<&str>) -> Option<Edit> {
     let right = right.filter(|right| canonical(right) != canonical(&value.data))?;
     Some(Edit::registry_data(value.place, right))
 }
@@ -118,7 +119,9 @@ fn compare_nodes(
     let resource = &survey.resources[ssis].name;
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
     let is_anothers = |node| {
-        survey.intended_version(ssis).is_some_and(|version| survey.has_entry_of_another(ssis, version, node))
+        survey
+            .intended_version(ssis)
+            .is_some_and(|version| survey.has_path_of_other_ssis(ssis, version, node))
     };
     for node in survey.resources[ssis]
         .owners
@@ -143,8 +146,8 @@ fn compare_nodes(
                 let message = format!(
                     "the configuration path on `{}` is {}, but on `{other}` it is {}",
                     name.value,
-                    held(&found.value.data),
-                    held(&right.value.data)
+                    describe_data(&found.value.data),
+                    describe_data(&right.value.data)
                 );
                 findings
                     .report(&resource.value, found.value.place, message)
@@ -167,7 +170,7 @@ fn compare_nodes(
     }
 }
 
-/// Exports given side by side are taken for those of the nodes of one installation.
+/// Compares registry exports given without an estate, as if they came from the nodes of one cluster.
 fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
     for row in &LITERALS {
         let entries = Survey::configuration_entries(row.version);
@@ -196,8 +199,8 @@ fn check_together(artefacts: &Artefacts<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// Checks the order of steps without a run: an edit below a registered key while the resource is offline is
-/// overwritten by the copy when the resource comes online.
+/// Reports script steps that edit a checkpointed key while the resource is offline. The checkpoint overwrites
+/// such an edit when the resource comes online.
 fn check_steps(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;

@@ -23,11 +23,12 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-/// The key of Extensible Key Management. It is made by hand, and it counts even without values.
+/// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even
+/// without values.
 const PROVIDER: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
 const SERVICES: &str = r"SYSTEM\CurrentControlSet\Services\";
 
-/// Who reads a setting; names are folded.
+/// The service or SQL Server instance that reads a registry setting. Names are in lower case.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum ReadBy {
     EveryInstance,
@@ -37,7 +38,7 @@ enum ReadBy {
     Service(String),
 }
 
-/// Settings by key and name in lower case, with the value of each node that has one.
+/// Maps a lowercase (key, value name) to the value on each node that has it.
 type Settings<'a> = BTreeMap<(String, String), BTreeMap<usize, &'a RegistryValue>>;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -56,7 +57,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let is_replicated = |key: &str| {
             survey.checkpoints.iter().any(|checkpoint| {
                 checkpoint.resource.is_some_and(|of| survey.shares_group(of, resource))
-                    && is_at_or_below(key, &keys::root_of(&checkpoint.key.value))
+                    && is_at_or_below(key, &keys::normalized_root(&checkpoint.key.value))
             })
         };
         for read_by in readers(survey, resource, &settings) {
@@ -138,7 +139,8 @@ fn other_value<'a>(
     })
 }
 
-/// The readers of a resource's settings. An instance whose key was not found may be the reader of any key that has no known one.
+/// Returns whose registry settings apply to a resource. An instance whose own key was not found may own any
+/// unassigned key.
 fn readers(survey: &Survey, resource: usize, settings: &BTreeMap<ReadBy, Settings<'_>>) -> Vec<ReadBy> {
     let document = &survey.document.resource[resource].value;
     match survey.resources[resource].kind {
@@ -176,7 +178,7 @@ fn settings(survey: &Survey) -> BTreeMap<ReadBy, Settings<'_>> {
     all
 }
 
-/// The instance that each key of SQL Server belongs to, by the key's name or the part after its dot; all names are folded.
+/// Maps the registry key name or ID of each SQL Server instance to the instance name, all in lower case.
 fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
     let clustered = survey.of_kind(ResourceType::SqlServer).map(|sql| instance_of(survey, sql));
     let services = survey.nodes.iter().flat_map(|node| &node.services).map(|service| &service.name.value);

@@ -36,7 +36,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let values = survey.configuration_values(resource, version);
         let right = survey.only_configuration_file(resource);
-        let unchanged = values.iter().all(|found| stays_put(&found.value.data));
+        let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
         match values.first() {
             None => {
                 let key = version.literals().configuration_key;
@@ -47,7 +47,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     owners.iter().flat_map(|node| survey.entries_elsewhere(*node, key)).collect();
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
                 let finding = findings.report(&name.value, place, message);
-                finding.help(format!("set the entry to {} on every node", named(right)));
+                finding.help(format!("set the entry to {} on every node", describe_path(right)));
                 for (value, label) in elsewhere {
                     finding.also(value.place, label);
                 }
@@ -61,12 +61,12 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                     ),
                 };
                 let finding = findings.report(&name.value, found.value.place, message);
-                finding.help(format!("set the entry to {} on every node", named(right)));
+                finding.help(format!("set the entry to {} on every node", describe_path(right)));
                 suggest(finding, &values, right);
             }
             Some(_) => {
-                for found in values.iter().filter(|found| !stays_put(&found.value.data)) {
-                    if let Some(finding) = judge(survey, found, findings) {
+                for found in values.iter().filter(|found| !is_default_or_blank(&found.value.data)) {
+                    if let Some(finding) = check_path(survey, found, findings) {
                         if let Some(right) = right {
                             finding.help(format!("set the entry to `{right}`"));
                         }
@@ -78,17 +78,17 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// The default location, or nothing.
-fn stays_put(path: &str) -> bool {
+/// Whether a configuration path is blank or the default one, so that SSIS reads its local file.
+fn is_default_or_blank(path: &str) -> bool {
     path.trim().is_empty() || Survey::is_default_configuration_file(path).is_some()
 }
 
-/// The right path, as far as it is known.
-fn named(right: Option<&str>) -> String {
+/// Describes the correct configuration path for a help text, naming it if it is known.
+fn describe_path(right: Option<&str>) -> String {
     right.map_or("the full path of the file on the shared disk".to_owned(), |right| format!("`{right}`"))
 }
 
-/// One path for every node.
+/// Adds edits that set the correct path on every node that has another.
 fn suggest(finding: &mut Finding, values: &[ConfigurationValue<'_>], right: Option<&str>) {
     for (found, right) in values.iter().zip(std::iter::repeat(right)) {
         let differs = |right: &&str| canonical(right) != canonical(&found.value.data);
@@ -96,8 +96,8 @@ fn suggest(finding: &mut Finding, values: &[ConfigurationValue<'_>], right: Opti
     }
 }
 
-/// What is wrong with an entry that names a file of its own.
-fn judge<'f>(
+/// Reports what is wrong with a non-default configuration path, and returns the finding if it is an error.
+fn check_path<'f>(
     survey: &Survey,
     found: &ConfigurationValue<'_>,
     findings: &'f mut Findings<'_>,
@@ -139,7 +139,7 @@ fn judge<'f>(
     Some(findings.report(node, place, message).help(help))
 }
 
-/// Judged only where the estate shows what is on the volume.
+/// Whether a file is certainly missing. That is known only if the estate lists the files of its volume.
 fn is_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool {
     let at = match kind {
         PathKind::Disk(disk) => FileLocation::Disk(disk),
@@ -150,8 +150,8 @@ fn is_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool 
     survey.lists_files(at) && !survey.may_exist(at, path) && survey.file_at(path, node).is_none()
 }
 
-/// Whether a value is the entry of some release, in either registry.
-fn is_some_entry(value: &RegistryValue) -> bool {
+/// Whether a value holds the SSIS configuration path of any release, in the 32-bit or 64-bit registry.
+fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
     let key = value.key.to_lowercase().replace(r"software\wow6432node\", r"software\");
     LITERALS
         .iter()
@@ -159,11 +159,12 @@ fn is_some_entry(value: &RegistryValue) -> bool {
         .any(|(entry, name)| entry.eq_ignore_ascii_case(&key) && name.eq_ignore_ascii_case(&value.name))
 }
 
-/// An export alone: which shape the entry has, and what is wrong with it wherever it is used.
+/// Checks a registry export without an estate: reports where the configuration path is stored, and any
+/// obvious error in it.
 fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let values = values(export);
     let mut judged: Vec<Place> = Vec::new();
-    if !values.iter().any(is_some_entry) {
+    if !values.iter().any(is_configuration_path_of_any_release) {
         let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)";
         findings.report("ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
             .severity(Severity::Info)
@@ -186,13 +187,13 @@ fn check_export(export: &RegistryExport, findings: &mut Findings<'_>) {
                 && !judged.contains(&value.place)
             {
                 judged.push(value.place);
-                judge_alone(value, is_key, findings);
+                check_exported_value(value, is_key, findings);
             }
         }
     }
 }
 
-fn judge_alone(value: &RegistryValue, is_key: bool, findings: &mut Findings<'_>) {
+fn check_exported_value(value: &RegistryValue, is_key: bool, findings: &mut Findings<'_>) {
     let shape = match is_key {
         true => format!("the configuration path (default value of the key `{}`)", value.key),
         false => format!("the configuration path (value `{}` of the key `{}`)", value.name, value.key),

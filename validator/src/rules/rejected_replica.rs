@@ -61,7 +61,7 @@ fn check_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findi
     }
 }
 
-/// A failover cluster instance must not be able to run on the node of another replica.
+/// Reports a failover cluster instance that can run on the node of another replica.
 fn check_shared_node(
     survey: &Survey,
     replica: &ReplicaFacts,

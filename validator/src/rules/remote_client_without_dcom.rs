@@ -66,7 +66,7 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
         .also(survey.resources[resource].name.place, "can run on that node");
 }
 
-/// Whether what the client types leads to the SSIS service on this node.
+/// Whether the server name that a client connects to can lead to the SSIS service on this node.
 fn reaches(survey: &Survey, client: &ClientFacts, resource: usize, node: usize) -> bool {
     let Some(typed) = &client.connects_to else { return true };
     let (typed, _) = split_server_name(&typed.value);

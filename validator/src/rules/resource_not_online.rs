@@ -63,7 +63,7 @@ fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
         } else if has_failed || is_stopped || facts.kind == ResourceType::IpAddress {
             // It waits for the failed resource, was stopped with its role, or is the address of another subnet.
             continue;
-        } else if survey.is_meant_online(resource) == Some(true) {
+        } else if survey.should_be_online(resource) == Some(true) {
             format!("`{name}` of role `{role_name}` is Offline, but is meant to be online")
         } else {
             continue;
@@ -74,13 +74,14 @@ fn check_states(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
     }
 }
 
-/// A role without any possible owner is CLU002's.
+/// Reports a role on a node that is not a possible owner of its resources. CLU002 reports a role without any
+/// possible owner.
 fn check_owner(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
     let (facts, hosts) = (&survey.groups[role], survey.hosts_of(role));
     let Some(owner) = facts.owner.filter(|owner| !hosts.is_empty() && !hosts.contains(owner)) else { return };
     let is_barred = |one: &usize| {
         !survey.resources[*one].owners.contains(&owner)
-            && survey.is_meant_online(*one) == Some(true)
+            && survey.should_be_online(*one) == Some(true)
             && !survey.is_unknown(Table::Resource(*one), "possible-owners")
             && survey.role_needs(*one, |lost| !survey.resources[lost].owners.contains(&owner))
     };

@@ -20,10 +20,10 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-/// Where the estate names no release.
+/// The default RestartPeriod in ms, if the estate names no Windows release.
 const RESTART_PERIOD: u64 = 900_000;
 const RETRY_PERIOD: u64 = 3_600_000;
-/// RetryPeriodOnFailure of a resource that is not tried again.
+/// The RetryPeriodOnFailure value that disables retries.
 const NEVER: u64 = u32::MAX as u64;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

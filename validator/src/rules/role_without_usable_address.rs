@@ -28,7 +28,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (role, facts) in survey.groups.iter().enumerate() {
         let hosts = survey.target_nodes(role);
         let barred: Vec<(usize, usize)> =
-            hosts.iter().filter_map(|node| Some((*node, lacking(survey, role, *node)?))).collect();
+            hosts.iter().filter_map(|node| Some((*node, unusable_address(survey, role, *node)?))).collect();
         let Some(&(first, address)) = barred.first() else { continue };
         let is_nowhere = barred.len() == hosts.len();
         let names: Vec<&str> =
@@ -40,7 +40,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             facts.name.value, survey.nodes[first].name.value, name.value
         );
         let place = survey.document.resource[address].value.network.place().unwrap_or(name.place);
-        // Roles keep running without the cluster's own name.
+        // The core group is only a warning, because other roles keep running without the cluster's name.
         let severity = if is_nowhere && !facts.is_core() { Severity::Error } else { Severity::Warning };
         let help = match survey.has_availability_group(role) {
             true => "give the listener an address in a client network of each replica, joined by `or`",
@@ -52,8 +52,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// An address that a role needs, and that can't come online on a node.
-fn lacking(survey: &Survey, role: usize, node: usize) -> Option<usize> {
+/// Finds an IP address that a role needs, but that cannot come online on a node.
+fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> {
     let is_barred = |one: &usize| {
         survey.resources[*one].kind == ResourceType::IpAddress && !has_network(survey, *one, node)
     };
@@ -68,7 +68,7 @@ fn lacking(survey: &Survey, role: usize, node: usize) -> Option<usize> {
     {
         return unmet.first()?.resource;
     }
-    // What is left has no dependent, and fails by itself.
+    // The remaining addresses are those that nothing depends on, so no alternative can replace them.
     for provider in survey
         .resources_in(role)
         .flat_map(|one| survey.resources[one].depends_on.providers())
@@ -90,7 +90,7 @@ fn has_network(survey: &Survey, address: usize, node: usize) -> bool {
                 .is_none_or(|role| *role == CLUSTER_AND_CLIENT)
     };
     match survey.document.resource[address].value.network.text() {
-        // A name that no network has is SYN006's.
+        // SYN006 reports an unknown network name.
         Some(name) => survey.network(name).is_none_or(serves),
         None => (0..survey.networks.len()).any(serves),
     }

@@ -1,4 +1,4 @@
-//! What a rule is: one `.rs`, one `.md` page, one line in the table.
+//! The types that describe a validation rule and its check functions.
 
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::scenario::Scenario;
@@ -15,74 +15,75 @@ use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::script::{Script, Step};
 
-/// A rule. Codes are permanent: a retired rule keeps its row.
+/// A validation rule with its metadata and check functions. Codes are permanent, so a retired rule keeps its
+/// entry.
 #[derive(Debug)]
 pub struct Rule {
-    /// Its code.
+    /// The permanent code of the rule, such as `CLU001`.
     pub code: &'static str,
-    /// The bad pattern, in kebab case.
+    /// The kebab-case name of the problem that the rule detects.
     pub name: &'static str,
-    /// Its usual severity.
+    /// The default severity of the rule's findings.
     pub severity: Severity,
-    /// What must be true, in one line.
+    /// The requirement that the rule enforces, in one line.
     pub summary: &'static str,
-    /// How far to trust it.
+    /// The strength of the evidence behind the rule.
     pub grade: Grade,
-    /// Where it comes from, with the sheet: `seed:009`, `ssis:S-02`, `tension:T4`.
+    /// The ids of the documentation that supports the rule, such as `seed:009` or `ssis:S-02`.
     pub sources: &'static [&'static str],
-    /// The page that `explain` shows and the tests execute.
+    /// The Markdown page that `explain` shows. Tests run its examples.
     pub page: &'static str,
-    /// Where its harm can be seen.
+    /// The scenario that demonstrates the consequences of a violation, or why there is none.
     pub harm: Harm,
-    /// How it is checked, at every level at which it can be.
+    /// The check functions, one for each kind of input that the rule applies to.
     pub checks: &'static [Check],
 }
 
 impl Rule {
-    /// What its findings have in common.
-    pub(crate) fn shared(&self) -> Code {
+    /// Returns the metadata that the rule's findings inherit.
+    pub(crate) fn finding_defaults(&self) -> Code {
         Code { code: self.code, severity: self.severity, grade: self.grade, sources: self.sources }
     }
 }
 
-/// Where the harm of a finding can be seen. Every rule of the families SSIS, DEL and CLU whose usual severity is error
-/// has a scenario.
+/// A demonstration of what happens if a rule is violated. Every SSIS, DEL and CLU rule that is an error by
+/// default has a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Harm {
-    /// The smallest scenario of the library in which it hurts.
+    /// The path of the smallest built-in scenario that shows the consequences.
     Scenario(&'static str),
-    /// There is nothing to simulate, for this reason.
+    /// The consequences cannot be simulated, for this reason.
     None(&'static str),
 }
 
-/// What a scenario means, and what happens in it.
+/// The input for rules that need a simulation: a scenario and its run with typical values.
 #[derive(Debug, Clone, Copy)]
 pub struct Rehearsed<'a> {
-    /// The files, for their places.
+    /// The resolved estate file, for source locations.
     pub survey: &'a Survey,
-    /// The script, for its places.
+    /// The resolved script, for source locations.
     pub script: &'a Script,
-    /// What is simulated.
+    /// The scenario that was simulated.
     pub scenario: &'a Scenario,
-    /// How the cluster votes when it begins.
+    /// The quorum votes at the start of the run.
     pub start: &'a VotesAtStart,
-    /// What happens.
+    /// The trace and final state of the simulation.
     pub run: &'a Run,
 }
 
-/// What may vote before anything happens.
+/// The quorum votes of a cluster before the first script step.
 #[derive(Debug, Clone)]
 pub struct VotesAtStart {
-    /// The members.
+    /// The nodes that are cluster members.
     pub view: NodeSet,
-    /// Their weights.
+    /// The votes that the members have.
     pub weighing: VoteAssignment,
-    /// The witness.
+    /// The state of the witness.
     pub witness: WitnessStanding,
 }
 
 impl VotesAtStart {
-    /// As a scenario begins.
+    /// Reads the votes from the initial state of a scenario.
     pub fn of(scenario: &Scenario, world: &World) -> Self {
         let estate = &scenario.estate;
         let weighing = quorum::weigh(estate, world, world.view);
@@ -91,7 +92,8 @@ impl VotesAtStart {
 }
 
 impl Rehearsed<'_> {
-    /// The place of the last script step up to a moment. Client requests cause nothing, so they are skipped.
+    /// Returns the source location of the last script step at or before `at`. Client requests and package
+    /// runs cause no failures, so they are skipped.
     pub fn cause(&self, at: SimTime) -> Option<Place> {
         let is_cause = |step: &Step| !matches!(step, Step::Client { .. } | Step::PackageRun { .. });
         let line = self.script.lines.iter().rfind(|line| line.at <= at && is_cause(&line.step));
@@ -99,48 +101,48 @@ impl Rehearsed<'_> {
     }
 }
 
-/// Artefacts that were given together, without an estate.
+/// Configuration files and registry exports that were given together, without an estate.
 #[derive(Debug, Clone, Copy)]
 pub struct Artefacts<'a> {
-    /// Configuration files.
+    /// The parsed SSIS configuration files.
     pub configurations: &'a [ConfigurationFile],
     /// Registry exports, each with the name it was given under.
     pub exports: &'a [(String, RegistryExport)],
 }
 
-/// How a rule is checked.
+/// A check function of a rule, by the kind of input that it needs.
 #[derive(Debug, Clone, Copy)]
 pub enum Check {
-    /// By the readers, while they read.
+    /// The rule is reported while files are parsed, and has no function of its own.
     Reading,
-    /// On a configuration file, with or without an estate.
+    /// Checks an SSIS configuration file, with or without an estate.
     Configuration(fn(&ConfigurationFile, &mut Findings<'_>)),
-    /// On a configuration file without an estate.
+    /// Checks an SSIS configuration file that is given without an estate.
     Alone(fn(&ConfigurationFile, &mut Findings<'_>)),
-    /// On a registry export alone.
+    /// Checks a registry export that is given without an estate.
     Registry(fn(&RegistryExport, &mut Findings<'_>)),
-    /// On artefacts that were given together: those of the nodes of one installation.
+    /// Compares files that are given together, as if they came from the nodes of one cluster.
     Together(fn(&Artefacts<'_>, &mut Findings<'_>)),
-    /// On an estate.
+    /// Checks the configuration in an estate.
     Estate(fn(&Survey, &mut Findings<'_>)),
-    /// On the order of a scenario's steps, beginning with the estate before them.
+    /// Checks the steps of a scenario's script, given the estate before them.
     Steps(fn(&Survey, &Script, &mut Findings<'_>)),
-    /// On what the files mean, and on what a run with typical times shows: of a scenario, or of an estate to which
-    /// nothing happens. Skipped if the files cannot be simulated.
+    /// Checks a simulation with typical times, of a scenario or of an estate without faults. Skipped if the
+    /// files cannot be simulated.
     Rehearsal(fn(&Rehearsed<'_>, &mut Findings<'_>)),
-    /// On an estate, about a configuration file: without an estate it is listed as not checked.
+    /// Lists the rule as not checked when a configuration file is given without an estate.
     NeedsEstateForConfiguration,
-    /// On an estate, about a registry export: without an estate it is listed as not checked.
+    /// Lists the rule as not checked when a registry export is given without an estate.
     NeedsEstateForRegistry,
-    /// On the state in which an estate begins. A scenario sets up its states on purpose, so it is not checked.
+    /// Checks the initial states in an estate. Skipped for scenarios, which set up their states on purpose.
     State(fn(&Survey, &mut Findings<'_>)),
-    /// By the import, where exports are checked in the place of an estate.
+    /// The rule is reported by the importer, when exports are validated instead of an estate.
     Import,
 }
 
 impl Finding {
-    /// What `rule` found, with the rule's own severity, grade and sources.
+    /// Creates a finding with the default severity, grade and sources of `rule`.
     pub fn new(rule: &Rule, object: String, place: Option<Place>, message: String) -> Self {
-        Finding::under(rule.shared(), object, place, message)
+        Finding::under(rule.finding_defaults(), object, place, message)
     }
 }

@@ -32,10 +32,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let names_it = |folder: &Folder| {
-            folder.location.as_ref().is_some_and(|name| survey.sql_named(&name.value) == Some(sql))
+            folder.location.as_ref().is_some_and(|name| survey.find_sql_server(&name.value) == Some(sql))
         };
         if survey
-            .borrowed_configuration(resource)
+            .other_roles_configuration(resource)
             .is_some_and(|file| !file.folders(FolderKind::SqlServer).any(names_it))
         {
             findings.report(ssis, survey.resources[resource].name.place, format!("`{ssis}` is pointed at the file of another SSIS resource, which does not list its SQL Server")).help("give it its own configuration file on a disk of its role, and leave this one as it is");
@@ -46,14 +46,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         for file in survey.shared_configurations(resource) {
             check_file(survey, resource, sql, file, findings);
         }
-        let is_stated = survey.stated_for(resource).is_some_and(|stated| stated.server_name.0.is_some());
+        let is_stated =
+            survey.intended_configuration_for(resource).is_some_and(|stated| stated.server_name.0.is_some());
         if !survey.shares_group(sql, resource) && !is_stated {
-            say_what_is_taken(survey, resource, sql, findings);
+            report_assumed_server(survey, resource, sql, findings);
         }
     }
 }
 
-/// A file alone: a name for "here" can be right, so it is only information.
+/// Notes a local `ServerName` such as `.` in a file without an estate. It can be correct, so this is only
+/// information.
 fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     const HERE: [&str; 3] = [".", "(local)", "localhost"];
     for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
@@ -67,9 +69,9 @@ fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     }
 }
 
-/// The procedure speaks of the virtual SQL Server in the same group; in another group it leaves open which one is
-/// meant (`tension:T2`).
-fn say_what_is_taken(survey: &Survey, ssis: usize, sql: usize, findings: &mut Findings<'_>) {
+/// Notes which SQL Server callboard assumes for SSIS in a separate role, a case that Microsoft's procedure
+/// leaves open (`tension:T2`).
+fn report_assumed_server(survey: &Survey, ssis: usize, sql: usize, findings: &mut Findings<'_>) {
     let (name, sql) = (&survey.resources[ssis].name, &survey.resources[sql].name);
     let message = format!(
         "there is no SQL Server in the role of `{}`; callboard assumes that it serves `{}`",
@@ -82,12 +84,12 @@ fn say_what_is_taken(survey: &Survey, ssis: usize, sql: usize, findings: &mut Fi
         .also(sql.place, "the assumed SQL Server");
 }
 
-/// How bad a name is that does not reach the virtual SQL Server, and why.
-fn fault(survey: &Survey, ssis: usize, sql: usize, name: &str, host: Host) -> (Severity, String) {
+/// Returns the severity and message for a `ServerName` that is not the network name of SQL Server.
+fn describe_problem(survey: &Survey, ssis: usize, sql: usize, name: &str, host: Host) -> (Severity, String) {
     let shown = format!("`ServerName` `{name}`");
     match host {
         _ if name.trim().is_empty() => (Severity::Error, "`ServerName` is empty".to_owned()),
-        Host::Here if sees_name_of(survey, ssis, sql) => {
+        Host::Here if uses_network_name_of(survey, ssis, sql) => {
             (Severity::Warning, format!("{shown} reaches SQL Server only while UseNetworkName is 1"))
         }
         Host::Here => (Severity::Error, format!("{shown} means the node that runs SSIS")),
@@ -106,13 +108,14 @@ fn fault(survey: &Survey, ssis: usize, sql: usize, name: &str, host: Host) -> (S
 }
 
 /// Whether the service sees the network name of SQL Server as the name of its computer (`wsfc:W-GS-06`).
-fn sees_name_of(survey: &Survey, ssis: usize, sql: usize) -> bool {
+fn uses_network_name_of(survey: &Survey, ssis: usize, sql: usize) -> bool {
     let uses = survey.document.resource[ssis].value.use_network_name.value().is_some_and(|flag| flag.0);
     let common = |name: usize| survey.requires(ssis, name) && survey.requires(sql, name);
     uses && survey.of_kind(ResourceType::NetworkName).any(common)
 }
 
-/// Where SSIS runs outside the cluster, a name for "here" reaches only an instance of that node (`ssis:D-15`).
+/// Reports an unclustered SSIS service whose `ServerName` points to a node without that instance
+/// (`ssis:D-15`).
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     let servers = survey.sql_servers();
     if servers.is_empty() {
@@ -150,7 +153,7 @@ None => "list one folder for each instance, with its network name, then restart 
     }
 }
 
-/// A virtual server with its instance, as `ServerName` has it.
+/// Formats a failover cluster instance as `NAME` or `NAME\INSTANCE`.
 fn full_name(virtual_name: &str, instance: &str) -> String {
     match instance.eq_ignore_ascii_case("MSSQLSERVER") {
         true => virtual_name.to_owned(),
@@ -183,7 +186,7 @@ fn check_file(
         if served && !blank && matches!(host, Host::Other | Host::Address(_)) {
             continue;
         }
-        let (severity, fact) = fault(survey, ssis, sql, &name.value, host);
+        let (severity, fact) = describe_problem(survey, ssis, sql, &name.value, host);
         findings
             .report(&file.name, name.place, format!("{fact}; expected `{wanted}`"))
             .severity(severity)

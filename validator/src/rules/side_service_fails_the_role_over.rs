@@ -21,9 +21,9 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-/// How much a service is what its role is there for.
+/// The importance of a service within its role, lowest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum Importance {
     Program,
     Server,
     Database,
@@ -35,14 +35,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some((highest, main)) = services().max() else { continue };
         let mut sides = services()
             .filter(|(rank, _)| *rank < highest)
-            .filter_map(|(_, side)| Some((side, survey.why_it_fails_over(side)?)))
+            .filter_map(|(_, side)| Some((side, survey.failover_reason(side)?)))
             .peekable();
         if sides.peek().is_none() {
             continue;
         }
         let needed: BTreeSet<usize> = services()
             .filter(|(rank, _)| *rank == highest)
-            .flat_map(|(_, one)| survey.providers_first(one))
+            .flat_map(|(_, one)| survey.transitive_dependencies(one))
             .collect();
         for (side, how) in sides.filter(|(side, _)| !needed.contains(side)) {
             let (name, main) = (&survey.resources[side].name, &survey.resources[main].name);
@@ -63,13 +63,16 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// SSIS is CLU004's, and SQL Server Agent SSIS028's. A type that is not known may be storage.
-fn rank(survey: &Survey, resource: usize) -> Option<Rank> {
+/// Ranks a resource that is a service. SSIS and SQL Server Agent are left to CLU004 and SSIS028. Unknown
+/// types are skipped, because they may be storage.
+fn rank(survey: &Survey, resource: usize) -> Option<Importance> {
     match survey.resources[resource].kind {
-        ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(Rank::Database),
-        ResourceType::FileServer | ResourceType::DistributedTransactionCoordinator => Some(Rank::Server),
+        ResourceType::SqlServer | ResourceType::AvailabilityGroup => Some(Importance::Database),
+        ResourceType::FileServer | ResourceType::DistributedTransactionCoordinator => {
+            Some(Importance::Server)
+        }
         ResourceType::GenericService | ResourceType::GenericApplication if !survey.is_ssis(resource) => {
-            Some(Rank::Program)
+            Some(Importance::Program)
         }
         _ => None,
     }

@@ -46,7 +46,7 @@ fn report(survey: &Survey, resource: usize, agent: usize, findings: &mut Finding
         .also(agent.place, "the recommended dependency");
 }
 
-/// A failure of Agent should not fail over the role.
+/// Reports a SQL Server Agent whose failures make the whole role fail over.
 fn check_agent(survey: &Survey, agent: usize, findings: &mut Findings<'_>) {
     let name = &survey.resources[agent].name;
     let action = &survey.document.resource[agent].value.restart_action;

@@ -27,7 +27,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let written = &survey.document.resource[ssis].value.restart_action;
-        let Some(how) = survey.why_it_fails_over(ssis) else { continue };
+        let Some(how) = survey.failover_reason(ssis) else { continue };
         let sql = &survey.resources[sql].name;
         let message = format!(
             "{how}, repeated failures of `{}` fail over its whole role and interrupt `{}`",

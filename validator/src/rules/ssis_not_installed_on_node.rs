@@ -62,7 +62,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Where SSIS runs stand-alone, a node without the stated release can neither manage nor run packages.
+/// Reports nodes that lack the stated SSIS release, where SSIS runs unclustered. They can neither manage nor
+/// run packages.
 fn check_stand_alone(survey: &Survey, findings: &mut Findings<'_>) {
     let with = survey.ssis_nodes();
     let (Some(first), Some(version)) = (with.first(), survey.sql) else { return };

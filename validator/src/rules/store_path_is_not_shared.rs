@@ -23,7 +23,7 @@ pub(super) static RULE: Rule = Rule {
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         if survey
-            .borrowed_configuration(resource)
+            .other_roles_configuration(resource)
             .is_some_and(|file| file.folders(FolderKind::FileSystem).next().is_some())
         {
             let name = &survey.resources[resource].name;
@@ -50,7 +50,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// A file alone: a relative path can be right, so it is only information.
+/// Notes a relative `StorePath` in a file without an estate. It can be correct, so this is only information.
 fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     for path in file.folders(FolderKind::FileSystem).filter_map(|folder| folder.location.as_ref()) {
         if kind(&path.value, &Volumes::default()) == PathKind::Relative {
@@ -64,7 +64,7 @@ fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     }
 }
 
-/// What is wrong with one store path.
+/// The severity, message and help for an unsuitable `StorePath`.
 struct PathProblem {
     severity: Severity,
     fact: String,
@@ -75,9 +75,9 @@ fn check_file(survey: &Survey, ssis: usize, file: &ConfigurationFile, findings: 
     let located: Vec<&Folder> =
         file.folders(FolderKind::FileSystem).filter(|folder| folder.location.is_some()).collect();
     let path = |folder: &Folder| folder.location.as_ref().map_or("", |path| &path.value).to_owned();
-    let some_right = located.iter().any(|folder| fault(survey, ssis, &path(folder)).is_none());
+    let some_right = located.iter().any(|folder| path_problem(survey, ssis, &path(folder)).is_none());
     for folder in &located {
-        let Some(fault) = fault(survey, ssis, &path(folder)) else { continue };
+        let Some(fault) = path_problem(survey, ssis, &path(folder)) else { continue };
         let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
         let severity = if some_right { fault.severity.min(Severity::Warning) } else { fault.severity };
         let right = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
@@ -93,7 +93,7 @@ fn check_file(survey: &Survey, ssis: usize, file: &ConfigurationFile, findings: 
     }
 }
 
-fn fault(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
+fn path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
     let error = |fact: String, help: &str| {
         Some(PathProblem { severity: Severity::Error, fact, help: help.to_owned() })
     };
@@ -113,11 +113,11 @@ fn fault(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
         PathKind::Local => error(
             format!(
                 "`StorePath` `{path}` is on a local disk ({}), so the packages do not fail over",
-                survey.no_disk_has(path)
+                survey.describe_missing_volume(path)
             ),
             advice,
         ),
-        PathKind::Unc => unc_fault(survey, path),
+        PathKind::Unc => unc_path_problem(survey, path),
         PathKind::ClusterStorage => None,
         PathKind::Disk(disk) if !survey.shares_group(disk, ssis) => {
             let disk = &survey.resources[disk].name.value;
@@ -127,7 +127,7 @@ fn fault(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
     }
 }
 
-fn unc_fault(survey: &Survey, path: &str) -> Option<PathProblem> {
+fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
     match survey.node_of_share(path) {
         Some(node) => Some(PathProblem {
             severity: Severity::Error,
@@ -148,7 +148,8 @@ fn unc_fault(survey: &Survey, path: &str) -> Option<PathProblem> {
     }
 }
 
-/// An existing folder `Packages` that the path misses; where there is none, the folder is what is missing: SSIS013.
+/// Detects a `StorePath` that misses an existing folder `Packages`. If there is no such folder, SSIS013
+/// reports that instead.
 fn missed_folder(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Option<PathProblem> {
     let is_or_holds = |folder: &str| {
         let (folder, path) = (canonical(folder), canonical(path));

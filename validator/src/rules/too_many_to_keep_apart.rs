@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.document.cluster.cluster_enforced_anti_affinity.value().is_some_and(|flag| flag.0) {
         return;
     }
-    for (class, members) in classes(survey).into_iter().chain(kept_apart(survey)) {
+    for (class, members) in classes(survey).into_iter().chain(different_node_rules(survey)) {
         let groups: Vec<usize> = members.iter().map(|(group, _)| *group).collect();
         let mut hosts: Vec<usize> =
             groups.iter().flat_map(|group| survey.hosts_of(*group)).copied().collect();
@@ -49,10 +49,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Groups with the place where each is named.
+/// Role indexes, each with the source location that lists the role.
 type Members = Vec<(usize, Place)>;
 
-/// The groups of each class that have something to run.
+/// Returns the non-empty roles of each anti-affinity class.
 fn classes(survey: &Survey) -> BTreeMap<String, Members> {
     let mut classes: BTreeMap<String, (String, Members)> = BTreeMap::new();
     for (group, document) in survey.document.group.iter().enumerate() {
@@ -69,8 +69,8 @@ fn classes(survey: &Survey) -> BTreeMap<String, Members> {
     classes.into_values().collect()
 }
 
-/// The groups of each rule that keeps them on different nodes (`wsfc:W-PLC-11`).
-fn kept_apart(survey: &Survey) -> Vec<(String, Members)> {
+/// Returns the non-empty roles of each enabled `DifferentNode` affinity rule (`wsfc:W-PLC-11`).
+fn different_node_rules(survey: &Survey) -> Vec<(String, Members)> {
     if !survey.windows.is_some_and(WindowsVersion::has_affinity_rules) {
         return Vec::new();
     }

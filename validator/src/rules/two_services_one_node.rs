@@ -56,7 +56,7 @@ fn report_collision(survey: &Survey, first: usize, second: usize, findings: &mut
     }
 }
 
-/// RestartAction 1: the failure stays with the resource.
+/// Whether a resource has RestartAction 1, so that its failures never move the role.
 fn restarts_only(survey: &Survey, resource: usize) -> bool {
     let action = survey.document.resource[resource].value.restart_action.value().map(ToString::to_string);
     action.is_some_and(|action| action == "1" || action.eq_ignore_ascii_case("RestartNoNotify"))

@@ -22,8 +22,8 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-/// The least size of a disk witness, in MB.
-const SMALLEST_DISK: u32 = 512;
+/// The minimum size of a disk witness, in MB.
+const MIN_DISK_SIZE_MB: u32 = 512;
 const FILE_SYSTEMS: [&str; 2] = ["NTFS", "ReFS"];
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -49,7 +49,7 @@ fn report(
     findings.report(name, place, format!("the witness `{name}` {fact}")).help(help);
 }
 
-/// It belongs to the core group, and no role depends on it.
+/// Checks that the witness is in the core group, and that no resource depends on it.
 fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let is_core = survey.resources[witness].group.is_none_or(|group| survey.groups[group].is_core());
     if !is_core {
@@ -76,7 +76,7 @@ fn check_group(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
 
 fn check_disk(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     let document = &survey.document.resource[witness].value;
-    if let Some(size) = document.total_size.located().filter(|size| *size.value < SMALLEST_DISK) {
+    if let Some(size) = document.total_size.located().filter(|size| *size.value < MIN_DISK_SIZE_MB) {
         let fact = format!("has only {} MB", size.value);
         report(survey, witness, size.place, &fact, "use a disk of at least 512 MB", findings);
     }
@@ -146,7 +146,7 @@ fn check_share(survey: &Survey, witness: usize, findings: &mut Findings<'_>) {
     check_site(survey, witness, path.value, path.place, findings);
 }
 
-/// A cluster of two sites keeps its witness in a third.
+/// Checks that a cluster with two sites has its witness in a third.
 fn check_site(survey: &Survey, witness: usize, path: &str, place: Place, findings: &mut Findings<'_>) {
     let sites: BTreeSet<String> = survey
         .document

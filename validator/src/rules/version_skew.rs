@@ -34,17 +34,17 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             .checkpoints_of(resource)
             .any(|checkpoint| keys::covers(&checkpoint.key.value, profile.configuration_key));
         for checkpoint in survey.checkpoints_of(resource) {
-            if let keys::Judgement::OtherRelease(other) =
-                keys::judge(&checkpoint.key.value, profile.configuration_key)
+            if let keys::KeyMatch::OtherRelease(other) =
+                keys::classify(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
                     "the checkpoint key `{}` belongs to SQL Server {other}, but {}",
                     checkpoint.key.value,
-                    against(survey, profile, sql)
+                    describe_expected_release(survey, profile, sql)
                 );
                 let finding = findings
                     .report(name, checkpoint.key.place, message)
-                    .help(passes(profile.configuration_key, other))
+                    .help(help_for_other_release(profile.configuration_key, other))
                     .suggest(checkpoint.with_key(profile.configuration_key));
                 if is_replicated {
                     finding
@@ -60,11 +60,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let message = format!(
                 "the service `{}` belongs to SQL Server {other}, but {}",
                 service.value,
-                against(survey, profile, sql)
+                describe_expected_release(survey, profile, sql)
             );
             findings
                 .report(name, service.place, message)
-                .help(passes(profile.service_name, other))
+                .help(help_for_other_release(profile.service_name, other))
                 .suggest(Edit::of_resource(resource, "service-name", profile.service_name));
         }
         for found in survey.configuration_values(resource, sql) {
@@ -84,14 +84,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// What the names are compared with.
-fn against(survey: &Survey, profile: Profile, sql: SqlVersion) -> String {
+/// Describes the expected release or profile for a message.
+fn describe_expected_release(survey: &Survey, profile: Profile, sql: SqlVersion) -> String {
     match survey.document.profile.value() {
         Some(_) => format!("the estate uses profile {}", profile.name),
         None => format!("the estate has {sql}"),
     }
 }
 
-fn passes(expected: &str, other: SqlVersion) -> String {
+fn help_for_other_release(expected: &str, other: SqlVersion) -> String {
     format!("change it to `{expected}`; the current value fits profile {}", profile_of(other).name)
 }

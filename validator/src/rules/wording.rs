@@ -6,10 +6,10 @@ use crate::survey::Survey;
 use crate::survey::identifiers::{Clash, ReservedBy};
 use crate::syntax::nearest::listed;
 
-/// The advice for an availability group, where other roles are told to change their owners.
+/// The help text for an availability group, for which the usual advice to change the owners does not work.
 pub(super) const OWNERS_FOLLOW_MODES: &str = "SQL Server sets the owners of an availability group at each failover: change the modes of its replicas instead, and state those in the estate (`callboard import --query`)";
 
-/// Names in backticks, separated by commas; of very many only the first.
+/// Formats names in backticks as a list for a message. A very long list is cut.
 pub(super) fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
     let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
     match &names[..] {
@@ -49,13 +49,14 @@ pub(super) fn report_clash(survey: &Survey, clash: &Clash, help: &str, findings:
     }
 }
 
-/// A spare that stays offline is common while a role is being replaced, and so are alternatives of which one is online.
+/// Rates a duplicate by how many of its resources must be online. An offline spare or an unused alternative
+/// is common, and so is less severe.
 fn severity_among_resources(survey: &Survey, resources: &[usize]) -> Severity {
-    let wanted = resources.iter().copied().filter(|one| survey.is_meant_online(*one) != Some(false));
+    let wanted = resources.iter().copied().filter(|one| survey.should_be_online(*one) != Some(false));
     let is_core = |one: usize| survey.resources[one].group.is_some_and(|role| survey.groups[role].is_core());
     let is_certain = |one: &usize| {
         survey.role_needs(*one, |lost| lost == *one)
-            || is_core(*one) && survey.is_meant_online(*one) == Some(true)
+            || is_core(*one) && survey.should_be_online(*one) == Some(true)
     };
     match (wanted.clone().nth(1), wanted.filter(is_certain).nth(1)) {
         (None, _) => Severity::Info,

@@ -1,4 +1,4 @@
-//! One form for all ways to write a value: `"15min"` and `900000` are the same restart period.
+//! Normalizes values for comparison, so that `"15min"` and `900000` are the same restart period.
 
 use crate::document::keys::{Form, Key, Meaning};
 use crate::document::values::{Quantity, Unit};
@@ -7,22 +7,23 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
 use crate::words::{accounts, lists, times};
 
-/// The value of a setting.
+/// The value of a setting, in a form for display and a form for comparison.
 #[derive(Clone)]
 pub(super) struct Value {
-    /// For people.
+    /// The value as it is shown to the user.
     pub(super) written: String,
-    /// For comparing.
+    /// The normalized value that is compared.
     pub(super) meaning: String,
 }
 
 impl Value {
-    /// Its meaning has a capital letter, so no folded text equals it.
+    /// Creates the placeholder for an unread value. Its capital letter keeps it distinct from all normalized
+    /// values.
     pub(super) fn unknown() -> Value {
         Value { written: "unknown".to_owned(), meaning: "Unknown".to_owned() }
     }
 
-    /// Without a key it is a timing or an assumption.
+    /// Normalizes a value according to its key. `None` stands for an entry of `[timings]` or `[assumptions]`.
     pub(super) fn of(key: Option<Key>, tree: &Tree) -> Value {
         match key.map_or(Form::Spread(Unit::Milliseconds), |key| key.row().form) {
             Form::Text(Meaning::Secret) => Value { written: "not shown".to_owned(), meaning: written(tree) },
@@ -68,7 +69,7 @@ fn meaning(form: Form, tree: &Tree) -> String {
         _ if form.meaning().is_some() => folded(&written(tree)),
         _ => {
             let text = written(tree);
-            // Milliseconds leave a number that is no duration as it is.
+            // For a number that is not a duration, milliseconds act as a factor of 1.
             let unit = form.unit().unwrap_or(Unit::Milliseconds);
             let of_number = || Quantity::Number(form.stored_number(&text)?.try_into().ok()?).time(unit);
             let time = times::parse_time(&text).or_else(of_number);

@@ -1,4 +1,4 @@
-//! The settings in which two estates differ, whether or not a simulation shows an effect.
+//! Compares the settings of two estates, whether or not a difference affects a simulation.
 
 mod meaning;
 mod stated;
@@ -11,18 +11,19 @@ use stated::Thing;
 /// A setting that two estates state differently.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangedSetting {
-    /// What has it, such as `cluster` or `node N1, service ClusSvc`; `estate` for the top of the file.
+    /// The object that has the setting, such as `cluster` or `node N1, service ClusSvc`. `estate` for
+    /// top-level keys.
     pub object: String,
-    /// Its key; nothing where only one estate has the object.
+    /// The key that differs. `None` if only one estate has the object.
     pub key: Option<String>,
-    /// Its value in the first estate, if that states one.
+    /// The value in the first estate, if that states one.
     pub a: Option<String>,
-    /// Its value in the second.
+    /// The value in the second estate, if that states one.
     pub b: Option<String>,
 }
 
-/// Compares what two estates and their files state. Spelling, units and the order of tables make no difference.
-/// What can't be read states nothing: [`crate::check::estate`] reports it.
+/// Compares two estates and the files that they refer to, ignoring spelling, units and table order. An
+/// unreadable file counts as empty; [`crate::check::estate`] reports it.
 pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
     let mut changed = Vec::new();
     compare("", &stated::read(files, a), &stated::read(files, b), &mut changed);

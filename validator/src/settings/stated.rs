@@ -1,10 +1,10 @@
-//! What an estate states, by thing and key.
+//! Collects the settings of an estate into a tree of objects, for comparison.
 
 use std::collections::BTreeMap;
 
 use super::meaning::Value;
 use crate::document::keys::{Form, Key, Meaning, TableKind};
-use crate::document::spelling::respell;
+use crate::document::spelling::normalize;
 use crate::reader::Reader;
 use crate::source::Place;
 use crate::source::files::{Files, resolve};
@@ -13,30 +13,31 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::keywords;
 use crate::words::names::folded;
 
-/// Without a name, these keys tell the tables of one list apart.
+/// The keys that identify an entry of an array of tables if it has no `name`.
 #[rustfmt::skip]
 const IDENTIFYING_KEYS: [&str; 17] = [
     "path", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
     "availability-group", "replica-server-name",
 ];
 
-/// A table of an estate.
+/// A TOML table of an estate, with its normalized settings and its subtables.
 #[derive(Default)]
 pub(super) struct Thing {
-    /// Its kind and name.
+    /// The kind and name of the object, for display.
     pub(super) label: String,
-    /// Whether it is one of a list. Leaving out a single table such as `[cluster]` only leaves out its keys.
+    /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
+    /// empty instead of absent.
     pub(super) is_listed: bool,
     pub(super) settings: BTreeMap<String, Value>,
-    /// By kind and name as they are compared, and a number among those that share both.
+    /// The subtables, by normalized kind and name plus a number that separates duplicates.
     pub(super) parts: BTreeMap<(String, usize), Thing>,
 }
 
 pub(super) fn read(files: &dyn Files, estate: &str) -> Thing {
     let mut reader = Reader::new(files);
     let Some(mut tree) = reader.toml(estate, None) else { return Thing::default() };
-    respell("", &mut tree, &mut Vec::new());
-    // The title of a file is no setting of the cluster.
+    normalize("", &mut tree, &mut Vec::new());
+    // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
     Reading { estate, reader, of_files: BTreeMap::new() }.thing("", String::new(), &tree)
 }
@@ -44,7 +45,7 @@ pub(super) fn read(files: &dyn Files, estate: &str) -> Thing {
 struct Reading<'a> {
     estate: &'a str,
     reader: Reader<'a>,
-    /// Many nodes may name one large export.
+    /// A cache of the settings in each referenced file, because many nodes may share one large export.
     of_files: BTreeMap<String, Vec<(String, Value)>>,
 }
 
@@ -62,13 +63,13 @@ impl Reading<'_> {
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
                     self.add_list(key, tables, &mut thing);
                 }
-                // Left out, such a key would read as one that has its default.
+                // Unread keys get a placeholder, because they would otherwise look like defaults.
                 Node::Array(unread) if key == "unknown" => {
                     for key in unread.iter().filter_map(Tree::text) {
                         thing.settings.entry(keywords::key(key)).or_insert_with(Value::unknown);
                     }
                 }
-                // What a file says counts, and not where it is kept.
+                // A referenced file is compared by its content, not by its path.
                 Node::String(path)
                     if matches!(
                         form,
@@ -114,7 +115,7 @@ impl Reading<'_> {
     }
 }
 
-/// A key in the wrong table is read as in its own, so that a secret stays hidden.
+/// Looks up a key, falling back to other tables so that a misplaced secret stays hidden.
 fn key_of(header: &str, name: &str) -> Option<Key> {
     TableKind::of_header(header)?.key(name).or_else(|| Key::in_any_table(name))
 }
@@ -123,14 +124,16 @@ fn is_spread(table: &Tree) -> bool {
     ["fixed", "uniform", "exponential"].iter().any(|key| table.get(key).is_some())
 }
 
-/// Only where SSIS looks for its files: other values may be secrets.
+/// Extracts the SSIS configuration paths from a registry export. Other values are skipped, because they may
+/// be secrets.
 fn of_registry(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, Value)> {
     let values = reader.registry_values(name, Some(place)).unwrap_or_default();
-    // The entry has two forms. That of a key comes last, because it wins, as it does for the service.
+    // The path can be a named value or a key's default value. The latter comes last to take precedence, as it
+    // does for SSIS.
     let named = values.iter().filter(|value| value.name.eq_ignore_ascii_case("ServiceConfigFile"));
     let of_ssis = named.chain(values.iter().filter(|value| value.name.is_empty()));
     of_ssis
-        .filter(|value| keys::is_attempt(&value.key))
+        .filter(|value| keys::looks_like_ssis_key(&value.key))
         .map(|value| {
             let path = format!(r"{}\{}", value.key, value.name);
             let key = folded(path.trim_end_matches('\\'))

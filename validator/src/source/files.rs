@@ -1,26 +1,32 @@
-//! How the validator gets at files without touching a disk: it asks by name.
+//! The [`Files`] trait, through which this crate reads files without touching a disk itself.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 
-/// The largest estate, scenario or configuration file that is read, in bytes.
-pub const LARGEST_FILE: usize = 32 * 1024 * 1024;
+/// The maximum size of an estate, scenario or configuration file, in bytes.
+pub const MAX_FILE_SIZE: usize = 32 * 1024 * 1024;
 
-/// How the names of files begin that ship with the program. What such a file names lies in the library too.
+/// The former name of [`MAX_FILE_SIZE`].
+#[deprecated = "use `MAX_FILE_SIZE`"]
+#[doc(hidden)]
+pub use MAX_FILE_SIZE as LARGEST_FILE;
+
+/// The name prefix of files that are built into the program. Paths in such a file also resolve to built-in
+/// files.
 pub const SHIPPED: &str = "shipped:";
 
-/// Gives the bytes behind a name.
+/// A source of file contents, such as a disk or a map in memory.
 pub trait Files {
-    /// The bytes, or why there are none.
+    /// Reads a whole file, or returns an error message.
     fn read(&self, name: &str) -> Result<Vec<u8>, String>;
 
-    /// The same for a name that nobody typed: another file says it, or a folder holds it. Where files can be something else
-    /// than files, such as pipes, this refuses what could keep the program waiting.
+    /// Reads a file that the user did not name directly: another file refers to it, or it was found in a
+    /// folder. Implementations should reject pipes and other special files that could block.
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
         self.read(name)
     }
 
-    /// Opens a file, to be read in pieces. Whoever has files of any size overrides this.
+    /// Opens a file for streaming. The default reads it whole, so override this if files can be very large.
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
         match origin {
             Origin::Typed => self.read(name),
@@ -30,20 +36,20 @@ pub trait Files {
     }
 }
 
-/// Where the name of a file comes from.
+/// Who supplied a file name, which decides whether special files are allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// The user typed it: it may be a pipe.
+    /// The user typed the name, so it may be a pipe.
     Typed,
-    /// Another file says it, or a folder holds it.
+    /// Another file refers to it, or it was found in a folder.
     Named,
 }
 
-/// A file of which nothing has been read yet.
+/// A file that is open for streaming, positioned at its start.
 pub struct OpenFile<'a> {
-    /// Its content.
+    /// A reader over the content.
     pub bytes: Box<dyn Read + 'a>,
-    /// Its size, where that is known in advance.
+    /// The size in bytes, if it is known in advance.
     pub size: Option<u64>,
 }
 
@@ -53,7 +59,8 @@ impl From<Vec<u8>> for OpenFile<'_> {
     }
 }
 
-/// A function from a name to its bytes will do: `|name: &str| std::fs::read(name).map_err(|why| why.to_string())`.
+/// Any function from a name to bytes is a file source, such as
+/// `|name: &str| std::fs::read(name).map_err(|why| why.to_string())`.
 impl<F: Fn(&str) -> Result<Vec<u8>, String>> Files for F {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         self(name)
@@ -70,13 +77,13 @@ impl Files for MemoryFiles {
     }
 }
 
-/// The name of `relative` as a file in the folder of `base` means it; `..` and `.` are worked off.
+/// Resolves the path `relative` against the folder of the file `base`, and removes `.` and `..` parts.
 pub fn resolve(base: &str, relative: &str) -> String {
     let relative = relative.replace('\\', "/");
     if relative.starts_with('/') || relative.get(1..2) == Some(":") || relative.starts_with(SHIPPED) {
         return relative;
     }
-    // Elsewhere a backslash can be part of the name of the file that was read.
+    // On other systems a backslash can be part of a file name.
     let base = if cfg!(windows) { base.replace('\\', "/") } else { base.to_owned() };
     let (library, base) = match base.strip_prefix(SHIPPED) {
         Some(path) => (SHIPPED, path),
@@ -102,7 +109,7 @@ mod tests {
     use super::resolve;
 
     #[test]
-    fn names_are_relative_to_the_file_that_says_them() {
+    fn paths_resolve_relative_to_the_referring_file() {
         assert_eq!(resolve("scenarios/s01.toml", "../estates/k2.toml"), "estates/k2.toml");
         assert_eq!(resolve("//files/share/e.toml", "n1.reg"), "//files/share/n1.reg");
         assert_eq!(resolve("s01.toml", "k2/n1.reg"), "k2/n1.reg");
@@ -113,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_shipped_file_names_is_shipped() {
+    fn paths_in_a_built_in_file_stay_built_in() {
         let scenario = "shipped:ssis/failover/s01.toml";
         assert_eq!(resolve(scenario, "../../estates/k2.toml"), "shipped:estates/k2.toml");
         assert_eq!(resolve("shipped:k2.toml", "k2/n1.reg"), "shipped:k2/n1.reg");

@@ -1,30 +1,30 @@
-//! Reads files, for every command: whole and within the limit of their format, or in pieces.
+//! Reads input files, either whole (within the size limit of their format) or as a stream.
 
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use super::files::{Files, LARGEST_FILE, OpenFile, Origin};
+use super::files::{Files, MAX_FILE_SIZE, OpenFile, Origin};
 use super::text;
 
 const MIB: usize = 1024 * 1024;
 
-/// What a file is.
+/// The format of an input file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileFormat {
-    /// An estate, a scenario or a lesson; also what is none of the others.
+    /// An estate, a scenario or a lesson. Also the fallback for unrecognized files.
     Toml,
-    /// A configuration file of the SSIS service.
+    /// An XML configuration file of the SSIS service.
     Xml,
-    /// A registry export.
+    /// A Windows registry export (`.reg`).
     Registry,
-    /// A stored result, or recorded cases.
+    /// A saved callboard result, or a table of recorded Kerberos test cases.
     Json,
 }
 
 impl FileFormat {
-    /// Told from the start of a file's text, else from its name.
+    /// Detects the format from the start of the text or from the file extension.
     pub fn of(name: &str, text: &str) -> FileFormat {
         let start = text.trim_start().trim_start_matches('\\');
         let ends = |ending: &str| name.to_lowercase().ends_with(ending);
@@ -45,16 +45,17 @@ impl FileFormat {
         }
     }
 
-    /// The most bytes of such a file that are read. An export of all of `HKLM\SOFTWARE` has a few hundred megabytes.
+    /// Returns the maximum file size in bytes. An export of all of `HKLM\SOFTWARE` has a few hundred
+    /// megabytes.
     pub const fn limit(self) -> usize {
         match self {
-            FileFormat::Toml | FileFormat::Xml => LARGEST_FILE,
+            FileFormat::Toml | FileFormat::Xml => MAX_FILE_SIZE,
             FileFormat::Json => 256 * MIB,
             FileFormat::Registry => 1024 * MIB,
         }
     }
 
-    /// What people call it.
+    /// Returns the name of the format for use in messages.
     pub fn name(self) -> &'static str {
         match self {
             FileFormat::Toml => "TOML",
@@ -68,9 +69,9 @@ impl FileFormat {
 /// Why a file was not read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReadError {
-    /// What the system says.
+    /// An I/O error, with the message of the operating system.
     Unreadable(String),
-    /// It is past the limit of its format.
+    /// The file exceeds the size limit of its format.
     TooLarge(FileFormat),
 }
 
@@ -93,29 +94,29 @@ impl From<io::Error> for ReadError {
     }
 }
 
-/// Opens a file, and reads enough of it to tell its format and encoding.
+/// Opens a file and reads enough bytes to detect its format and encoding.
 fn open<'a>(files: &'a dyn Files, name: &str, origin: Origin) -> Result<(Vec<u8>, OpenFile<'a>), ReadError> {
     let mut file = files.open(name, origin).map_err(ReadError::Unreadable)?;
-    let mut start = Vec::with_capacity(text::START);
-    file.bytes.by_ref().take(text::START as u64).read_to_end(&mut start)?;
+    let mut start = Vec::with_capacity(text::HEADER_LEN);
+    file.bytes.by_ref().take(text::HEADER_LEN as u64).read_to_end(&mut start)?;
     Ok((start, file))
 }
 
-/// All bytes of a file.
+/// Reads a whole file, unless it exceeds the size limit of its format.
 pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, ReadError> {
     let (mut bytes, file) = open(files, name, origin)?;
     // The content decides: a file name alone never causes a gigabyte to be read.
     let format = FileFormat::of("", &text::start(&bytes));
     let size = usize::try_from(file.size.unwrap_or_default()).unwrap_or(usize::MAX);
-    // A terminal that has ended its input would wait for more.
-    if size <= format.limit() && bytes.len() == text::START {
+    // After a short read, do not read again: a terminal would wait for more input even after end of file.
+    if size <= format.limit() && bytes.len() == text::HEADER_LEN {
         bytes.reserve_exact(size);
         file.bytes.take(format.limit() as u64).read_to_end(&mut bytes)?;
     }
     if size.max(bytes.len()) > format.limit() { Err(ReadError::TooLarge(format)) } else { Ok(bytes) }
 }
 
-/// The text of a file of any size as UTF-8, a piece at a time. What is no character becomes U+FFFD.
+/// Streams a file of any size as UTF-8. Invalid bytes become U+FFFD.
 pub fn pieces<'a>(
     files: &'a dyn Files,
     name: &str,

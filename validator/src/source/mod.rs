@@ -1,4 +1,4 @@
-//! The files that were read, and places in them.
+//! Input files and source locations in them.
 
 pub mod files;
 pub mod input;
@@ -13,101 +13,101 @@ use memchr::memchr_iter;
 
 use text::{Decoded, Encoding};
 
-/// Names one file among [`Sources`].
+/// The index of a file in [`Sources`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SourceId(u32);
 
 impl SourceId {
-    /// Its number, in the order of reading.
+    /// Returns the index. Files are numbered in the order in which they were read.
     pub fn number(self) -> u32 {
         self.0
     }
 }
 
-/// A byte range of the decoded text of one source.
+/// A source location: a byte range in the decoded text of one file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The file.
+    /// The file that contains the range.
     pub source: SourceId,
-    /// First byte.
+    /// The offset of the first byte.
     pub start: u32,
-    /// One past the last byte.
+    /// The offset just past the last byte.
     pub end: u32,
 }
 
 impl Place {
-    /// The place of `span` in `source`.
+    /// Creates the location of the byte range `span` in `source`.
     pub fn new(source: SourceId, span: Range<usize>) -> Self {
         let clamp = |byte: usize| u32::try_from(byte).unwrap_or(u32::MAX);
         Place { source, start: clamp(span.start), end: clamp(span.end) }
     }
 
-    /// The place of those numbers, as [`SourceId::number`] and the byte range gave them.
+    /// Rebuilds a location from a [`SourceId::number`] and two byte offsets.
     pub(crate) fn from_parts(source: u32, start: u32, end: u32) -> Self {
         Place { source: SourceId(source), start, end }
     }
 
-    /// The same place after its source moved up by so many.
-    pub(crate) fn moved(self, by: u32) -> Self {
-        Place { source: SourceId(self.source.0 + by), ..self }
+    /// Adds `offset` to the file index, for use after two [`Sources`] were merged.
+    pub(crate) fn with_source_offset(self, offset: u32) -> Self {
+        Place { source: SourceId(self.source.0 + offset), ..self }
     }
 
-    /// The byte range.
+    /// Returns the byte range, for slicing the file's text.
     pub fn span(self) -> Range<usize> {
         self.start as usize..self.end as usize
     }
 }
 
-/// A value together with the place that says it.
+/// A value together with the source location where it is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Located<T> {
-    /// What the file says.
+    /// The parsed value.
     pub value: T,
-    /// Where it says so.
+    /// The source location of the value.
     pub place: Place,
 }
 
 impl<T> Located<T> {
-    /// `value`, said at `place`.
+    /// Attaches the source location `place` to `value`.
     pub fn new(value: T, place: Place) -> Self {
         Located { value, place }
     }
 
-    /// The same place with another value.
+    /// Converts the value and keeps its source location.
     pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Located<U> {
         Located { value: convert(self.value), place: self.place }
     }
 
-    /// Borrows the value, keeping the place.
+    /// Borrows the value and keeps its source location.
     pub fn as_ref(&self) -> Located<&T> {
         Located { value: &self.value, place: self.place }
     }
 }
 
-/// One decoded file.
+/// An input file, decoded to text.
 #[derive(Debug, Clone)]
 pub struct Source {
-    /// The name the user or another file gave it.
+    /// The file name, as the user or the referring file wrote it.
     pub name: String,
-    /// Its text, decoded.
+    /// The decoded content.
     pub text: String,
-    /// How it is stored.
+    /// The encoding that the file was saved in.
     pub encoding: Encoding,
-    /// Found when a place is first shown; in most files none is.
+    /// The byte offset of each line. Computed lazily, because most files have nothing to report.
     line_starts: OnceLock<Vec<usize>>,
 }
 
-/// A position for people: both count from one, columns count characters.
+/// A line and column for messages. Both count from 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// Line, from 1.
+    /// The line number, from 1.
     pub line: usize,
-    /// Column in characters, from 1.
+    /// The column in characters, from 1.
     pub column: usize,
 }
 
 impl Source {
-    /// Line and column of a byte offset; offsets past the end are the end.
+    /// Converts a byte offset to a line and column. Offsets past the end are clamped.
     pub fn position(&self, byte: usize) -> Position {
         let byte = byte.min(self.text.len());
         let line_starts = self.line_starts.get_or_init(|| {
@@ -122,51 +122,51 @@ impl Source {
     }
 }
 
-/// Every file read in one job, in the order of reading.
+/// All files read during one validation, in the order in which they were read.
 #[derive(Debug, Clone, Default)]
 pub struct Sources(Vec<Source>);
 
 impl Sources {
-    /// Keeps `text` under `name`.
+    /// Adds a UTF-8 file and returns its id.
     pub fn add(&mut self, name: impl Into<String>, text: impl Into<String>) -> SourceId {
         self.add_decoded(name, Decoded { text: text.into(), encoding: Encoding::Utf8 })
     }
 
-    /// Keeps what a file was decoded to under `name`.
+    /// Adds a decoded file with its original encoding, and returns its id.
     pub fn add_decoded(&mut self, name: impl Into<String>, decoded: Decoded) -> SourceId {
         let Decoded { text, encoding } = decoded;
         self.0.push(Source { name: name.into(), text, encoding, line_starts: OnceLock::new() });
         SourceId(u32::try_from(self.0.len() - 1).expect("fewer than 2^32 files"))
     }
 
-    /// Takes in the files of another job behind its own; by how much their ids grow.
-    pub(crate) fn take_in(&mut self, other: Sources) -> u32 {
-        let by = u32::try_from(self.0.len()).expect("fewer than 2^32 files");
+    /// Appends the files of `other`. Returns the offset that was added to their ids.
+    pub(crate) fn append(&mut self, other: Sources) -> u32 {
+        let offset = u32::try_from(self.0.len()).expect("fewer than 2^32 files");
         self.0.extend(other.0);
-        by
+        offset
     }
 
-    /// The file that was read first.
+    /// Returns the id of the file that was read first.
     pub fn first(&self) -> Option<SourceId> {
         (!self.0.is_empty()).then_some(SourceId(0))
     }
 
-    /// All files.
+    /// Iterates over the files in the order in which they were read.
     pub fn iter(&self) -> impl Iterator<Item = &Source> {
         self.0.iter()
     }
 
-    /// The names of all files.
+    /// Iterates over the file names.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|source| source.name.as_str())
     }
 
-    /// The file behind an id.
+    /// Returns the file with this id.
     pub fn get(&self, id: SourceId) -> &Source {
         &self.0[id.0 as usize]
     }
 
-    /// Line and column of the start of a place.
+    /// Returns the line and column at which a source location starts.
     pub fn position(&self, place: Place) -> Position {
         self.get(place.source).position(place.start as usize)
     }

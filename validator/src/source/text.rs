@@ -1,4 +1,4 @@
-//! From the bytes of a file to its text.
+//! Detects the encoding of a file and decodes its bytes to text.
 
 use std::fmt;
 use std::ops::Range;
@@ -8,19 +8,19 @@ use memchr::{memchr, memmem};
 
 use super::input::FileFormat;
 
-/// So many bytes tell what a file is.
-pub(super) const START: usize = 1024;
+/// The number of leading bytes from which the format and encoding of a file are detected.
+pub(super) const HEADER_LEN: usize = 1024;
 
-/// The text of a file.
+/// The decoded text of a file, with its original encoding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Decoded {
     /// The text, without the byte order mark; line endings are kept as they are.
     pub text: String,
-    /// How it was stored.
+    /// The encoding that the file was saved in.
     pub encoding: Encoding,
 }
 
-/// How a text is stored.
+/// The character encoding of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Encoding {
     /// UTF-8 without a byte order mark, so also ASCII.
@@ -31,16 +31,16 @@ pub enum Encoding {
     Utf16Le,
     /// UTF-16, high byte first.
     Utf16Be,
-    /// The code page that an XML declaration names; without one Windows-1252, the "ANSI" of a western Windows.
+    /// The code page that an XML declaration names, or else Windows-1252 ("ANSI" on a western Windows).
     CodePage,
 }
 
-/// Why bytes are not text.
+/// The error for bytes that cannot be decoded as text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Undecodable {
-    /// What is wrong.
+    /// The error message.
     pub reason: String,
-    /// The first byte that is wrong, counted in the file.
+    /// The offset in the file of the first invalid byte.
     pub offset: usize,
 }
 
@@ -52,42 +52,43 @@ impl fmt::Display for Undecodable {
 
 impl std::error::Error for Undecodable {}
 
-/// The bytes of a text in an encoding, with the byte order mark that reading took off.
+/// Encodes a text, and restores the byte order mark that decoding removed.
 pub fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
-    const MARK: &str = "\u{feff}";
+    const BOM: &str = "\u{feff}";
     let units = |to_bytes: fn(u16) -> [u8; 2]| {
-        MARK.encode_utf16().chain(text.encode_utf16()).flat_map(to_bytes).collect()
+        BOM.encode_utf16().chain(text.encode_utf16()).flat_map(to_bytes).collect()
     };
     match encoding {
         Encoding::Utf8 => text.as_bytes().to_vec(),
-        Encoding::Utf8Bom => [MARK, text].concat().into_bytes(),
+        Encoding::Utf8Bom => [BOM, text].concat().into_bytes(),
         Encoding::Utf16Le => units(u16::to_le_bytes),
         Encoding::Utf16Be => units(u16::to_be_bytes),
         Encoding::CodePage => declared_code_page(text).unwrap_or(WINDOWS_1252).encode(text).0.into_owned(),
     }
 }
 
-/// Decodes a file by its byte order mark, by the look of its first bytes, or by the code page that its format allows.
+/// Decodes a file. The encoding is detected from the byte order mark or the first bytes. XML files and
+/// registry exports may also use a code page.
 pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
-    if let Some(reason) = no_text(&bytes) {
+    if let Some(reason) = binary_format_name(&bytes) {
         return Err(Undecodable { reason: reason.to_owned(), offset: 0 });
     }
-    let (encoding, mark) = detect(&bytes);
+    let (encoding, bom_len) = detect(&bytes);
     if encoding == Encoding::Utf8
-        && let Some(text) = in_code_page(&bytes)
+        && let Some(text) = decode_code_page(&bytes)
     {
         return Ok(Decoded { text, encoding: Encoding::CodePage });
     }
     let text = match encoding {
-        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => utf8(bytes, mark),
-        Encoding::Utf16Le => utf16(&bytes, mark, u16::from_le_bytes),
-        Encoding::Utf16Be => utf16(&bytes, mark, u16::from_be_bytes),
+        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => utf8(bytes, bom_len),
+        Encoding::Utf16Le => utf16(&bytes, bom_len, u16::from_le_bytes),
+        Encoding::Utf16Be => utf16(&bytes, bom_len, u16::from_be_bytes),
     }?;
     Ok(Decoded { text, encoding })
 }
 
-/// What people hand over in place of a text, by its first bytes.
-fn no_text(bytes: &[u8]) -> Option<&'static str> {
+/// Names a binary format that users often pass by mistake, if the first bytes match one.
+fn binary_format_name(bytes: &[u8]) -> Option<&'static str> {
     match bytes {
         [b'r', b'e', b'g', b'f', _, _, _, 0, ..] => {
             Some("a registry hive from `reg save` (use `reg export` instead)")
@@ -99,8 +100,9 @@ fn no_text(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// The text of an export or of XML that is not UTF-8. XML that should be is read all the same, to say what the service does.
-fn in_code_page(bytes: &[u8]) -> Option<String> {
+/// Decodes a registry export or XML file that uses a code page. XML that wrongly claims UTF-8 is decoded too,
+/// so that the rules can report how the SSIS service would treat it.
+fn decode_code_page(bytes: &[u8]) -> Option<String> {
     if bytes.is_ascii() || memchr(0, bytes).is_some() {
         return None;
     }
@@ -113,7 +115,7 @@ fn in_code_page(bytes: &[u8]) -> Option<String> {
     page.decode_without_bom_handling_and_without_replacement(bytes).map(Into::into)
 }
 
-/// Where an XML declaration names its encoding.
+/// Returns the byte range of the encoding name in an XML declaration.
 pub(crate) fn declared_encoding(text: &str) -> Option<Range<usize>> {
     let declaration = text.starts_with("<?xml").then(|| text.split('>').next())??;
     let key = declaration.find("encoding")?;
@@ -126,9 +128,9 @@ fn declared_code_page(text: &str) -> Option<&'static encoding_rs::Encoding> {
     (declared.output_encoding() != UTF_8).then_some(declared)
 }
 
-/// The first characters of a file, as far as they can be read.
+/// Decodes the first bytes of a file, replacing invalid ones.
 pub(crate) fn start(bytes: &[u8]) -> String {
-    unicode_form(bytes).decode(&bytes[..bytes.len().min(START)]).0.into_owned()
+    unicode_form(bytes).decode(&bytes[..bytes.len().min(HEADER_LEN)]).0.into_owned()
 }
 
 pub(super) fn unicode_form(bytes: &[u8]) -> &'static encoding_rs::Encoding {
@@ -139,9 +141,10 @@ pub(super) fn unicode_form(bytes: &[u8]) -> &'static encoding_rs::Encoding {
     }
 }
 
-/// The encoding and the length of the byte order mark.
+/// Detects the encoding, and returns it with the length of the byte order mark.
 fn detect(bytes: &[u8]) -> (Encoding, usize) {
-    // Without a mark, two plain characters tell: `<?`, `Wi` and `RE` all start an artefact.
+    // Without a byte order mark, two ASCII characters reveal UTF-16: supported files start with `<?`, `Wi` or
+    // `RE`.
     let plain = |byte: u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
     match *bytes {
         [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8Bom, 3),
@@ -153,11 +156,11 @@ fn detect(bytes: &[u8]) -> (Encoding, usize) {
     }
 }
 
-fn utf8(mut bytes: Vec<u8>, mark: usize) -> Result<String, Undecodable> {
+fn utf8(mut bytes: Vec<u8>, bom_len: usize) -> Result<String, Undecodable> {
     let nul = memchr(0, &bytes);
-    bytes.drain(..mark);
+    bytes.drain(..bom_len);
     let text = String::from_utf8(bytes);
-    let invalid = text.as_ref().err().map(|error| mark + error.utf8_error().valid_up_to());
+    let invalid = text.as_ref().err().map(|error| bom_len + error.utf8_error().valid_up_to());
     if let Some(nul) = nul.filter(|nul| invalid.is_none_or(|invalid| *nul < invalid)) {
         let reason = "a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does";
         return Err(Undecodable { reason: reason.into(), offset: nul });
@@ -166,23 +169,23 @@ fn utf8(mut bytes: Vec<u8>, mark: usize) -> Result<String, Undecodable> {
         let offset = error.utf8_error().valid_up_to();
         let line = memchr::memchr_iter(b'\n', &error.as_bytes()[..offset]).count() + 1;
         let reason = format!("byte 0x{:02x} in line {line} is not UTF-8", error.as_bytes()[offset]);
-        Undecodable { reason, offset: mark + offset }
+        Undecodable { reason, offset: bom_len + offset }
     })
 }
 
-fn utf16(bytes: &[u8], mark: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
+fn utf16(bytes: &[u8], bom_len: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
     if let Some(offset) = memmem::find(bytes, b"\0\r\n\0") {
         let reason =
             "UTF-16 damaged by a conversion of line endings (in .gitattributes, mark such files as `binary`)";
         return Err(Undecodable { reason: reason.into(), offset });
     }
-    let units = bytes[mark..].chunks_exact(2);
+    let units = bytes[bom_len..].chunks_exact(2);
     if !units.remainder().is_empty() {
         let reason = "the UTF-16 text is cut in the middle of a character".into();
         return Err(Undecodable { reason, offset: bytes.len() - 1 });
     }
     let mut text = String::with_capacity(bytes.len() / 2);
-    let mut offset = mark;
+    let mut offset = bom_len;
     for decoded in char::decode_utf16(units.map(|pair| unit([pair[0], pair[1]]))) {
         match decoded {
             Ok('\0') => {
@@ -223,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn byte_order_marks_decide_and_disappear() {
+    fn a_byte_order_mark_sets_the_encoding_and_is_removed() {
         assert_eq!(decoded("a\r\né".as_bytes()), ("a\r\né".into(), Encoding::Utf8));
         assert_eq!(decoded("\u{feff}é".as_bytes()), ("é".into(), Encoding::Utf8Bom));
         assert_eq!(decoded(&le("\u{feff}a\r\n😀")), ("a\r\n😀".into(), Encoding::Utf16Le));
@@ -243,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_name_the_byte() {
+    fn errors_give_the_byte_offset() {
         let offset = |bytes: &[u8]| decode(bytes.to_vec()).unwrap_err().offset;
         assert_eq!(offset(&[0xff, 0xfe, b'a', 0, b'b']), 4);
         assert_eq!(offset(&[0xff, 0xfe, b'a', 0, 0x00, 0xd8, b'b', 0]), 4);
@@ -269,7 +272,7 @@ mod tests {
         }
 
         #[test]
-        fn encoded_text_comes_back(text in "[^\0\u{feff}]*") {
+        fn encoding_round_trips(text in "[^\0\u{feff}]*") {
             for encoding in [Encoding::Utf8, Encoding::Utf8Bom, Encoding::Utf16Le, Encoding::Utf16Be] {
                 prop_assert_eq!(decode(encode(&text, encoding)).unwrap().text, text.clone());
             }

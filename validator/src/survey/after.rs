@@ -1,4 +1,4 @@
-//! An estate as a script's changes leave it: what a pre-flight check of a scenario judges.
+//! Applies a script's configuration changes to a survey, so that rules can check the final configuration.
 
 use super::Survey;
 use super::files::{ConfigurationFile, FileFacts, FileLocation};
@@ -8,7 +8,7 @@ use crate::source::Located;
 use crate::survey::script::{Script, Step};
 
 impl Survey {
-    /// The estate as the scripted changes leave it: what a pre-flight check of a scenario judges.
+    /// Returns a copy with all configuration changes of a script applied.
     pub fn after(&self, script: &Script) -> Survey {
         let mut survey = self.clone();
         for line in &script.lines {
@@ -17,7 +17,8 @@ impl Survey {
         survey
     }
 
-    /// The effect of one step on what is configured.
+    /// Applies one step's changes to the registry, files, checkpoints or replica modes. Other steps are
+    /// ignored.
     pub fn apply(&mut self, step: &Step) {
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {

@@ -1,4 +1,4 @@
-//! Builds a survey: resolves names, reads the artefacts an estate points at.
+//! Builds a [`Survey`]: resolves names, and loads the files that an estate refers to.
 
 mod storage;
 
@@ -18,10 +18,11 @@ use crate::source::files::resolve;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 
-const MOST_NODES_BEFORE_2012: usize = 16;
+const MAX_NODES_BEFORE_2012: usize = 16;
 
 impl Survey {
-    /// Reads everything `document` points at. Wrong values and unknown names are reported to `reader`.
+    /// Resolves the names in `document` and loads the files that it refers to. Errors are reported to
+    /// `reader`.
     pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
         let mut survey = Survey {
@@ -45,38 +46,39 @@ impl Survey {
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
-            every_node: Owners::default(),
+            all_nodes: Owners::default(),
             assumed_services: BTreeSet::new(),
             unknown: BTreeSet::new(),
             listed: BTreeSet::new(),
-            node_names: Names::default(),
-            network_names: Names::default(),
-            group_names: Names::default(),
-            resource_names: Names::default(),
-            client_names: Names::default(),
+            node_names: NameIndex::default(),
+            network_names: NameIndex::default(),
+            group_names: NameIndex::default(),
+            resource_names: NameIndex::default(),
+            client_names: NameIndex::default(),
             document: EstateDocument::default(),
         };
-        survey.versions(&document, reader);
-        survey.take_unknown(&mut document, reader);
-        survey.take_nodes(&document, reader);
-        survey.every_node = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
-        survey.take_networks(&document, reader);
-        survey.take_groups(&document, reader);
-        survey.take_resources(&document, reader);
-        survey.take_files(&document, reader);
-        survey.take_checkpoints(&document, reader);
-        survey.take_clients(&document);
+        survey.resolve_versions(&document, reader);
+        survey.resolve_unknown_keys(&mut document, reader);
+        survey.resolve_nodes(&document, reader);
+        survey.all_nodes = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
+        survey.resolve_networks(&document, reader);
+        survey.resolve_groups(&document, reader);
+        survey.resolve_resources(&document, reader);
+        survey.resolve_files(&document, reader);
+        survey.resolve_checkpoints(&document, reader);
+        survey.resolve_clients(&document);
         survey.document = document;
-        survey.take_ssis_resources(reader);
+        survey.resolve_ssis_resources(reader);
         survey.sql_servers = survey.find_sql_servers();
-        survey.take_replicas(reader);
+        survey.resolve_replicas(reader);
         survey.dependency_problems = survey.find_dependency_problems();
-        survey.check_owners_words(reader);
+        survey.check_name_references(reader);
         survey
     }
 
-    /// No cluster has more nodes, and no node runs the service twice.
-    fn take_ssis_resources(&mut self, reader: &mut Reader<'_>) {
+    /// Finds the SSIS resources. At most one per possible node is kept, because a node cannot run the service
+    /// twice.
+    fn resolve_ssis_resources(&mut self, reader: &mut Reader<'_>) {
         self.ssis = self.find_ssis_resources();
         if let Some(beyond) = self.ssis.get(NodeSet::CAPACITY) {
             let name = self.resources[*beyond].name.clone();
@@ -92,7 +94,7 @@ impl Survey {
         }
     }
 
-    fn versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.windows = choice(
             reader,
             &document.windows_server,
@@ -117,7 +119,8 @@ impl Survey {
         }
     }
 
-    /// The name of a thing, checked for presence and uniqueness; `first` is where a thing of that name stands.
+    /// Returns an object's name, and records a problem if it is missing or a duplicate. `taken` registers the
+    /// name and returns the location of an earlier use.
     fn name(
         &mut self,
         kind: &'static str,
@@ -141,7 +144,7 @@ impl Survey {
         }
     }
 
-    fn take_nodes(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_nodes(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         if document.node.is_empty() {
             let help = "add a `[[node]]` with a `name`";
             reader.report("SYN005", "node", self.place, "the estate has no node").help(help);
@@ -153,10 +156,10 @@ impl Survey {
             reader.report("SYN003", "node", place, message).help("describe one cluster per estate");
         }
         if let Some(windows) = self.windows.filter(|windows| *windows < WindowsVersion::Ws2012)
-            && let Some(beyond) = document.node.get(MOST_NODES_BEFORE_2012)
+            && let Some(beyond) = document.node.get(MAX_NODES_BEFORE_2012)
         {
             let message =
-                format!("a cluster of Windows Server {windows} has at most {MOST_NODES_BEFORE_2012} nodes");
+                format!("a cluster of Windows Server {windows} has at most {MAX_NODES_BEFORE_2012} nodes");
             reader
                 .report("SYN011", "node", beyond.place, message)
                 .help("more need Windows Server 2012 or later; correct `windows-server`");
@@ -228,8 +231,8 @@ impl Survey {
         known
     }
 
-    /// The node behind a name; an unknown one is reported.
-    fn known_node(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
+    /// Finds a node by name, and reports an unknown name.
+    fn resolve_node(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
         let node = self.node(name.value);
         if node.is_none() {
             let names = self.nodes.iter().map(|node| node.name.value.as_str());
@@ -238,16 +241,16 @@ impl Survey {
         node
     }
 
-    fn take_networks(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_networks(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for network in &document.network {
             let name = self.name("network", &network.value.name, network.place, |survey, name| {
                 let first = survey.network_names.take(name, survey.networks.len())?;
                 Some(survey.networks[first].name.place)
             });
             let nodes = match network.value.nodes.value() {
-                None => self.every_node.to_vec(),
+                None => self.all_nodes.to_vec(),
                 Some(named) => {
-                    named.iter().filter_map(|node| self.known_node(node.as_ref(), reader)).collect()
+                    named.iter().filter_map(|node| self.resolve_node(node.as_ref(), reader)).collect()
                 }
             };
             self.networks.push(NetworkFacts { name, nodes });
@@ -255,21 +258,21 @@ impl Survey {
         if document.network.is_empty() {
             let name = Located::new(ONLY_NETWORK.to_owned(), self.place);
             self.network_names.take(ONLY_NETWORK, 0);
-            self.networks.push(NetworkFacts { name, nodes: self.every_node.to_vec() });
+            self.networks.push(NetworkFacts { name, nodes: self.all_nodes.to_vec() });
         }
     }
 
-    fn take_groups(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_groups(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.groups.reserve(document.group.len());
         for group in &document.group {
             let name = self.name("group", &group.value.name, group.place, |survey, name| {
                 let first = survey.group_names.take(name, survey.groups.len())?;
                 Some(survey.groups[first].name.place)
             });
-            let owner = group.value.owner_node.located().and_then(|owner| self.known_node(owner, reader));
+            let owner = group.value.owner_node.located().and_then(|owner| self.resolve_node(owner, reader));
             let preferred = group.value.preferred_owners.value().map_or(&[][..], Vec::as_slice);
             let preferred =
-                preferred.iter().filter_map(|owner| self.known_node(owner.as_ref(), reader)).collect();
+                preferred.iter().filter_map(|owner| self.resolve_node(owner.as_ref(), reader)).collect();
             self.groups.push(GroupFacts {
                 name,
                 owner,
@@ -280,7 +283,7 @@ impl Survey {
         }
     }
 
-    fn take_resources(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_resources(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         self.resources.reserve(document.resource.len());
         self.resource_names.0.reserve(document.resource.len());
         for resource in &document.resource {
@@ -294,7 +297,7 @@ impl Survey {
             let (known, unknown): (Vec<_>, Vec<_>) =
                 listed.iter().partition(|owner| self.node(&owner.value).is_some());
             let owners = match listed.is_empty() {
-                true => self.every_node.clone(),
+                true => self.all_nodes.clone(),
                 false => known.into_iter().filter_map(|owner| self.node(&owner.value)).collect(),
             };
             if let Some(group) = group {
@@ -367,7 +370,7 @@ impl Survey {
         known
     }
 
-    fn take_checkpoints(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    fn resolve_checkpoints(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for (position, checkpoint) in document.checkpoint.iter().enumerate() {
             let (Some(resource), Some(key)) =
                 (checkpoint.value.resource.located(), checkpoint.value.key.located())
@@ -394,7 +397,7 @@ impl Survey {
         }
     }
 
-    fn take_clients(&mut self, document: &EstateDocument) {
+    fn resolve_clients(&mut self, document: &EstateDocument) {
         for client in &document.client {
             let name = self.name("client", &client.value.name, client.place, |survey, name| {
                 let first = survey.client_names.take(name, survey.clients.len())?;
@@ -416,8 +419,8 @@ impl Survey {
 }
 
 impl Survey {
-    /// `[[promise]]` names clients, groups and resources, `[ssis]` a resource and a group.
-    fn check_owners_words(&self, reader: &mut Reader<'_>) {
+    /// Reports unknown names in `[ssis]`, `[[promise]]` and the lists of possible owners.
+    fn check_name_references(&self, reader: &mut Reader<'_>) {
         let document = &self.document;
         let words = Placement::NAMED.map(|(word, _)| word);
         choice(reader, &document.ssis.placement, Placement::named, &words);
@@ -432,7 +435,7 @@ impl Survey {
         for (resource, facts) in
             self.resources.iter().enumerate().filter(|(_, facts)| !facts.unknown_owners.is_empty())
         {
-            // Those of SSIS are SSIS005's.
+            // SSIS005 reports the unknown owners of an SSIS resource.
             if !self.is_ssis(resource) {
                 for owner in &facts.unknown_owners {
                     let names = self.nodes.iter().map(|node| node.name.value.as_str());

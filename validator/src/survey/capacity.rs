@@ -6,31 +6,32 @@ use super::Survey;
 use crate::document::estate::{NodeDocument, UnitsDocument};
 use crate::source::Place;
 
-/// What a table of units states.
+/// Converts a `capacity` or `load` table to the model's type.
 fn units(document: &UnitsDocument) -> Units {
     Units { cpu: document.cpu.value().copied(), memory: document.memory.value().copied() }
 }
 
-/// What the resources on one node need.
+/// The combined load of the resources on one node.
 #[derive(Debug, Clone, Default)]
 #[deprecated = "use `callboard_sim::impact::overloads`"]
+#[doc(hidden)]
 pub struct Load(Vec<(usize, Units)>);
 
 #[allow(deprecated, reason = "the type stays")]
 impl Load {
-    /// Adds what a resource needs.
+    /// Adds the load of a resource.
     pub fn add(&mut self, resource: usize, units: Units) {
         if units != Units::default() {
             self.0.push((resource, units));
         }
     }
 
-    /// How much of a unit all of them need.
+    /// Returns the total load in one dimension, such as CPU or memory.
     pub fn sum(&self, of: UnitOf) -> u64 {
         self.0.iter().filter_map(|(_, units)| of(units)).map(u64::from).sum()
     }
 
-    /// Who needs some of a unit.
+    /// Returns the resources that have a nonzero load in one dimension.
     pub fn who(&self, of: UnitOf) -> Vec<usize> {
         self.0
             .iter()
@@ -41,27 +42,27 @@ impl Load {
 }
 
 impl Survey {
-    /// Whether there is anything to compare.
+    /// Whether the estate states both a node capacity and a resource load, so that they can be compared.
     pub fn states_capacity(&self) -> bool {
         let any_capacity = (0..self.nodes.len()).any(|node| self.capacity_of(node) != Units::default());
         any_capacity && (0..self.resources.len()).any(|resource| self.load_of(resource) != Units::default())
     }
 
-    /// What a node has: its own statement, else that for every node.
+    /// Returns the capacity of a node, falling back to the default in `[nodes]`.
     pub fn capacity_of(&self, node: usize) -> Units {
         let own = units(&self.document.node[node].value.capacity);
         let common = units(&self.document.nodes.capacity);
         Units { cpu: own.cpu.or(common.cpu), memory: own.memory.or(common.memory) }
     }
 
-    /// What a resource needs while it is online.
+    /// Returns the CPU and memory that a resource needs while it is online.
     pub fn load_of(&self, resource: usize) -> Units {
         units(&self.document.resource[resource].value.load)
     }
 }
 
 impl NodeDocument {
-    /// Where the node states a capacity of its own.
+    /// Returns the source location of the node's own `capacity`, if it has one.
     pub fn capacity_place(&self) -> Option<Place> {
         self.capacity.cpu.place().or(self.capacity.memory.place())
     }

@@ -1,4 +1,4 @@
-//! Dependency expressions as they are written, resolved and judged (`wsfc:W-DEP-01`, `W-DEP-02`).
+//! Parses, resolves and validates the dependency expressions of resources (`wsfc:W-DEP-01`, `W-DEP-02`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,31 +11,31 @@ use crate::document::values::Dependencies;
 use crate::source::{Located, Place};
 use crate::words::lists;
 
-/// An expression: an AND of parts, each an OR of names.
+/// The dependencies of a resource: an AND of parts, each an OR of resource names.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Expression {
-    /// The parts.
+    /// The parts that must all be satisfied. Each needs at least one of its resources online.
     pub parts: Vec<Vec<Provider>>,
-    /// Why the text is not an expression.
+    /// The syntax error, if the expression could not be parsed.
     pub error: Option<Located<String>>,
 }
 
-/// A name in an expression.
+/// A reference to a resource in a dependency expression.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Provider {
-    /// The name.
+    /// The resource name as written.
     pub name: Located<String>,
-    /// The resource, when there is one.
+    /// The index of the resource, if one has that name.
     pub resource: Option<usize>,
 }
 
 impl Expression {
-    /// Every name, in the order of the text.
+    /// Iterates over all resource references, in written order.
     pub fn providers(&self) -> impl Iterator<Item = &Provider> {
         self.parts.iter().flatten()
     }
 
-    /// Reads an expression; names are resolved by `find`.
+    /// Parses a `depends-on` value, and resolves its names with `find`.
     pub fn read(written: Located<&Dependencies>, find: impl Fn(&str) -> Option<usize>) -> Self {
         let provider = |name: Located<String>| Provider { resource: find(&name.value), name };
         match written.value {
@@ -44,7 +44,7 @@ impl Expression {
                 error: None,
             },
             Dependencies::Expression(text) => {
-                match plain_names(text, &find).map_or_else(|| parse(text), Ok) {
+                match parse_name_list(text, &find).map_or_else(|| parse(text), Ok) {
                     Ok(parts) => Expression {
                         parts: parts
                             .into_iter()
@@ -74,8 +74,8 @@ enum Token {
     Or,
 }
 
-/// Names without the brackets of an expression, where each is that of a resource.
-fn plain_names(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<Vec<Vec<String>>> {
+/// Parses a list of names without square brackets. Returns `None` unless all of them are resources.
+fn parse_name_list(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<Vec<Vec<String>>> {
     if text.contains('[') && !text.contains(',') {
         return None;
     }
@@ -83,7 +83,7 @@ fn plain_names(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<Vec<V
     names.into_iter().map(|name| find(name).map(|_| vec![name.to_owned()])).collect()
 }
 
-/// `([a] or [b]) and [c]`; an empty text is no dependency.
+/// Parses an expression such as `([a] or [b]) and [c]`. An empty text means no dependencies.
 pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
     let mut tokens = tokens(text)?.into_iter().peekable();
     let mut parts = Vec::new();
@@ -174,43 +174,43 @@ fn shortened(text: &str) -> String {
     text.chars().take(30).collect()
 }
 
-/// Something Windows clustering would refuse.
+/// A dependency that Windows clustering would reject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DependencyProblem {
-    /// The text is not an expression.
+    /// The dependency expression has a syntax error.
     Malformed {
-        /// Whose.
+        /// The index of the dependent resource.
         resource: usize,
-        /// Why.
+        /// The message and location of the syntax error.
         why: Located<String>,
     },
-    /// No resource has that name.
+    /// The expression names a resource that does not exist.
     Unknown {
-        /// Whose.
+        /// The index of the dependent resource.
         resource: usize,
-        /// The name.
+        /// The unknown resource name.
         name: Located<String>,
     },
-    /// The provider is in another group.
+    /// The expression names a resource in another role.
     OtherGroup {
-        /// Whose.
+        /// The index of the dependent resource.
         resource: usize,
-        /// The name.
+        /// The name of the other resource, as written.
         name: Located<String>,
-        /// The provider.
+        /// The index of the resource in the other role.
         provider: usize,
     },
-    /// These wait for each other.
+    /// Resources depend on each other in a cycle.
     Cycle {
-        /// Ascending.
+        /// The indexes of the resources in the cycle, in ascending order.
         members: Vec<usize>,
-        /// Where the first of them depends on another.
+        /// The source location where the first member depends on another.
         place: Place,
     },
 }
 
 impl Survey {
-    /// Everything that is wrong with dependencies.
+    /// Returns all invalid dependencies of the estate.
     pub fn dependency_problems(&self) -> Vec<DependencyProblem> {
         self.dependency_problems.clone()
     }
@@ -270,7 +270,8 @@ impl Survey {
             .collect()
     }
 
-    /// Whether what a resource depends on was read and could be understood; CLU001 says where not.
+    /// Whether the dependencies of a resource were read, parse, and name only existing resources. CLU001
+    /// reports invalid ones.
     pub fn dependencies_are_known(&self, resource: usize) -> bool {
         let expression = &self.resources[resource].depends_on;
         !self.is_unknown(Table::Resource(resource), "depends-on")
@@ -278,11 +279,11 @@ impl Survey {
             && expression.providers().all(|provider| provider.resource.is_some())
     }
 
-    /// Whether `resource` cannot be online unless `provider` is, directly or through others: some part of its
-    /// expression leaves no way around it.
+    /// Whether `resource` can be online only if `provider` is, directly or transitively. An OR with another
+    /// alternative does not count.
     pub fn requires(&self, resource: usize, provider: usize) -> bool {
         let mut known: BTreeMap<usize, bool> = BTreeMap::new();
-        for next in self.providers_first(resource) {
+        for next in self.transitive_dependencies(resource) {
             let is_met = |alternative: &Provider| {
                 alternative.resource.is_some_and(|of| of == provider || known.get(&of) == Some(&true))
             };
@@ -292,8 +293,9 @@ impl Survey {
         known[&resource]
     }
 
-    /// A resource and everything it depends on, each after its providers. A cycle is entered once.
-    pub(crate) fn providers_first(&self, resource: usize) -> Vec<usize> {
+    /// Lists a resource and its transitive dependencies, dependencies first. Each appears once, even in a
+    /// cycle.
+    pub(crate) fn transitive_dependencies(&self, resource: usize) -> Vec<usize> {
         let providers =
             |of: usize| self.resources[of].depends_on.providers().filter_map(|provider| provider.resource);
         let mut seen = BTreeSet::from([resource]);
@@ -333,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_cluster_would_refuse_is_refused() {
+    fn invalid_expressions_are_rejected() {
         for text in [
             "a and b",
             "[a",

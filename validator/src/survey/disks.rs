@@ -1,10 +1,10 @@
-//! The disks on which a role keeps its data.
+//! Queries about the disks on which a role keeps its data.
 
 use super::paths::PathKind;
 use super::{ResourceType, Survey};
 
 impl Survey {
-    /// The resource that `quorum-resource` names.
+    /// Returns the index of the witness resource, which `quorum-resource` names.
     pub(crate) fn quorum_resource(&self) -> Option<usize> {
         self.resource(self.document.quorum.quorum_resource.text()?)
     }
@@ -17,13 +17,14 @@ impl Survey {
             && !volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
     }
 
-    /// The data disks of a role, except those that are kept offline.
+    /// Returns the data disks of a role, except those that are meant to stay offline.
     pub(crate) fn data_disks_in(&self, role: usize) -> Vec<usize> {
-        let is_used = |one: &usize| self.is_data_disk(*one) && self.is_meant_online(*one) != Some(false);
+        let is_used = |one: &usize| self.is_data_disk(*one) && self.should_be_online(*one) != Some(false);
         self.resources_in(role).filter(is_used).collect()
     }
 
-    /// Whether a resource depends on a disk, directly or not. A dependency that CLU001 rejects may be on one.
+    /// Whether a resource depends on a disk, directly or transitively. An invalid dependency counts, because
+    /// it may be on a disk.
     pub(crate) fn depends_on_disk(&self, resource: usize) -> bool {
         let may_be_disk = |one: &usize| {
             let facts = &self.resources[*one];
@@ -31,6 +32,6 @@ impl Survey {
                 || facts.depends_on.error.is_some()
                 || facts.depends_on.providers().any(|provider| provider.resource.is_none())
         };
-        self.providers_first(resource).iter().any(may_be_disk)
+        self.transitive_dependencies(resource).iter().any(may_be_disk)
     }
 }

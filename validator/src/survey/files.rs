@@ -1,35 +1,36 @@
-//! Files and folders as an estate places them on nodes, disks and shares.
+//! The files and folders that an estate lists on nodes, disks and shares.
 
 use super::paths::canonical;
 use crate::source::Located;
 
 pub use crate::artefact::configuration_file::ConfigurationFile;
 
-/// Where a file or folder lives.
+/// The storage that holds a file or folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FileLocation {
-    /// On a node's own disks; the index of the node.
+    /// The local disks of the node with this index.
     Local(usize),
-    /// On a clustered disk; the index of the resource.
+    /// The clustered disk with this resource index.
     Disk(usize),
-    /// On a share outside the cluster.
+    /// A file share or Cluster Shared Volume, which every node can reach.
     Share,
 }
 
-/// The former name.
+/// The former name of [`FileLocation`].
 #[deprecated = "use `FileLocation`"]
+#[doc(hidden)]
 pub use FileLocation as Where;
 
-/// A file.
+/// An SSIS configuration file on a node, disk or share.
 #[derive(Debug, Clone)]
 pub struct FileFacts {
-    /// Where it lives.
+    /// The storage that holds the file.
     pub at: FileLocation,
-    /// Its path there.
+    /// The Windows path of the file.
     pub path: Located<String>,
-    /// Its content, when it could be read; `None` for a file that a script deletes.
+    /// The parsed content. `None` if it could not be read, or a script deletes the file.
     pub content: Option<ConfigurationFile>,
-    /// Its path in the spelling for comparison.
+    /// The path, normalized for comparison.
     pub(crate) canonical: String,
 }
 
@@ -39,15 +40,15 @@ impl FileFacts {
     }
 }
 
-/// A folder.
+/// An SSIS package folder on a node, disk or share.
 #[derive(Debug, Clone)]
 pub struct FolderFacts {
-    /// Where it lives.
+    /// The storage that holds the folder.
     pub at: FileLocation,
-    /// Its path there.
+    /// The Windows path of the folder.
     pub path: Located<String>,
-    /// The packages in it.
+    /// The names of the SSIS packages in the folder.
     pub packages: Vec<String>,
-    /// Its permissions: who, and which rights; `None` when none are stated.
+    /// The permissions as (account, rights). `None` if the estate states none.
     pub grants: Option<Vec<(String, Vec<String>)>>,
 }

@@ -1,4 +1,4 @@
-//! The heartbeat thresholds and the lease where an estate states none.
+//! Defaults for heartbeat thresholds and the lease timeout.
 
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::time::Millis;
@@ -8,7 +8,7 @@ use super::Survey;
 use crate::document::values::Unit;
 
 impl Survey {
-    /// `LeaseTimeout` of an availability group.
+    /// Returns the `LeaseTimeout` of an availability group, or its default.
     pub(crate) fn lease_timeout(&self, resource: usize) -> Millis {
         self.document.resource[resource]
             .value
@@ -18,7 +18,8 @@ impl Survey {
             .unwrap_or(Millis::seconds(20))
     }
 
-    /// What the estate says of the update that gives Windows Server 2012 R2 the thresholds of 2016 (KB 3153887).
+    /// Whether update KB 3153887 is installed, if the estate says so. It gives Windows Server 2012 R2 the
+    /// heartbeat thresholds of 2016.
     pub(crate) fn has_heartbeat_update(&self) -> Option<bool> {
         let (_, stated) = self
             .document
@@ -29,7 +30,7 @@ impl Survey {
         Some(stated.value.to_string() != "missing")
     }
 
-    /// The release whose default thresholds apply.
+    /// Returns the release whose default heartbeat thresholds apply, taking update KB 3153887 into account.
     pub(crate) fn heartbeat_defaults(&self, windows: WindowsVersion) -> WindowsVersion {
         match (windows, self.has_heartbeat_update()) {
             (WindowsVersion::Ws2012R2, None | Some(true)) => WindowsVersion::Ws2016,

@@ -1,4 +1,4 @@
-//! Addresses, DNS names and volumes: which are invalid, and which are used twice. Rules and lowering both ask here.
+//! Finds invalid and duplicate IP addresses, DNS names and volumes, for both the rules and the simulation.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -11,12 +11,13 @@ use crate::source::{Located, Place};
 use crate::words::names::computer;
 use crate::words::subnets::{Subnet, prefix_length};
 
-/// Everything that is wrong with the identifiers of an estate. A key that was not read contributes nothing.
+/// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Keys that were not read are
+/// ignored.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct IdentifierProblems {
     /// IP Address resources that can never come online.
     pub(crate) invalid_addresses: Vec<(usize, AddressFlaw)>,
-    /// Identifiers with several users, whatever their states and owners are.
+    /// The duplicate identifiers, regardless of the states and owners of their resources.
     pub(crate) clashes: Vec<Clash>,
 }
 
@@ -27,7 +28,7 @@ pub(crate) enum AddressFlaw {
     MalformedMask,
     /// A loopback, multicast or broadcast address.
     Reserved,
-    /// Outside the subnet of its network, or the first or last address of it.
+    /// The address is outside the subnet of its network, or is the subnet's first or last address.
     NotAHostOf {
         network: usize,
         subnet: Subnet,
@@ -39,29 +40,29 @@ pub(crate) enum AddressFlaw {
 /// The kinds of identifiers that must be unique.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Identifier {
-    /// Unique in the network.
+    /// An IP address, which must be unique in the network.
     Address,
-    /// Unique in the domain.
+    /// A DNS name, which must be unique in the domain.
     DnsName,
-    /// A drive letter or mount point: unique on each node.
+    /// A drive letter or mount point, which must be unique on each node.
     Volume,
 }
 
-/// An identifier with more than one user.
+/// An IP address, DNS name or volume that is used more than once.
 #[derive(Debug, Clone)]
 pub(crate) struct Clash {
     pub(crate) kind: Identifier,
-    /// The identifier as its first user writes it.
+    /// The identifier as the first resource spells it.
     pub(crate) value: String,
-    /// The resources that state it, in the order of the file.
+    /// The resources that use the identifier, in file order.
     pub(crate) resources: Vec<usize>,
-    /// The place at which each of them states it.
+    /// The source location of each use, parallel to `resources`.
     pub(crate) places: Vec<Place>,
     /// The computer that has this name already, so that none of the resources can get it.
     pub(crate) reserved_by: Option<ReservedBy>,
 }
 
-/// A computer account that no role can take.
+/// A node or the cluster itself, whose computer name no role can use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ReservedBy {
     Node(usize),
@@ -97,7 +98,7 @@ impl Survey {
         })
     }
 
-    /// The text of a key that was read and is not empty.
+    /// Returns the trimmed text of a resource's key, unless it is empty or listed as unknown.
     fn read_text(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
         let document = &self.document.resource[resource].value;
         let field = match key {
@@ -120,7 +121,7 @@ impl Survey {
         if address.is_loopback() || address.is_multicast() || address == Ipv4Addr::BROADCAST {
             return Some(AddressFlaw::Reserved);
         }
-        // An address from DHCP is unspecified until the resource is online.
+        // A DHCP address is 0.0.0.0 until the resource is online.
         let IpAddr::V4(address) = address else { return None };
         if address.is_unspecified() {
             return None;
@@ -129,7 +130,8 @@ impl Survey {
         if prefix == Some(None) {
             return Some(AddressFlaw::MalformedMask);
         }
-        // Clusters in a cloud set OverrideAddressMatch for these three forms, which may then lie anywhere.
+        // Cloud clusters set OverrideAddressMatch for /32, probed and link-local addresses, which may then
+        // lie outside the subnet.
         let document = &self.document.resource[resource].value;
         let is_probed = document.probe_port.value().is_some_and(|port| *port != 0);
         let is_unread = |key| self.is_unknown(Table::Resource(resource), key);
@@ -157,7 +159,7 @@ impl Survey {
             .filter(|_| is_read("address") && is_read("address-mask"))
     }
 
-    /// The subnets of the networks for clients, if all of them are known.
+    /// Returns the subnets of the client networks, if all of them are known.
     fn client_subnets(&self) -> Option<Vec<(usize, Subnet)>> {
         const CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
         if self.is_unknown(Table::Top, "network") {
@@ -193,7 +195,7 @@ impl Survey {
         for (name, owner) in cluster.into_iter().chain(nodes) {
             let Some(clash) = users.get_mut(&(Identifier::DnsName, folded(computer(name)))) else { continue };
             clash.reserved_by = Some(owner);
-            // One name of the core group is the cluster's own.
+            // One network name in the core group is expected to have the cluster's name.
             let is_core =
                 |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
             if let (ReservedBy::Cluster, Some(own)) = (owner, clash.resources.iter().position(is_core)) {
@@ -205,7 +207,7 @@ impl Survey {
         users.into_values().filter(|clash| count(clash) > 1).collect()
     }
 
-    /// The identifiers of a resource, each in the form in which it is compared and as it is written.
+    /// Returns the identifiers of a resource as (kind, normalized form, written form).
     fn identifiers_of(&self, resource: usize) -> Vec<(Identifier, String, Located<&str>)> {
         let facts = &self.resources[resource];
         let is_read = |key| !self.is_unknown(Table::Resource(resource), key);
@@ -236,7 +238,7 @@ impl Survey {
     }
 }
 
-/// Parses an address; that of IPv6 may have a zone, as in `fe80::1%12`.
+/// Parses an IP address, ignoring an IPv6 zone as in `fe80::1%12`.
 fn parse_address(text: &str) -> Option<IpAddr> {
     text.split_once('%')
         .filter(|(address, _)| address.contains(':'))

@@ -1,21 +1,21 @@
-//! The states in which an estate begins, which resources are meant to be online, and which of them a role needs.
+//! Queries about initial states: which resources are meant to be online, and which of them a role needs.
 
 use super::unknown::Table;
 use super::{Survey, same_name};
 
 impl Survey {
-    /// Whether the estate states this state for a node.
+    /// Whether the estate explicitly gives a node this initial state.
     pub(crate) fn is_node_in_state(&self, node: usize, state: &str) -> bool {
         self.document.node[node].value.state.text().is_some_and(|stated| same_name(stated, state))
     }
 
-    /// Whether the estate states this state for a resource.
+    /// Whether the estate explicitly gives a resource this initial state.
     pub(crate) fn is_resource_in_state(&self, resource: usize, state: &str) -> bool {
         self.document.resource[resource].value.state.text().is_some_and(|stated| same_name(stated, state))
     }
 
     /// Whether a resource is meant to be online; `None` if its state was not read.
-    pub(crate) fn is_meant_online(&self, resource: usize) -> Option<bool> {
+    pub(crate) fn should_be_online(&self, resource: usize) -> Option<bool> {
         let document = &self.document.resource[resource].value;
         let is_offline = self.is_resource_in_state(resource, "Offline");
         let by_state = (!self.is_unknown(Table::Resource(resource), "state")).then_some(!is_offline);
@@ -25,8 +25,8 @@ impl Survey {
         }
     }
 
-    /// Whether a role of clients is certain to be unusable while the resources for which `is_lost` holds are not online.
-    /// Roles keep running without the core group, and without one address of several.
+    /// Whether the role of `resource` is certainly unusable while the resources that `is_lost` selects are
+    /// down. The core group does not count, nor does an address that has a working alternative.
     pub(crate) fn role_needs(&self, resource: usize, is_lost: impl Fn(usize) -> bool) -> bool {
         let Some(role) = self.resources[resource].group.filter(|role| !self.groups[*role].is_core()) else {
             return false;
@@ -41,6 +41,6 @@ impl Survey {
             None => self.resources_in(role).all(is_read),
             Some(_) => parts.any(|part| part.iter().all(|provider| provider.resource.is_some_and(&is_lost))),
         };
-        is_needed && self.is_meant_online(resource) == Some(true)
+        is_needed && self.should_be_online(resource) == Some(true)
     }
 }

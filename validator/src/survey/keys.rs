@@ -1,4 +1,5 @@
-//! The text of a checkpointed key: whether it can be registered, what it locates.
+//! Validates the registry key of a checkpoint, and compares it with the key that locates the SSIS
+//! configuration file.
 
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::version::{LITERALS, SqlVersion};
@@ -6,45 +7,45 @@ use callboard_sim::model::version::{LITERALS, SqlVersion};
 use super::registry::relative_to_hklm;
 pub(crate) use crate::words::registry::key as relative;
 
-/// What a checkpoint's key is.
+/// How a checkpoint's registry key relates to the expected SSIS configuration key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Judgement {
-    /// It covers the entry.
-    Right,
-    /// Right but for doubled backslashes, as Markdown pages show them.
-    Doubled,
-    /// It is the key of another release.
+pub(crate) enum KeyMatch {
+    /// The key is the expected one, or a parent of it.
+    Covers,
+    /// The key is correct except for doubled backslashes, as copied from Markdown source.
+    DoubledBackslashes,
+    /// The key is the configuration key of another SQL Server release.
     OtherRelease(SqlVersion),
-    /// It has nothing to do with SSIS.
+    /// The key has nothing to do with SSIS.
     Unrelated,
-    /// It is meant to be the key, and the entry is not there.
-    LocatesNothing,
-    /// The key is not valid for a checkpoint.
-    Wrong(&'static str),
+    /// The key looks like an SSIS key, but does not contain the configuration entry.
+    MissesConfigurationPath,
+    /// Windows would reject the key, for this reason.
+    Invalid(&'static str),
 }
 
-/// Whether a key replicates the entry at `expected`.
+/// Whether a checkpoint of `key` includes the registry key `expected`.
 pub(crate) fn covers(key: &str, expected: &str) -> bool {
-    matches!(judge(key, expected), Judgement::Right | Judgement::Doubled)
+    matches!(classify(key, expected), KeyMatch::Covers | KeyMatch::DoubledBackslashes)
 }
 
-/// Whether a value is one that locates the configuration file of a release.
-pub(crate) fn is_entry(version: SqlVersion, key: &str, value_name: &str) -> bool {
+/// Whether a registry value is the one that holds the path of a release's SSIS configuration file.
+pub(crate) fn is_configuration_path_value(version: SqlVersion, key: &str, value_name: &str) -> bool {
     let entries = super::Survey::configuration_entries(version);
     entries
         .iter()
         .any(|(entry, name)| entry.eq_ignore_ascii_case(key) && name.eq_ignore_ascii_case(value_name))
 }
 
-/// Whether a key is meant to locate the configuration file.
-pub(crate) fn is_attempt(key: &str) -> bool {
+/// Whether a registry key looks like an SSIS configuration key, even a misspelled one.
+pub(crate) fn looks_like_ssis_key(key: &str) -> bool {
     key.to_lowercase()
         .split('\\')
         .any(|part| part == "ssis" || part == "msdts" || part.starts_with("serviceconfig"))
 }
 
-/// Why a key cannot be registered, whatever it locates (`wsfc:W-CHK-01`).
-pub(crate) fn refused(key: &str) -> Option<&'static str> {
+/// Returns the reason why Windows would reject a key as a checkpoint, if it would (`wsfc:W-CHK-01`).
+pub(crate) fn rejection_reason(key: &str) -> Option<&'static str> {
     let trimmed = key.trim();
     const OTHER_HIVES: [&str; 8] =
         ["hkcu", "hkcr", "hku", "hkcc", "hkey_current_user", "hkey_users", "hkey_classes_root", "computer"];
@@ -63,37 +64,37 @@ pub(crate) fn refused(key: &str) -> Option<&'static str> {
     trimmed.starts_with('\\').then_some("begins with a backslash, which Windows rejects")
 }
 
-/// Whether two texts name one key.
+/// Whether two spellings denote the same registry key.
 pub(crate) fn same(a: &str, b: &str) -> bool {
     let normal = |key: &str| relative(key).to_lowercase();
     normal(a) == normal(b)
 }
 
-pub(crate) fn judge(key: &str, expected: &str) -> Judgement {
-    if let Some(why) = refused(key) {
-        return Judgement::Wrong(why);
+pub(crate) fn classify(key: &str, expected: &str) -> KeyMatch {
+    if let Some(why) = rejection_reason(key) {
+        return KeyMatch::Invalid(why);
     }
     let trimmed = key.trim().trim_end_matches('\\');
-    let single = undoubled(trimmed);
+    let single = collapse_backslashes(trimmed);
     if is_at_or_below(expected, &single) && !single.is_empty() {
-        return if single == trimmed { Judgement::Right } else { Judgement::Doubled };
+        return if single == trimmed { KeyMatch::Covers } else { KeyMatch::DoubledBackslashes };
     }
     if let Some(row) = LITERALS.iter().find(|row| row.configuration_key.eq_ignore_ascii_case(&single)) {
-        return Judgement::OtherRelease(row.version);
+        return KeyMatch::OtherRelease(row.version);
     }
-    if is_attempt(&single) {
-        return Judgement::LocatesNothing;
+    if looks_like_ssis_key(&single) {
+        return KeyMatch::MissesConfigurationPath;
     }
-    Judgement::Unrelated
+    KeyMatch::Unrelated
 }
 
-/// The key of a checkpoint as it is read, in lower case.
-pub(crate) fn root_of(key: &str) -> String {
-    undoubled(key.trim().trim_end_matches('\\')).to_ascii_lowercase()
+/// Normalizes a checkpoint key: lower case, single backslashes, and no trailing backslash.
+pub(crate) fn normalized_root(key: &str) -> String {
+    collapse_backslashes(key.trim().trim_end_matches('\\')).to_ascii_lowercase()
 }
 
-/// The key with single backslashes.
-pub(crate) fn undoubled(key: &str) -> String {
+/// Collapses repeated backslashes in a registry key.
+pub(crate) fn collapse_backslashes(key: &str) -> String {
     let mut single = key.to_owned();
     while single.contains(r"\\") {
         single = single.replace(r"\\", r"\");
@@ -108,17 +109,17 @@ mod tests {
     const KEY: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";
 
     #[test]
-    fn every_way_to_write_the_key_is_told_apart() {
-        assert_eq!(judge(KEY, KEY), Judgement::Right);
-        assert_eq!(judge(&KEY.to_lowercase(), KEY), Judgement::Right);
+    fn checkpoint_keys_are_classified() {
+        assert_eq!(classify(KEY, KEY), KeyMatch::Covers);
+        assert_eq!(classify(&KEY.to_lowercase(), KEY), KeyMatch::Covers);
         assert_eq!(
-            judge(r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS", KEY),
-            Judgement::Right,
+            classify(r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS", KEY),
+            KeyMatch::Covers,
             "a parent covers it"
         );
-        assert_eq!(judge(&KEY.replace('\\', r"\\"), KEY), Judgement::Doubled);
-        assert_eq!(judge(&KEY.replace("130", "100"), KEY), Judgement::OtherRelease(SqlVersion::Sql2008));
-        assert_eq!(judge(r"SOFTWARE\Contoso\Assistant", KEY), Judgement::Unrelated);
+        assert_eq!(classify(&KEY.replace('\\', r"\\"), KEY), KeyMatch::DoubledBackslashes);
+        assert_eq!(classify(&KEY.replace("130", "100"), KEY), KeyMatch::OtherRelease(SqlVersion::Sql2008));
+        assert_eq!(classify(r"SOFTWARE\Contoso\Assistant", KEY), KeyMatch::Unrelated);
         for wrong in [
             format!(r"HKEY_LOCAL_MACHINE\{KEY}"),
             format!(r"hklm\{KEY}"),
@@ -126,7 +127,10 @@ mod tests {
             format!(r"\{KEY}"),
             KEY.replace("ServiceConfigFile", "ServiceConfig"),
         ] {
-            assert!(matches!(judge(&wrong, KEY), Judgement::Wrong(_) | Judgement::LocatesNothing), "{wrong}");
+            assert!(
+                matches!(classify(&wrong, KEY), KeyMatch::Invalid(_) | KeyMatch::MissesConfigurationPath),
+                "{wrong}"
+            );
             assert!(!covers(&wrong, KEY));
         }
     }

@@ -1,5 +1,6 @@
-//! An estate's document with its names resolved and its artefacts read: what rules ask and what is lowered.
-//! It may still be wrong; rules say how.
+//! The name-resolution stage. A [`Survey`] is an estate file with its names resolved to indexes and its
+//! referenced files loaded. Rules inspect it, and it is then lowered to the simulator's model. It may still
+//! be invalid.
 
 pub mod after;
 pub mod build;
@@ -43,20 +44,21 @@ use registry::{CheckpointFacts, RegistryValues};
 pub use crate::words::names::{folded, same_name};
 pub use crate::words::resource_types::ResourceType;
 
-/// The literals that rules expect.
+/// The version-specific SSIS service name and registry key that rules expect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Profile {
-    /// Its name: `seed-strict` or `sql2016`.
+    /// The name of the profile, such as `seed-strict` or `sql2016`.
     pub name: &'static str,
-    /// The expected service name.
+    /// The expected name of the SSIS Windows service.
     pub service_name: &'static str,
-    /// The expected number in keys and paths.
+    /// The expected version number in registry keys and paths, such as `130`.
     pub number: &'static str,
-    /// The expected key, relative to HKLM.
+    /// The expected registry key for the path of the configuration file, relative to HKLM.
     pub configuration_key: &'static str,
 }
 
-/// The seed's own words, whatever is installed.
+/// The profile that expects the exact names in Microsoft's original SSIS procedure, whichever release is
+/// installed.
 pub const SEED_STRICT: Profile = Profile {
     name: "seed-strict",
     service_name: "MsDtsServer",
@@ -64,7 +66,7 @@ pub const SEED_STRICT: Profile = Profile {
     configuration_key: r"SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS\ServiceConfigFile",
 };
 
-/// The profile of a release.
+/// Returns the SSIS names that rules expect for a SQL Server release.
 pub fn profile_of(version: SqlVersion) -> Profile {
     const NAMES: [&str; 10] = [
         "sql2005",
@@ -82,72 +84,74 @@ pub fn profile_of(version: SqlVersion) -> Profile {
     Profile { name: NAMES[version as usize], service_name, number, configuration_key }
 }
 
-/// Everything an estate states, resolved.
+/// An estate file after name resolution: objects refer to each other by index, and referenced files are
+/// loaded.
 #[derive(Debug, Clone)]
 pub struct Survey {
-    /// The document.
+    /// The deserialized estate file.
     pub document: EstateDocument,
-    /// The release of Windows Server.
+    /// The Windows Server release, if the file states a valid one.
     pub windows: Option<WindowsVersion>,
-    /// The release of SQL Server.
+    /// The SQL Server release, if the file states a valid one.
     pub sql: Option<SqlVersion>,
-    /// The literals to expect; `None` when no release is stated.
+    /// The SSIS names that rules expect. `None` if no release or profile is stated.
     pub profile: Option<Profile>,
-    /// Nodes, in the order of the file.
+    /// The cluster nodes, in file order.
     pub nodes: Vec<NodeFacts>,
     /// Cluster networks, in the order of the file.
     pub networks: Vec<NetworkFacts>,
-    /// Groups, in the order of the file.
+    /// The roles (resource groups), in file order.
     pub groups: Vec<GroupFacts>,
-    /// Resources, in the order of the file.
+    /// The cluster resources, in file order.
     pub resources: Vec<ResourceFacts>,
-    /// Volumes of clustered disks.
+    /// The drive letters and mount points of the clustered disks.
     pub volumes: paths::Volumes,
     /// Files on nodes, disks and shares.
     pub files: Vec<FileFacts>,
     /// Folders on nodes, disks and shares.
     pub folders: Vec<FolderFacts>,
-    /// Checkpoints.
+    /// The registry checkpoints of all resources.
     pub checkpoints: Vec<CheckpointFacts>,
     /// Clients, in the order of the file.
     pub clients: Vec<ClientFacts>,
     /// Replicas, by the resource of their availability group and then in the order of the file.
     pub replicas: Vec<replicas::ReplicaFacts>,
-    /// Names that stand twice, or nowhere: what makes lowering impossible.
+    /// Duplicate and missing names. Any of these prevents a simulation.
     pub name_problems: Vec<NameProblem>,
-    /// The place of the whole file.
+    /// The source location for findings about the file as a whole.
     pub place: Place,
-    /// Told once, because every rule about SSIS asks.
+    /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
     ssis: Vec<usize>,
-    /// Where a service is, by its folded name: nodes in order, with the position on each.
+    /// Maps a lowercase service name to its installations, as (node index, service index) in node order.
     installed: HashMap<String, Vec<(usize, usize)>>,
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     identifier_problems: OnceLock<identifiers::IdentifierProblems>,
-    every_node: Owners,
-    /// The services that are only taken as installed, by node and name.
+    all_nodes: Owners,
+    /// The services that are assumed to be installed because the node's services were not read, as (node
+    /// index, name).
     pub(crate) assumed_services: BTreeSet<(usize, String)>,
-    /// The keys that `unknown` lists.
+    /// The keys listed under `unknown`, whose values were not read from the real cluster.
     pub(crate) unknown: BTreeSet<(unknown::Table, &'static str)>,
-    /// Where the estate lists files or folders, if only as an empty list.
+    /// The nodes, disks and shares for which the estate lists files or folders, even if the list is empty.
     listed: BTreeSet<files::FileLocation>,
-    node_names: Names,
-    pub(crate) network_names: Names,
-    pub(crate) group_names: Names,
-    pub(crate) resource_names: Names,
-    pub(crate) client_names: Names,
+    node_names: NameIndex,
+    pub(crate) network_names: NameIndex,
+    pub(crate) group_names: NameIndex,
+    pub(crate) resource_names: NameIndex,
+    pub(crate) client_names: NameIndex,
 }
 
-/// Names without regard to case, each with the first thing that has it.
+/// A case-insensitive map from a name to the index of the first object that has it.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Names(HashMap<String, usize>);
+pub(crate) struct NameIndex(HashMap<String, usize>);
 
-impl Names {
+impl NameIndex {
     fn get(&self, name: &str) -> Option<usize> {
         self.0.get(&folded(name)).copied()
     }
 
-    /// What has a name, in the order of the names.
+    /// Returns the indexes, sorted by name.
     pub(crate) fn ordered(&self) -> Vec<usize> {
         let mut named: Vec<(&str, usize)> =
             self.0.iter().map(|(name, index)| (name.as_str(), *index)).collect();
@@ -155,7 +159,7 @@ impl Names {
         named.into_iter().map(|(_, index)| index).collect()
     }
 
-    /// Takes a name for `index`, unless another thing has it already.
+    /// Registers a name for `index`. If it is already in use, returns the index of the earlier object.
     fn take(&mut self, name: &str, index: usize) -> Option<usize> {
         let first = *self.0.entry(folded(name)).or_insert(index);
         (first != index).then_some(first)
@@ -165,74 +169,74 @@ impl Names {
 /// A name that is missing or not unique.
 #[derive(Debug, Clone)]
 pub struct NameProblem {
-    /// What kind of thing.
+    /// The kind of object, such as "node" or "resource".
     pub kind: &'static str,
-    /// The name, when there is one.
+    /// The duplicate name. Empty if the name is missing.
     pub name: String,
-    /// Where.
+    /// The source location of the name, or of the object that lacks one.
     pub place: Place,
-    /// Where it stood first.
+    /// The source location of the first use of a duplicate name.
     pub first: Option<Place>,
 }
 
-/// A node.
+/// A cluster node, with its registry and services resolved.
 #[derive(Debug, Clone)]
 pub struct NodeFacts {
-    /// Its name.
+    /// The computer name of the node.
     pub name: Located<String>,
-    /// NodeID.
+    /// The NodeID, which orders the nodes.
     pub number: u16,
-    /// Registry values of its export that matter.
+    /// The values in the node's registry export.
     pub registry: RegistryValues,
-    /// Whether its registry is known at all.
+    /// Whether the estate has a readable registry export for this node.
     pub registry_known: bool,
-    /// Services installed on it.
+    /// The Windows services installed on the node.
     pub services: Vec<ServiceFacts>,
-    /// Who may use the SSIS DCOM application from elsewhere; `None` when not stated.
+    /// The accounts that have remote DCOM access to SSIS. `None` if not stated.
     pub dcom: Option<Vec<String>>,
 }
 
-/// The network that every node is in when an estate states none.
+/// The name of the default network, which connects all nodes if an estate lists no networks.
 pub const ONLY_NETWORK: &str = "Cluster Network 1";
 
-/// A cluster network.
+/// A cluster network, with its nodes resolved.
 #[derive(Debug, Clone)]
 pub struct NetworkFacts {
-    /// Its name.
+    /// The name of the network.
     pub name: Located<String>,
-    /// The nodes that are in it.
+    /// The indexes of the nodes that are connected to the network.
     pub nodes: Vec<usize>,
 }
 
-/// A service on a node.
+/// A Windows service that is installed on a node.
 #[derive(Debug, Clone)]
 pub struct ServiceFacts {
-    /// Its short name.
+    /// The short service name, such as `MsDtsServer130`.
     pub name: Located<String>,
 }
 
-/// A group.
+/// A role (resource group), with its nodes and resources resolved.
 #[derive(Debug, Clone)]
 pub struct GroupFacts {
-    /// Its name.
+    /// The name of the role.
     pub name: Located<String>,
-    /// Its owner, when stated and known.
+    /// The index of the owner node, if the file names a valid one.
     pub owner: Option<usize>,
-    /// Its preferred owners.
+    /// The indexes of the preferred owner nodes, best first.
     pub preferred: Vec<usize>,
-    /// Its resources.
+    /// The indexes of the resources in the role.
     pub members: Vec<usize>,
     hosts: Owners,
 }
 
 impl GroupFacts {
-    /// Whether it is the core group.
+    /// Whether this is `Cluster Group`, the role that holds the cluster's name and witness.
     pub fn is_core(&self) -> bool {
         same_name(&self.name.value, "Cluster Group")
     }
 }
 
-/// Indexes of nodes; the resources without a list of their own share one.
+/// A list of node indexes. It is reference-counted, so that resources with default owners can share one list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Owners(Arc<[usize]>);
 
@@ -265,25 +269,26 @@ impl<'a> IntoIterator for &'a Owners {
     }
 }
 
-/// A resource.
+/// A cluster resource, with its role, owners and dependencies resolved.
 #[derive(Debug, Clone)]
 pub struct ResourceFacts {
-    /// Its name.
+    /// The name of the resource.
     pub name: Located<String>,
-    /// Its type.
+    /// The resource type, such as a disk or an IP address.
     pub kind: ResourceType,
-    /// Its group.
+    /// The index of the resource's role, if the file names a valid one.
     pub group: Option<usize>,
-    /// Possible owners that are nodes; every node when no list is set.
+    /// The indexes of the possible owner nodes. All nodes if the file lists none.
     pub owners: Owners,
-    /// Possible owners that are not nodes of the estate.
+    /// The listed possible owners that are not nodes of the estate.
     pub unknown_owners: Vec<Located<String>>,
-    /// What it depends on.
+    /// The resources that this one depends on.
     pub depends_on: Expression,
 }
 
-/// The former name.
+/// The former name of [`ResourceType`].
 #[deprecated = "use `ResourceType`"]
+#[doc(hidden)]
 pub use ResourceType as Kind;
 
 /// A client.
@@ -312,17 +317,17 @@ impl ClientFacts {
 }
 
 impl Survey {
-    /// The node of a name, or of its DNS name.
+    /// Finds the index of a node by its short or DNS name.
     pub fn node(&self, name: &str) -> Option<usize> {
         self.node_names.get(name).or_else(|| self.node_names.get(names::computer(name)))
     }
 
-    /// The cluster network of a name.
+    /// Finds the index of a cluster network by name.
     pub fn network(&self, name: &str) -> Option<usize> {
         self.network_names.get(name)
     }
 
-    /// The nodes of a site.
+    /// Returns the indexes of the nodes in a site.
     pub fn nodes_of_site(&self, site: &str) -> Vec<usize> {
         let stated = |node: &usize| self.document.node[*node].value.site.text();
         (0..self.nodes.len())
@@ -330,64 +335,71 @@ impl Survey {
             .collect()
     }
 
-    /// The group of a name, which may begin with `role:`.
+    /// Finds the index of a role by name, which may have the prefix `role:`.
     pub fn group(&self, name: &str) -> Option<usize> {
         self.group_names.get(name).or_else(|| self.group_names.get(names::of_role(name)?))
     }
 
-    /// The resource of a name, which may begin with `resource:`.
+    /// Finds the index of a resource by name, which may have the prefix `resource:`.
     pub fn resource(&self, name: &str) -> Option<usize> {
         self.resource_names.get(name).or_else(|| self.resource_names.get(names::of_resource(name)?))
     }
 
-    /// The clients whose user is stated.
+    /// Iterates over the clients that have an explicit `user`.
     pub fn stated_users(&self) -> impl Iterator<Item = &ClientFacts> {
         let stated =
             |(_, document): &(&ClientFacts, &Located<ClientDocument>)| document.value.user.0.is_some();
         self.clients.iter().zip(&self.document.client).filter(stated).map(|(client, _)| client)
     }
 
-    /// The clients that are not nodes, in words.
-    pub fn third_computers(&self) -> String {
+    /// Lists the clients that are not cluster nodes, for use in a message.
+    pub fn describe_client_computers(&self) -> String {
         let third = self.clients.iter().filter(|client| client.node.is_none());
         let names: Vec<&str> = third.map(|client| client.name.value.as_str()).collect();
         if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
     }
 
-    /// The client of a name.
+    /// The former name of [`Self::describe_client_computers`].
+    #[deprecated = "use `describe_client_computers`"]
+    #[doc(hidden)]
+    pub fn third_computers(&self) -> String {
+        self.describe_client_computers()
+    }
+
+    /// Finds the index of a client by name.
     pub fn client(&self, name: &str) -> Option<usize> {
         self.client_names.get(name)
     }
 
-    /// The resources of a group.
+    /// Iterates over the indexes of the resources in a role.
     pub fn resources_in(&self, group: usize) -> impl Iterator<Item = usize> + '_ {
         self.groups[group].members.iter().copied()
     }
 
-    /// The resources of a type.
+    /// Iterates over the indexes of the resources of one type.
     pub fn of_kind(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
         (0..self.resources.len()).filter(move |resource| self.resources[*resource].kind == kind)
     }
 
-    /// The nodes that are possible owners of everything in a group.
+    /// Returns the nodes that are possible owners of every resource in a role.
     pub fn hosts_of(&self, group: usize) -> &[usize] {
         &self.groups[group].hosts
     }
 
     fn find_hosts_of(&self, group: usize) -> Owners {
         let lists = self.resources_in(group).map(|resource| &self.resources[resource].owners);
-        let mut own_lists = lists.filter(|owners| !owners.is_shared_with(&self.every_node));
-        let Some(first) = own_lists.next() else { return self.every_node.clone() };
+        let mut own_lists = lists.filter(|owners| !owners.is_shared_with(&self.all_nodes));
+        let Some(first) = own_lists.next() else { return self.all_nodes.clone() };
         let mut hosts: Vec<usize> =
-            self.every_node.iter().copied().filter(|node| first.contains(node)).collect();
+            self.all_nodes.iter().copied().filter(|node| first.contains(node)).collect();
         for owners in own_lists {
             hosts.retain(|node| owners.contains(node));
         }
         hosts.into_iter().collect()
     }
 
-    /// The possible owners of a resource, in words.
-    pub fn may_run_on(&self, resource: usize) -> String {
+    /// Describes the possible owners of a resource for a message, such as "can run only on N1".
+    pub fn describe_possible_owners(&self, resource: usize) -> String {
         let owners = self.resources[resource].owners.iter().map(|node| self.nodes[*node].name.value.as_str());
         let owners: Vec<&str> = owners.collect();
         if owners.is_empty() {
@@ -397,7 +409,14 @@ impl Survey {
         }
     }
 
-    /// Whether nothing stands in the way of lowering.
+    /// The former name of [`Self::describe_possible_owners`].
+    #[deprecated = "use `describe_possible_owners`"]
+    #[doc(hidden)]
+    pub fn may_run_on(&self, resource: usize) -> String {
+        self.describe_possible_owners(resource)
+    }
+
+    /// Whether all names are unique and all dependencies are valid, which lowering requires.
     pub fn is_sound(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
     }

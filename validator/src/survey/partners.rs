@@ -1,10 +1,11 @@
-//! The nodes to which an availability group can go.
+//! Queries about the nodes to which an availability group can fail over.
 
 use super::replicas::ReplicaFacts;
 use super::{ResourceType, Survey};
 
 impl Survey {
-    /// The secondaries whose modes, with those of the primary, allow an automatic failover (`ag:AG-04`).
+    /// Returns the secondary replicas that can take over automatically, according to their modes and the
+    /// primary's (`ag:AG-04`).
     pub(crate) fn automatic_partners(&self, resource: usize) -> Vec<&ReplicaFacts> {
         let Some(primary) = self.primary_of(resource).filter(|primary| primary.modes.is_automatic()) else {
             return Vec::new();
@@ -14,7 +15,8 @@ impl Survey {
             .collect()
     }
 
-    /// Whether SQL Server sets the owners of a role, so that no advice may be to change them (`ag:AG-40`).
+    /// Whether a role has an availability group. SQL Server then sets its owners, so rules must not advise
+    /// changing them (`ag:AG-40`).
     pub(crate) fn has_availability_group(&self, role: usize) -> bool {
         self.resources_in(role).any(|one| self.resources[one].kind == ResourceType::AvailabilityGroup)
     }

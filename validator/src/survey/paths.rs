@@ -1,30 +1,30 @@
-//! What Windows paths mean on the nodes of an estate.
+//! Normalizes and classifies Windows paths.
 
 use std::collections::HashMap;
 
 use callboard_sim::model::version::PROGRAM_FILES;
 
-/// What a path means, before asking whether anything is there.
+/// The kind of storage that a Windows path points to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PathKind {
-    /// Nothing at all.
+    /// The path is empty or blank.
     Empty,
-    /// Relative: it depends on where the service starts.
+    /// A relative path, which depends on the working directory of the service.
     Relative,
-    /// On a drive of the node itself.
+    /// A path on a local drive of the node.
     Local,
-    /// On a clustered disk; the index of the resource.
+    /// A path on the clustered disk with this resource index.
     Disk(usize),
-    /// On a Cluster Shared Volume, which every node sees.
+    /// A path on a Cluster Shared Volume, which every node can reach.
     ClusterStorage,
-    /// On another computer.
+    /// A UNC path such as `\\server\share`.
     Unc,
 }
 
-/// Where Windows mounts Cluster Shared Volumes on every node, canonical.
+/// The normalized path at which Windows mounts Cluster Shared Volumes on every node.
 const CLUSTER_STORAGE: &str = r"c:\clusterstorage";
 
-/// One spelling for comparison: variables expanded, one kind of separator, no trailing separator, lower case.
+/// Normalizes a path for comparison: expands variables, uses backslashes, resolves `..`, and lowercases it.
 pub fn canonical(path: &str) -> String {
     let slashes = expand(path).replace('/', r"\").to_lowercase();
     let slashes = slashes.strip_prefix(r"\\?\").filter(|rest| has_drive(rest)).unwrap_or(&slashes);
@@ -35,7 +35,7 @@ pub fn canonical(path: &str) -> String {
         match part {
             "." if rooted => {}
             ".." if rooted => {
-                // A drive, or a server, has nothing above it.
+                // `..` cannot go above a drive or server.
                 if parts.len() > 1 {
                     parts.pop();
                 }
@@ -46,14 +46,14 @@ pub fn canonical(path: &str) -> String {
     format!("{}{}", if unc { r"\\" } else { "" }, parts.join(r"\"))
 }
 
-/// A volume as it is compared: a letter alone is a drive.
+/// Normalizes a drive letter or mount point for comparison. `S` becomes `s:`.
 pub fn volume(written: &str) -> String {
     let path = canonical(written);
     let is_letter = path.len() == 1 && path.as_bytes()[0].is_ascii_alphabetic();
     if is_letter { format!("{path}:") } else { path }
 }
 
-/// Expands the variables that matter here, whatever their case.
+/// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%`, ignoring case.
 pub fn expand(path: &str) -> String {
     let trimmed = path.trim();
     for (variable, value) in
@@ -74,10 +74,10 @@ pub fn has_drive(path: &str) -> bool {
     bytes.first().is_some_and(u8::is_ascii_alphabetic) && bytes.get(1) == Some(&b':')
 }
 
-/// Volumes of clustered disks, canonical, with their resource.
+/// Maps each normalized drive letter or mount point to the resource index of its clustered disk.
 pub type Volumes = HashMap<String, usize>;
 
-/// What a path means, given the volumes of the clustered disks: the longest that fits wins.
+/// Classifies a path. If several clustered volumes contain it, the longest match wins.
 pub fn kind(path: &str, volumes: &Volumes) -> PathKind {
     let path = canonical(path);
     let ends = path.rmatch_indices('\\').map(|(end, _)| end);
@@ -94,12 +94,12 @@ pub fn kind(path: &str, volumes: &Volumes) -> PathKind {
     }
 }
 
-/// The host of a UNC path.
+/// Returns the server name of a UNC path, in lower case.
 pub fn unc_host(path: &str) -> Option<String> {
     canonical(path).strip_prefix(r"\\").and_then(|rest| rest.split('\\').next().map(str::to_owned))
 }
 
-/// The last part of a path.
+/// Returns the last component of a Windows path.
 pub fn file_name(path: &str) -> &str {
     path.trim_end_matches(['\\', '/']).rsplit(['\\', '/']).next().unwrap_or("")
 }
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mount_point_beats_the_drive_it_is_mounted_on() {
+    fn the_longest_matching_volume_wins() {
         let volumes = Volumes::from([("s:".to_owned(), 0), (r"s:\mount".to_owned(), 1)]);
         assert_eq!(kind(r"S:\Mount\x", &volumes), PathKind::Disk(1));
         assert_eq!(kind(r"S:\Mounted\x", &volumes), PathKind::Disk(0));

@@ -1,29 +1,29 @@
-//! Which group a resource is in, and which of the two documented choices that is.
+//! Queries about the role that a resource is in, and whether SSIS shares a role with SQL Server.
 
 use super::Survey;
 use crate::document::values::Quantity;
 use crate::source::Place;
 
-/// The choice of a group for SSIS (`seed:011`, `seed:012`).
+/// Whether SSIS is in the same role as SQL Server (`seed:011`, `seed:012`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Placement {
-    /// The group of SQL Server.
+    /// SSIS is in the role of SQL Server.
     SameGroup,
-    /// Any other group.
+    /// SSIS is in a role without SQL Server.
     DifferentGroup,
 }
 
 impl Placement {
-    /// Both, with their words in files.
+    /// Each variant with its keyword in estate files.
     pub const NAMED: [(&'static str, Placement); 2] =
         [("same-group", Placement::SameGroup), ("different-group", Placement::DifferentGroup)];
 
-    /// The choice of that word.
+    /// Parses the keyword `same-group` or `different-group`.
     pub fn named(word: &str) -> Option<Placement> {
         Placement::NAMED.iter().find(|(known, _)| *known == word.trim()).map(|(_, placement)| *placement)
     }
 
-    /// Its word in files.
+    /// Returns the keyword that estate files use.
     pub fn name(self) -> &'static str {
         match self {
             Placement::SameGroup => "same-group",
@@ -33,13 +33,13 @@ impl Placement {
 }
 
 impl Survey {
-    /// Whether two resources are in one group.
+    /// Whether two resources are in the same role.
     pub fn shares_group(&self, a: usize, b: usize) -> bool {
         self.resources[a].group.is_some() && self.resources[a].group == self.resources[b].group
     }
 
-    /// Why the failures of a resource fail its role over; `None` if they don't.
-    pub(crate) fn why_it_fails_over(&self, resource: usize) -> Option<&'static str> {
+    /// Returns a phrase that says why failures of a resource make its role fail over. `None` if they do not.
+    pub(crate) fn failover_reason(&self, resource: usize) -> Option<&'static str> {
         match self.document.resource[resource].value.restart_action.value().map(Quantity::to_string) {
             None => Some("by default"),
             Some(action) => (action == "2" || action.eq_ignore_ascii_case("RestartNotify"))
@@ -47,12 +47,12 @@ impl Survey {
         }
     }
 
-    /// The name of a resource's group.
+    /// Returns the name of a resource's role, or "no role".
     pub fn group_name(&self, resource: usize) -> &str {
         self.resources[resource].group.map_or("no role", |group| &self.groups[group].name.value)
     }
 
-    /// Where the file says which group a resource is in.
+    /// Returns the source location of a resource's `group` key, or else of its name.
     pub fn place_of_group(&self, resource: usize) -> Place {
         let written = self.document.resource[resource].value.group.place();
         written.unwrap_or(self.resources[resource].name.place)

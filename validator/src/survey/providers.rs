@@ -2,7 +2,7 @@
 
 use super::{ResourceType, Survey};
 
-/// A dependent type, the type that it requires, and the display name of that type.
+/// Each required dependency as (dependent type, required type, display name of the required type).
 const REQUIRED: [(ResourceType, ResourceType, &str); 3] = [
     (ResourceType::NetworkName, ResourceType::IpAddress, "IP Address"),
     (ResourceType::DistributedTransactionCoordinator, ResourceType::NetworkName, "Network Name"),
@@ -10,7 +10,8 @@ const REQUIRED: [(ResourceType, ResourceType, &str); 3] = [
 ];
 
 impl Survey {
-    /// Lists the types that a resource requires and does not depend on. A provider with an unknown name may be of any type.
+    /// Lists the types that a resource requires but does not depend on. An unresolved dependency may be of
+    /// any type.
     pub(crate) fn missing_providers(&self, resource: usize) -> impl Iterator<Item = &'static str> {
         let facts = &self.resources[resource];
         let has = move |required: ResourceType| {

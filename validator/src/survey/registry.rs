@@ -4,24 +4,26 @@ use crate::finding::suggestion::{Edit, EstateTable};
 use crate::source::Located;
 
 #[allow(deprecated, reason = "the former name stays")]
+#[deprecated = "use `RegistryValues`"]
+#[doc(hidden)]
 pub use crate::artefact::registry_values::Values;
 pub use crate::artefact::registry_values::{RegistryValue, RegistryValues, relative_to_hklm, values};
 
-/// A checkpoint.
+/// A registry checkpoint, with its resource resolved.
 #[derive(Debug, Clone)]
 pub struct CheckpointFacts {
-    /// Its position among the estate's checkpoints; `None` for one that a script adds.
+    /// The index among the estate's `[[checkpoint]]` tables. `None` if a script added the checkpoint.
     pub position: Option<usize>,
-    /// The resource, when it is known.
+    /// The index of the resource, if the file names a valid one.
     pub resource: Option<usize>,
-    /// The key as written.
+    /// The registry key as written in the file.
     pub key: Located<String>,
-    /// The saved values, when the estate has them.
+    /// The registry values that the checkpoint has saved, if the estate provides them.
     pub copy: Option<RegistryValues>,
 }
 
 impl CheckpointFacts {
-    /// The checkpoint with another key, where the estate states it.
+    /// Creates an edit that changes the checkpoint's key. `None` if a script added the checkpoint.
     pub fn with_key(&self, key: &str) -> Option<Edit> {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
     }

@@ -18,39 +18,39 @@ use crate::words::names::{self, DEFAULT_INSTANCE};
 /// The only key of a replica that `unknown` can list.
 const STATE_KEY: &str = "synchronization-state";
 
-/// A replica.
+/// A replica of an availability group, with its instance resolved.
 #[derive(Debug, Clone)]
 pub struct ReplicaFacts {
-    /// Its position in `document.replica`.
+    /// The index of the replica in `document.replica`.
     pub position: usize,
-    /// The resource of its availability group.
+    /// The resource index of the availability group.
     pub availability_group: usize,
-    /// `replica_server_name`.
+    /// The name of the replica, as in SQL Server's `replica_server_name`.
     pub name: Located<String>,
-    /// Its instance.
+    /// The SQL Server instance that hosts the replica.
     pub instance: InstanceRef,
-    /// Its modes.
+    /// The availability mode and the failover mode.
     pub modes: ReplicaModes,
-    /// Its state: as stated, or the default of its mode.
+    /// The initial synchronization state, as stated or derived from the availability mode.
     pub state: SynchronizationState,
-    /// Whether `unknown` lists its state.
+    /// Whether the synchronization state was not read from the real cluster.
     pub state_is_unknown: bool,
-    /// The service account of its instance, wherever the estate states it.
+    /// The service account, as stated on the replica or on its instance.
     pub account: Option<Located<String>>,
     /// The permissions that `NT AUTHORITY\SYSTEM` lacks; `None` when they are not stated.
     pub missing_permissions: Option<Vec<SystemPermission>>,
 }
 
-/// The instance of a replica, by indexes of the survey.
+/// The SQL Server instance that hosts a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum InstanceRef {
-    /// A node, and the position of the service on it.
+    /// A stand-alone instance, as (node index, service index).
     StandAlone(usize, usize),
-    /// The `SQL Server` resource of a failover cluster instance.
+    /// A failover cluster instance, as the index of its `SQL Server` resource.
     Clustered(usize),
 }
 
-/// The value of a keyword of T-SQL, in any spelling.
+/// Parses a T-SQL keyword in any spelling, and reports an invalid one.
 pub(crate) fn keyword<T: Copy>(
     reader: &mut Reader<'_>,
     field: &Field<String>,
@@ -82,7 +82,7 @@ impl Survey {
         self.resources_in(group).find(|resource| self.replicas_of(*resource).next().is_some())
     }
 
-    /// The same by the name of the role, or of any resource in it.
+    /// Finds an availability group with replicas by the name of its role, or of any resource in that role.
     pub fn availability_group_named(&self, name: &str) -> Option<usize> {
         let of_resource = self.resource(name).and_then(|resource| self.resources[resource].group);
         self.availability_group_in(self.group(name).or(of_resource)?)
@@ -109,7 +109,7 @@ impl Survey {
         stated.or_else(|| self.replica_nodes(replica).first().copied())
     }
 
-    /// The replica of an availability group that can run on a node, a stand-alone one first.
+    /// Returns the replica of an availability group that can run on a node, preferring a stand-alone one.
     pub fn replica_on(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
         let there = self.replicas_of(resource).filter(|replica| self.replica_nodes(replica).contains(&node));
         there.min_by_key(|replica| matches!(replica.instance, InstanceRef::Clustered(_)))
@@ -121,16 +121,16 @@ impl Survey {
         owner.and_then(|owner| self.replica_on(resource, owner)).or_else(|| self.replicas_of(resource).next())
     }
 
-    /// Reads `[[replica]]`, and gives each node the services that its replicas imply.
-    pub(super) fn take_replicas(&mut self, reader: &mut Reader<'_>) {
+    /// Resolves `[[replica]]`, and adds the SQL Server services that the replicas imply to their nodes.
+    pub(super) fn resolve_replicas(&mut self, reader: &mut Reader<'_>) {
         for (position, written) in self.document.replica.clone().iter().enumerate() {
             let Some(replica) = self.replica(position, written, reader) else { continue };
-            if self.has_room_for(&replica, reader) {
+            if self.check_no_conflict(&replica, reader) {
                 let after = |known: &ReplicaFacts| known.availability_group <= replica.availability_group;
                 self.replicas.insert(self.replicas.partition_point(after), replica);
             }
         }
-        // A replica that was refused would make the others look incomplete.
+        // If a replica was rejected, these checks would report false errors about the remaining ones.
         if self.replicas.len() == self.document.replica.len() {
             let mut resources: Vec<usize> = self.replicas.iter().map(|one| one.availability_group).collect();
             resources.dedup();
@@ -166,9 +166,12 @@ impl Survey {
         for (key, _, help) in required.into_iter().filter(|(_, field, _)| field.0.is_none()) {
             reader.report("SYN005", key, written.place, format!("a replica has no `{key}`")).help(help);
         }
-        let resource = document.availability_group.located().and_then(|name| self.named_group(name, reader));
+        let resource = document
+            .availability_group
+            .located()
+            .and_then(|name| self.resolve_availability_group(name, reader));
         let name = document.replica_server_name.located();
-        let instance = name.and_then(|name| self.named_instance(name, reader));
+        let instance = name.and_then(|name| self.resolve_instance(name, reader));
         let availability = keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
         let failover = keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
@@ -192,8 +195,9 @@ impl Survey {
         Some(replica)
     }
 
-    /// The resource of an availability group, by its own name or that of its role.
-    fn named_group(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
+    /// Finds the resource of an availability group by its own name or its role's, and reports an unknown
+    /// name.
+    fn resolve_availability_group(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
         let is_group = |resource: &usize| self.resources[*resource].kind == ResourceType::AvailabilityGroup;
         let of_role = || self.resources_in(self.group(name.value)?).find(is_group);
         let found = self.resource(name.value).filter(is_group).or_else(of_role);
@@ -204,14 +208,14 @@ impl Survey {
         found
     }
 
-    fn named_instance(&mut self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<InstanceRef> {
+    fn resolve_instance(&mut self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<InstanceRef> {
         let (host, instance) = match name.value.trim().split_once('\\') {
             Some((host, instance)) => (host, Some(names::instance(instance))),
             None => (name.value.as_str(), None),
         };
         if let Some(node) = self.node(host) {
             let service = Located::new(service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
-            return Some(InstanceRef::StandAlone(node, self.install(node, service)));
+            return Some(InstanceRef::StandAlone(node, self.ensure_service(node, service)));
         }
         let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {
             same_name(virtual_name, names::computer(host))
@@ -225,8 +229,8 @@ impl Survey {
         clustered.map(|(sql, ..)| InstanceRef::Clustered(*sql))
     }
 
-    /// The position of a service on a node, which gets it if the estate does not list it.
-    fn install(&mut self, node: usize, name: Located<String>) -> usize {
+    /// Returns the index of a service on a node, and adds the service if the estate does not list it.
+    fn ensure_service(&mut self, node: usize, name: Located<String>) -> usize {
         let places = self.installed.entry(folded(&name.value)).or_default();
         let at = match places.binary_search_by_key(&node, |(node, _)| *node) {
             Ok(known) => return places[known].1,
@@ -263,8 +267,9 @@ impl Survey {
         own.located().or(of_instance.located()).map(|account| account.map(Clone::clone))
     }
 
-    /// Whether no earlier replica of its group has the same instance or node (`ag:AG-01`).
-    fn has_room_for(&mut self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> bool {
+    /// Whether no earlier replica of the same availability group uses this instance or node (`ag:AG-01`).
+    /// Reports a conflict.
+    fn check_no_conflict(&mut self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> bool {
         let collides = |known: &&ReplicaFacts| match (known.instance, replica.instance) {
             (InstanceRef::StandAlone(one, _), InstanceRef::StandAlone(other, _)) => one == other,
             (one, other) => one == other,
@@ -283,7 +288,7 @@ impl Survey {
         false
     }
 
-    /// A role has one availability group, and its owner node has the primary replica.
+    /// Checks that a role has only one availability group, and that its owner node has a replica.
     fn check_role(&self, resource: usize, reader: &mut Reader<'_>) {
         let Some(group) = self.resources[resource].group else { return };
         let (role, name) = (&self.groups[group], &self.resources[resource].name);

@@ -1,22 +1,22 @@
-//! What the permissions of a package folder let somebody do, in the words of the documented steps.
+//! Evaluates the permissions of an SSIS package folder.
 
 use super::files::FolderFacts;
 use crate::words::accounts;
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, plain};
 
-/// Rights on a folder (`seed:085`).
+/// The folder rights that matter for SSIS packages (`seed:085`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Rights {
-    /// List Folders.
+    /// Whether the right List Folders is granted.
     pub list: bool,
-    /// Read.
+    /// Whether the right Read is granted.
     pub read: bool,
-    /// Write.
+    /// Whether the right Write is granted.
     pub write: bool,
 }
 
 impl Rights {
-    /// What one word of a grant stands for; Modify and Full Control contain the others.
+    /// Parses the name of a Windows right. Modify and Full Control include all three.
     pub fn of(word: &str) -> Rights {
         let (list, read, write) = match plain(word, RIGHTS) {
             Some("Modify" | "Full Control") => (true, true, true),
@@ -26,7 +26,7 @@ impl Rights {
         Rights { list, read, write }
     }
 
-    fn and(self, other: Rights) -> Rights {
+    fn union(self, other: Rights) -> Rights {
         Rights {
             list: self.list || other.list,
             read: self.read || other.read,
@@ -34,12 +34,12 @@ impl Rights {
         }
     }
 
-    /// What the documented steps ask for.
+    /// Whether both List Folders and Write are granted, as Microsoft's procedure requires.
     pub fn lists_and_writes(self) -> bool {
         self.list && self.write
     }
 
-    /// What is missing of it, in words.
+    /// Describes which of List Folders and Write are missing, for a message.
     pub fn lacking(self) -> &'static str {
         match (self.list, self.write) {
             (false, false) => "has neither List Folders nor Write",
@@ -49,21 +49,21 @@ impl Rights {
         }
     }
 
-    /// Whether a name in a list of permissions stands for an account, or for everybody.
+    /// Whether a permission entry applies to an account, directly or through a group such as `Everyone`.
     pub fn is_for(name: &str, account: &str) -> bool {
         accounts::includes(name, account)
     }
 }
 
 impl FolderFacts {
-    /// Everybody who is granted something.
+    /// Iterates over the accounts that have a permission entry on the folder.
     pub fn grantees(&self) -> impl Iterator<Item = &str> {
         self.grants.iter().flatten().map(|(who, _)| who.as_str())
     }
 
-    /// What is granted to the names that `is_meant` says yes to.
+    /// Combines the rights of all permission entries whose account satisfies `is_meant`.
     pub fn rights_of(&self, is_meant: impl Fn(&str) -> bool) -> Rights {
         let mine = self.grants.iter().flatten().filter(|(who, _)| is_meant(who));
-        mine.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.and(Rights::of(word)))
+        mine.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.union(Rights::of(word)))
     }
 }

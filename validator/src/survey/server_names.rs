@@ -1,24 +1,24 @@
-//! What a `ServerName` leads to.
+//! Parses and resolves SQL Server names, as in the `ServerName` of an SSIS configuration file.
 
 use super::{ResourceType, Survey, same_name};
 
-/// What the host part of a `ServerName` is.
+/// The machine or address that the host part of a server name refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Host {
-    /// The computer on which the service happens to run.
+    /// The local computer, as with `.` or `localhost`.
     Here,
-    /// A node, by its own name.
+    /// The cluster node with this index.
     Node(usize),
-    /// The cluster itself, which is wherever `Cluster Group` is.
+    /// The cluster's own name, which follows `Cluster Group`.
     Cluster,
-    /// The address of an IP Address resource.
+    /// The address of the IP Address resource with this index.
     Address(usize),
-    /// Something else.
+    /// Any other host, including the network names of roles.
     Other,
 }
 
 impl Survey {
-    /// What a host is, by its short name or address.
+    /// Classifies a short host name or IP address.
     pub fn host(&self, host: &str) -> Host {
         const LOCAL: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
         let cluster = self.document.cluster.name.text();
@@ -36,7 +36,8 @@ impl Survey {
     }
 }
 
-/// Host and instance of a `ServerName`: protocol prefix, port and DNS suffix taken off.
+/// Splits a server name into short host name and instance. The protocol prefix, port and DNS suffix are
+/// dropped.
 pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
     let trimmed = server_name.trim();
     let without_protocol = ["tcp:", "np:", "lpc:", "admin:"]
@@ -59,7 +60,7 @@ pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
     (short.to_owned(), instance)
 }
 
-/// Whether a `ServerName` reaches the instance `instance` of the virtual server `name`.
+/// Whether `server_name` refers to the SQL Server instance `instance` at the network name `name`.
 pub fn server_name_means(server_name: &str, name: &str, instance: &str) -> bool {
     let (host, wanted) = split_server_name(server_name);
     let has_port = server_name.contains(',');
@@ -75,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_name_is_told_apart_from_its_decoration() {
+    fn protocol_port_and_domain_of_a_server_name_are_ignored() {
         assert!(server_name_means("SQLV1", "sqlv1", "MSSQLSERVER"));
         assert!(server_name_means("tcp:sqlv1.contoso.com,1433", "SQLV1", "MSSQLSERVER"));
         assert!(server_name_means(r"SQLV1\INST1", "SQLV1", "inst1"));

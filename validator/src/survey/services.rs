@@ -1,4 +1,5 @@
-//! Services on nodes: where SSIS is installed, under which account, with which configuration.
+//! Queries about Windows services on nodes: where SSIS is installed, under which account, and with which
+//! configuration.
 
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
@@ -9,20 +10,20 @@ use super::{Survey, folded};
 pub use crate::words::accounts::same_account;
 
 impl Survey {
-    /// The service that a generic service resource runs, on each possible owner that has it: node, and position
-    /// among the node's services.
+    /// Returns (node index, service index) for each possible owner that has the service of a Generic Service
+    /// resource.
     pub fn service_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
         let Some(name) = self.service_name(resource) else { return Vec::new() };
         let owners = &self.resources[resource].owners;
         self.installed(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
     }
 
-    /// Where a service is: nodes in the order of the file, with its position among the node's services.
+    /// Returns (node index, service index) for each node that has the named service, in file order.
     pub fn installed(&self, service: &str) -> &[(usize, usize)] {
         self.installed.get(&folded(service)).map_or(&[], Vec::as_slice)
     }
 
-    /// The accounts that are stated for the service of a resource, each once.
+    /// Returns the distinct accounts under which the service of a resource runs on its possible owners.
     pub fn service_accounts(&self, resource: usize) -> Vec<&str> {
         let mut accounts: Vec<&str> = Vec::new();
         for (node, service) in self.service_on_owners(resource) {
@@ -33,19 +34,19 @@ impl Survey {
         accounts
     }
 
-    /// The nodes that have the SSIS service of some release.
+    /// Returns the nodes on which any release of the SSIS service is installed.
     pub fn ssis_nodes(&self) -> Vec<usize> {
         (0..self.nodes.len()).filter(|node| self.ssis_release_on(*node).is_some()).collect()
     }
 
-    /// The release whose SSIS service a node has: the estate's where it has several.
+    /// Returns the release of SSIS on a node. If there are several, the estate's `sql-server` is preferred.
     fn ssis_release_on(&self, node: usize) -> Option<SqlVersion> {
         let names = self.nodes[node].services.iter().map(|service| service.name.value.as_str());
         let releases: Vec<SqlVersion> = names.flat_map(ssis_versions_of_service).collect();
         releases.iter().copied().find(|release| Some(*release) == self.sql).or(releases.first().copied())
     }
 
-    /// The entry that the service of a node reads when it runs outside the cluster.
+    /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
     pub fn stand_alone_entry(&self, node: usize) -> Option<&RegistryValue> {
         let entries = Survey::configuration_entries(self.ssis_release_on(node)?);
         self.nodes[node].registry.iter().find(|value| {
@@ -53,8 +54,8 @@ impl Survey {
         })
     }
 
-    /// The configuration that the service of a node reads when it runs outside the cluster: the file its entry
-    /// names, else the one setup installed. `None` where the estate does not show it.
+    /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
+    /// or else the default one. `None` if the estate does not include that file.
     pub fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
         let release = self.ssis_release_on(node)?;
         let entry = self.stand_alone_entry(node);

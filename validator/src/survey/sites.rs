@@ -1,10 +1,10 @@
-//! The sites of an estate, and the one in which its witness stands.
+//! Queries about the sites (data centers) of the nodes and the witness.
 
 use super::Survey;
 use crate::words::names::folded;
 
 impl Survey {
-    /// The sites that nodes are in, by name, each once. A site's position here is its id.
+    /// Returns the distinct site names of the nodes, sorted. A site's index in this list is its id.
     pub(crate) fn sites(&self) -> Vec<&str> {
         let stated = self.document.node.iter().filter_map(|node| node.value.site.text());
         let mut sites: Vec<&str> = stated.map(str::trim).filter(|site| !site.is_empty()).collect();

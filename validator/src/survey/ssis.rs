@@ -1,4 +1,4 @@
-//! What the estate says about the SSIS service: which resources run it, which values and files configure it.
+//! Queries about the SSIS service: which resources run it, and which registry values and files configure it.
 
 use callboard_sim::model::version::{
     LITERALS, Literals, PROGRAM_FILES, SqlVersion, ssis_versions_of_service,
@@ -15,19 +15,19 @@ use crate::document::estate::IntendedDocument;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
-/// A registry value that locates the configuration file, and on which node it was found.
+/// The registry value on one node that holds the path of the SSIS configuration file.
 #[derive(Debug, Clone, Copy)]
 pub struct ConfigurationValue<'a> {
-    /// The node.
+    /// The index of the node.
     pub node: usize,
-    /// The value.
+    /// The registry value that holds the path.
     pub value: &'a RegistryValue,
-    /// Whether it is a named value under `SSIS` rather than the default value of a key (`tension:T15`).
+    /// Whether the path is a named value under `SSIS`, and not the default value of a subkey (`tension:T15`).
     pub named: bool,
 }
 
 impl Survey {
-    /// The ServiceName of a generic service resource.
+    /// Returns the Windows service name of a Generic Service resource.
     pub fn service_name(&self, resource: usize) -> Option<Located<&String>> {
         self.document.resource[resource].value.service_name.located()
     }
@@ -48,7 +48,7 @@ impl Survey {
     }
 
     fn runs_ssis(&self, resource: usize) -> bool {
-        // Of a resource without a group nothing can be said but that: SYN005, SYN006.
+        // A resource without a role is already reported as SYN005 or SYN006, so the SSIS rules skip it.
         if self.resources[resource].group.is_none() {
             return false;
         }
@@ -61,7 +61,9 @@ impl Survey {
         let by_checkpoint = || {
             self.resources[resource].kind == ResourceType::GenericService
                 && self.service_name(resource).is_none()
-                && self.checkpoints_of(resource).any(|checkpoint| keys::is_attempt(&checkpoint.key.value))
+                && self
+                    .checkpoints_of(resource)
+                    .any(|checkpoint| keys::looks_like_ssis_key(&checkpoint.key.value))
         };
         let by_command = command.is_some_and(|command| command.to_lowercase().contains("msdtssrvr"));
         by_command
@@ -84,20 +86,25 @@ impl Survey {
         by_name.or(self.sql)
     }
 
-    /// The release whose service the estate means to run: the stated one, or the resource's own when that service
-    /// is installed where it runs, since releases can live side by side (`ssis:D-03`).
+    /// Returns the SSIS release that a resource should run. That is the estate's `sql-server`, unless the
+    /// resource names another release that is installed side by side (`ssis:D-03`).
     pub fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
-        if own.is_some_and(|own| self.runs_beside(resource, own)) { own } else { self.sql.or(own) }
+        if own.is_some_and(|own| self.is_side_by_side_release(resource, own)) {
+            own
+        } else {
+            self.sql.or(own)
+        }
     }
 
-    fn runs_beside(&self, resource: usize, version: SqlVersion) -> bool {
+    fn is_side_by_side_release(&self, resource: usize, version: SqlVersion) -> bool {
         let service = version.literals().service_name;
         let installed = |node: &usize| {
             self.nodes[*node].services.iter().any(|known| same_name(&known.name.value, service))
         };
         let named = self.service_name(resource).is_some_and(|name| same_name(name.value, service));
-        // Releases are side by side where the stated one is there too; alone, another one is skew (SSIS022).
+        // Releases are side by side only if the stated one is installed too. Otherwise it is a version
+        // mismatch (SSIS022).
         let stated = self.sql.map(|stated| stated.literals().service_name);
         let beside = stated.is_none_or(|stated| {
             let has =
@@ -107,7 +114,8 @@ impl Survey {
         named && beside && self.resources[resource].owners.iter().any(installed)
     }
 
-    /// The literals to expect of a resource: the stated profile, else those of its intended release.
+    /// Returns the SSIS names to expect for a resource: the stated `profile`, or else those of its intended
+    /// release.
     pub fn profile_for(&self, resource: usize) -> Option<Profile> {
         match self.document.profile.value() {
             Some(_) => self.profile,
@@ -115,7 +123,7 @@ impl Survey {
         }
     }
 
-    /// The SQL Server resources, with the virtual server name and instance each answers to.
+    /// Returns each SQL Server resource as (resource index, virtual server name, instance name).
     pub fn sql_servers(&self) -> &[(usize, String, String)] {
         &self.sql_servers
     }
@@ -140,16 +148,16 @@ impl Survey {
         stated.or(provided).or_else(in_group).unwrap_or_default()
     }
 
-    /// The name a network name resource gives to clients.
+    /// Returns the DNS name of a Network Name resource. `None` for other types.
     pub fn dns_name(&self, resource: usize) -> Option<String> {
         let is_name = self.resources[resource].kind == ResourceType::NetworkName;
         let stated = self.document.resource[resource].value.dns_name.text();
         is_name.then(|| stated.unwrap_or(&self.resources[resource].name.value).to_owned())
     }
 
-    /// `[ssis.intended]`, if it is about this resource. Of several, it is about the one that `[ssis]` names, else about those
-    /// in the role of its file, folder or server.
-    pub(crate) fn stated_for(&self, ssis: usize) -> Option<&IntendedDocument> {
+    /// Returns `[ssis.intended]` if it applies to this SSIS resource. With several SSIS resources, it applies
+    /// to the one that `[ssis]` names, or else to those in the role of the intended file, folder or server.
+    pub(crate) fn intended_configuration_for(&self, ssis: usize) -> Option<&IntendedDocument> {
         let stated = &self.document.ssis;
         if let Some(named) = stated.resource.text().and_then(|name| self.resource(name)) {
             return (named == ssis).then_some(&stated.intended);
@@ -158,7 +166,11 @@ impl Survey {
             stated.group.text().and_then(|name| self.group(name)),
             stated.intended.configuration_file.text().and_then(|path| self.role_of_path(path)),
             stated.intended.store_path.text().and_then(|path| self.role_of_path(path)),
-            stated.intended.server_name.text().and_then(|name| self.resources[self.sql_named(name)?].group),
+            stated
+                .intended
+                .server_name
+                .text()
+                .and_then(|name| self.resources[self.find_sql_server(name)?].group),
         ];
         let role =
             roles.into_iter().find(|role| self.ssis.iter().any(|one| self.resources[*one].group == *role));
@@ -171,35 +183,39 @@ impl Survey {
     }
 
     /// Whether a path lies in another role that has its own SSIS resource.
-    fn lies_with_another(&self, ssis: usize, path: &str) -> bool {
+    fn is_in_other_ssis_role(&self, ssis: usize, path: &str) -> bool {
         self.ssis.iter().any(|other| {
             !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_of_path(path)
         })
     }
 
-    /// The configuration of another role's SSIS resource, if the registry points this one at it.
-    pub(crate) fn borrowed_configuration(&self, ssis: usize) -> Option<&ConfigurationFile> {
-        let (node, path) =
-            self.configured_paths(ssis).into_iter().find(|(_, path)| self.lies_with_another(ssis, path))?;
+    /// Returns the configuration file of an SSIS resource in another role, if the registry points this
+    /// resource at it.
+    pub(crate) fn other_roles_configuration(&self, ssis: usize) -> Option<&ConfigurationFile> {
+        let (node, path) = self
+            .configured_paths(ssis)
+            .into_iter()
+            .find(|(_, path)| self.is_in_other_ssis_role(ssis, path))?;
         self.file_at(&path, node)?.content.as_ref()
     }
 
-    /// Whether the registry gives a file to another SSIS resource of the same role, and not to this one.
-    pub(crate) fn is_file_of_another(&self, ssis: usize, file: &FileFacts) -> bool {
+    /// Whether the registry assigns a configuration file to another SSIS resource of the same role, and not
+    /// to this one.
+    pub(crate) fn belongs_to_other_ssis(&self, ssis: usize, file: &FileFacts) -> bool {
         let reads = |one: usize| {
             self.configured_paths(one).iter().any(|(_, path)| paths::canonical(path) == file.canonical)
         };
-        self.ssis_beside(ssis).any(reads) && !reads(ssis)
+        self.other_ssis_in_role(ssis).any(reads) && !reads(ssis)
     }
 
-    /// The other SSIS resources of the same role.
-    pub(crate) fn ssis_beside(&self, ssis: usize) -> impl Iterator<Item = usize> {
+    /// Iterates over the other SSIS resources in the same role.
+    pub(crate) fn other_ssis_in_role(&self, ssis: usize) -> impl Iterator<Item = usize> {
         self.ssis.iter().copied().filter(move |other| *other != ssis && self.shares_group(*other, ssis))
     }
 
-    /// Whether the entry on a node is that of another resource for the same service, which the checkpoint of this one replaces
-    /// when it comes there.
-    pub(crate) fn has_entry_of_another(&self, ssis: usize, version: SqlVersion, node: usize) -> bool {
+    /// Whether a node's configuration path belongs to another SSIS resource of the same service. This
+    /// resource's checkpoint overwrites that path when it moves to the node.
+    pub(crate) fn has_path_of_other_ssis(&self, ssis: usize, version: SqlVersion, node: usize) -> bool {
         let owner = self.resources[ssis].group.and_then(|group| self.groups[group].owner);
         let key = version.literals().configuration_key;
         self.ssis.len() > 1
@@ -208,22 +224,25 @@ impl Survey {
             && self.nodes[node]
                 .registry
                 .iter()
-                .any(|value| value.is(key, "") && self.lies_with_another(ssis, &value.data))
+                .any(|value| value.is(key, "") && self.is_in_other_ssis_role(ssis, &value.data))
     }
 
-    /// The SQL Server resource that answers to a server name.
-    pub(crate) fn sql_named(&self, written: &str) -> Option<usize> {
+    /// Finds the SQL Server resource that a server name refers to.
+    pub(crate) fn find_sql_server(&self, written: &str) -> Option<usize> {
         self.sql_servers()
             .iter()
             .find(|(_, name, instance)| server_name_means(written, name, instance))
             .map(|(sql, ..)| *sql)
     }
 
-    /// The SQL Server whose msdb an SSIS resource should serve: its own group's, else the only one there is.
+    /// Returns the SQL Server whose msdb an SSIS resource should serve: the stated one, the one in its role,
+    /// the only one, or the first that its configuration names.
     pub fn sql_for(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
-        if let Some(intended) = self.stated_for(ssis).and_then(|stated| stated.server_name.text()) {
-            return self.sql_named(intended);
+        if let Some(intended) =
+            self.intended_configuration_for(ssis).and_then(|stated| stated.server_name.text())
+        {
+            return self.find_sql_server(intended);
         }
         let own = servers.iter().find(|(sql, ..)| self.resources[*sql].group == self.resources[ssis].group);
         let only = if servers.len() == 1 { servers.first() } else { None };
@@ -235,19 +254,21 @@ impl Survey {
         let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::SqlServer));
         let mut named: Vec<usize> = Vec::new();
         for server_name in folders.filter_map(|folder| folder.location.as_ref()) {
-            named.extend(self.sql_named(&server_name.value).filter(|sql| !named.contains(sql)));
+            named.extend(self.find_sql_server(&server_name.value).filter(|sql| !named.contains(sql)));
         }
         named
     }
 
-    /// Key and value name of both shapes in which a release's configuration file is located.
+    /// Returns the two (key, value name) pairs under which the registry can hold the path of a release's
+    /// configuration file.
     pub fn configuration_entries(version: SqlVersion) -> [(String, String); 2] {
         let key = version.literals().configuration_key;
         let (parent, name) = key.rsplit_once('\\').expect("every configuration key has a parent");
         [(key.to_owned(), String::new()), (parent.to_owned(), name.to_owned())]
     }
 
-    /// The value that locates the configuration file on each possible owner that has one.
+    /// Returns the registry value with the path of the configuration file, for each possible owner that has
+    /// one.
     pub fn configuration_values(&self, ssis: usize, version: SqlVersion) -> Vec<ConfigurationValue<'_>> {
         let [key, named] = Self::configuration_entries(version);
         let on_node = |node: usize| {
@@ -262,12 +283,13 @@ impl Survey {
             .owners
             .iter()
             .copied()
-            .filter(|node| !self.has_entry_of_another(ssis, version, *node))
+            .filter(|node| !self.has_path_of_other_ssis(ssis, version, *node))
             .filter_map(on_node)
             .collect()
     }
 
-    /// Entries of a node that look like the one of `key` and are not: in the 32-bit registry, or of another release.
+    /// Finds registry values on a node that could be mistaken for the one at `key`, such as in the 32-bit
+    /// registry or of another release. Each comes with a label.
     pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
         const OF_32_BIT: &str = "only in the 32-bit registry, which the 64-bit service does not read";
         const OF_ANOTHER_RELEASE: &str = "the entry of another release";
@@ -284,12 +306,12 @@ impl Survey {
         self.nodes[node].registry.iter().filter_map(|value| Some((value, label(value)?))).collect()
     }
 
-    /// What a path means.
+    /// Classifies a path as local, on a clustered disk, on a share, and so on.
     pub fn path_kind(&self, path: &str) -> PathKind {
         paths::kind(path, &self.volumes)
     }
 
-    /// The file at a path, as seen from a node.
+    /// Finds the file that a path refers to on a node.
     pub fn file_at(&self, path: &str, node: usize) -> Option<&FileFacts> {
         let canonical = paths::canonical(path);
         let here = |file: &&FileFacts| match file.at {
@@ -299,7 +321,7 @@ impl Survey {
         self.files.iter().filter(here).find(|file| file.canonical == canonical)
     }
 
-    /// Whether a path is where setup puts the configuration file of a release.
+    /// Returns the SQL Server release whose default SSIS configuration file is at `path`, if any.
     pub fn is_default_configuration_file(path: &str) -> Option<&'static Literals> {
         let canonical = paths::canonical(path);
         if !canonical.starts_with(&paths::canonical(PROGRAM_FILES)) {
@@ -308,15 +330,16 @@ impl Survey {
         LITERALS.iter().find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
     }
 
-    /// The configuration files an SSIS resource is meant to read from shared storage: those its nodes' values and its
-    /// checkpoint name on a clustered disk or a share; where none does, those on the disks of its group.
+    /// Returns the configuration files on shared storage that an SSIS resource should read. These are the
+    /// ones that its registry values and checkpoint name, or else those on the disks of its role.
     pub fn shared_configuration_files(&self, ssis: usize) -> Vec<&FileFacts> {
         let named: Vec<&FileFacts> = self
             .configured_paths(ssis)
             .into_iter()
             .filter_map(|(node, path)| self.file_at(&path, node))
             .filter(|file| {
-                !matches!(file.at, FileLocation::Local(_)) && !self.lies_with_another(ssis, &file.path.value)
+                !matches!(file.at, FileLocation::Local(_))
+                    && !self.is_in_other_ssis_role(ssis, &file.path.value)
             })
             .collect();
         let mut files = match named.is_empty() {
@@ -332,10 +355,11 @@ impl Survey {
         let own_disk = matches!(file.at, FileLocation::Disk(disk) if self.shares_group(disk, ssis));
         own_disk
             && file.path.value.to_lowercase().ends_with(".ini.xml")
-            && !self.is_file_of_another(ssis, file)
+            && !self.belongs_to_other_ssis(ssis, file)
     }
 
-    /// Every path that some node's value or a checkpoint names, with the node on which it is meant.
+    /// Returns each configuration path that a node's registry or a checkpoint names, with the node on which
+    /// it is resolved.
     pub fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
         let Some(version) = self.intended_version(ssis) else { return Vec::new() };
         let mut paths: Vec<(usize, String)> = self
@@ -354,29 +378,49 @@ impl Survey {
         paths
     }
 
-    /// What the checkpoint of an SSIS resource holds for its entry, when the estate has one.
-    pub fn saved_copy(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
+    /// Returns the configuration path that the checkpoint of an SSIS resource has saved, if the estate
+    /// provides it.
+    pub fn checkpointed_path_value(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
         let entries = Self::configuration_entries(version);
         let copies = self.checkpoints_of(ssis).filter_map(|checkpoint| checkpoint.copy.as_ref());
         copies.flatten().find(|value| entries.iter().any(|(key, name)| value.is(key, name)))
     }
 
-    /// A checkpoint that covers the entry but does not hold it.
-    pub fn copy_without_entry(&self, ssis: usize, version: SqlVersion) -> Option<&CheckpointFacts> {
+    /// The former name of [`Self::checkpointed_path_value`].
+    #[deprecated = "use `checkpointed_path_value`"]
+    #[doc(hidden)]
+    pub fn saved_copy(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
+        self.checkpointed_path_value(ssis, version)
+    }
+
+    /// Finds a checkpoint that covers the SSIS configuration key, but whose saved values lack the
+    /// configuration path.
+    pub fn checkpoint_without_path_value(
+        &self,
+        ssis: usize,
+        version: SqlVersion,
+    ) -> Option<&CheckpointFacts> {
         let key = version.literals().configuration_key;
         let covering = |checkpoint: &&CheckpointFacts| {
             checkpoint.copy.is_some() && keys::covers(&checkpoint.key.value, key)
         };
-        let has_none = self.saved_copy(ssis, version).is_none();
+        let has_none = self.checkpointed_path_value(ssis, version).is_none();
         self.checkpoints_of(ssis).find(covering).filter(|_| has_none)
     }
 
-    /// The checkpoints of a resource.
+    /// The former name of [`Self::checkpoint_without_path_value`].
+    #[deprecated = "use `checkpoint_without_path_value`"]
+    #[doc(hidden)]
+    pub fn copy_without_entry(&self, ssis: usize, version: SqlVersion) -> Option<&CheckpointFacts> {
+        self.checkpoint_without_path_value(ssis, version)
+    }
+
+    /// Iterates over the registry checkpoints of a resource.
     pub fn checkpoints_of(&self, resource: usize) -> impl Iterator<Item = &CheckpointFacts> {
         self.checkpoints.iter().filter(move |checkpoint| checkpoint.resource == Some(resource))
     }
 
-    /// The configuration an SSIS resource is meant to work with: the content of the shared file.
+    /// Iterates over the parsed contents of the shared configuration files of an SSIS resource.
     pub fn shared_configurations(&self, ssis: usize) -> impl Iterator<Item = &ConfigurationFile> {
         self.shared_configuration_files(ssis).into_iter().filter_map(|file| file.content.as_ref())
     }

@@ -1,4 +1,4 @@
-//! The package folders that the configuration of SSIS names, and what lies on the disks that carry them.
+//! Queries about the package folders that an SSIS configuration names, and the disks that hold them.
 
 use callboard_sim::model::registry::is_at_or_below;
 
@@ -9,21 +9,21 @@ use crate::artefact::service_configuration::FolderKind;
 use crate::document::estate::ShareDocument;
 use crate::source::Place;
 
-/// A `StorePath` on a disk of the SSIS resource's group.
+/// A package folder (`StorePath`) on a disk in the role of the SSIS resource.
 #[derive(Debug, Clone, Copy)]
 pub struct StoreFolder<'a> {
-    /// The disk.
+    /// The resource index of the disk that holds the folder.
     pub disk: usize,
     /// The path, as the configuration file writes it.
     pub path: &'a str,
-    /// Where it does.
+    /// The source location of the path in the configuration file.
     pub place: Place,
-    /// The folder, or the one above it, where the estate lists it.
+    /// The folder in the estate that equals or contains the path, if there is one.
     pub folder: Option<&'a FolderFacts>,
 }
 
 impl StoreFolder<'_> {
-    /// The folder's own name.
+    /// Returns the last component of the folder's path.
     pub fn name(&self) -> &str {
         let of_folder = self.folder.map_or(self.path, |folder| &folder.path.value);
         file_name(of_folder)
@@ -41,7 +41,7 @@ impl Survey {
                     disk,
                     path: &path.value,
                     place: path.place,
-                    folder: self.folder_around(disk, &path.value),
+                    folder: self.folder_containing(disk, &path.value),
                 }),
                 _ => {}
             }
@@ -49,14 +49,14 @@ impl Survey {
         stores
     }
 
-    /// The listed folder that is a path, or holds it: the longest.
-    fn folder_around(&self, disk: usize, path: &str) -> Option<&FolderFacts> {
+    /// Finds the deepest listed folder on a disk that equals or contains `path`.
+    fn folder_containing(&self, disk: usize, path: &str) -> Option<&FolderFacts> {
         let path = canonical(path);
         let is_or_holds = |folder: &&FolderFacts| is_at_or_below(&path, &canonical(&folder.path.value));
         self.folders_on(disk).filter(is_or_holds).max_by_key(|folder| folder.path.value.len())
     }
 
-    /// The listed share that holds a path.
+    /// Finds the `[[share]]` that contains a path.
     pub(crate) fn share_of(&self, path: &str) -> Option<&ShareDocument> {
         let holds = |share: &str| is_at_or_below(&canonical(path), &canonical(share));
         self.document
@@ -79,24 +79,31 @@ impl Survey {
             .map(|folder| folder.path.value.as_str())
             .filter(|path| file_name(path).eq_ignore_ascii_case("Packages"));
         let only = found.next();
-        only.filter(|_| found.next().is_none() && self.ssis_beside(ssis).next().is_none())
+        only.filter(|_| found.next().is_none() && self.other_ssis_in_role(ssis).next().is_none())
     }
 
-    /// Whether the estate shows which folders a disk has: what is not listed then is not there.
+    /// Whether the estate lists any folder on a disk. If so, unlisted folders are taken not to exist.
     pub fn folders_are_known(&self, disk: usize) -> bool {
         self.folders_on(disk).next().is_some()
     }
 
-    /// The node whose share a network path names, by its short or its full name.
+    /// Returns the cluster node that is the server of a UNC path, if any.
     pub fn node_of_share(&self, path: &str) -> Option<usize> {
         let host = unc_host(path)?;
         self.node(host.split('.').next().unwrap_or(&host))
     }
 
-    /// Why a path with a drive letter is a node's own, in words.
-    pub fn no_disk_has(&self, path: &str) -> String {
+    /// Explains, for a message, that the drive letter of a path belongs to no clustered disk.
+    pub fn describe_missing_volume(&self, path: &str) -> String {
         let drive: String = path.trim().chars().take(2).collect();
         format!("no clustered disk has `{drive}` among its volumes")
+    }
+
+    /// The former name of [`Self::describe_missing_volume`].
+    #[deprecated = "use `describe_missing_volume`"]
+    #[doc(hidden)]
+    pub fn no_disk_has(&self, path: &str) -> String {
+        self.describe_missing_volume(path)
     }
 
     /// The configuration file on a disk of the SSIS resource's group, when there is exactly one.
@@ -108,12 +115,13 @@ impl Survey {
             FileLocation::Local(_) | FileLocation::Share => false,
         };
         let mut files =
-            self.files.iter().filter(own_disk).filter(|file| !self.is_file_of_another(ssis, file));
+            self.files.iter().filter(own_disk).filter(|file| !self.belongs_to_other_ssis(ssis, file));
         let only = files.next()?;
         files.next().is_none().then_some(only.path.value.as_str())
     }
 
-    /// The clustered disks that the configured paths and the configuration itself lie on, each once.
+    /// Returns the distinct clustered disks that hold an SSIS resource's configuration file or packages, each
+    /// with a description of its content.
     pub fn needed_disks(&self, ssis: usize) -> Vec<(usize, &'static str)> {
         let mut needed: Vec<(usize, &'static str)> = Vec::new();
         let mut need = |disk: usize, what| match needed.iter_mut().find(|(known, _)| *known == disk) {

@@ -1,4 +1,4 @@
-//! What an estate doesn't say: the keys that `unknown` lists, and disks whose files are not listed.
+//! Tracks missing information: the keys listed under `unknown`, and the disks whose files are not listed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +13,10 @@ use crate::syntax::field::Field;
 use crate::words::keywords::one_of;
 use crate::words::names::after;
 
-/// The most services of all nodes together: each needs an id.
-const MOST_SERVICES: usize = 60_000;
+/// The maximum number of services on all nodes together, so that each can have an id.
+const MAX_SERVICES: usize = 60_000;
 
-/// A table of an estate; things are named by their index in the survey.
+/// Identifies one TOML table of an estate. The numbers are indexes into the survey.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Table {
     Top,
@@ -43,12 +43,12 @@ impl Table {
 }
 
 impl Survey {
-    /// Whether `unknown` lists a key.
+    /// Whether a table lists `key` under `unknown`, meaning that it was not read from the real cluster.
     pub(crate) fn is_unknown(&self, table: Table, key: &'static str) -> bool {
         self.unknown.contains(&(table, key))
     }
 
-    /// Whether the estate lists the files of a place.
+    /// Whether the estate has a complete list of the files on a node, disk or share.
     pub(crate) fn lists_files(&self, at: FileLocation) -> bool {
         self.listed.contains(&at)
             && !match at {
@@ -58,7 +58,7 @@ impl Survey {
             }
     }
 
-    /// Whether a file that the estate doesn't list may be there all the same.
+    /// Whether a file could exist although the estate does not list it.
     pub(crate) fn may_exist(&self, at: FileLocation, path: &str) -> bool {
         let FileLocation::Local(node) = at else { return !self.lists_files(at) };
         let may_be_clustered =
@@ -66,7 +66,7 @@ impl Survey {
         may_be_clustered || self.is_unknown(Table::Node(node), "file")
     }
 
-    pub(super) fn take_unknown(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
+    pub(super) fn resolve_unknown_keys(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
         let mut take = |table: Table, listed: &[Located<String>]| {
             for written in listed {
                 match one_of(&written.value, table.keys()) {
@@ -92,7 +92,7 @@ impl Survey {
         self.assume_installed(document, reader);
     }
 
-    /// A node whose services were not read is simulated with those that the resources run.
+    /// Assumes that a node whose services were not read has every service that a resource runs.
     fn assume_installed(&mut self, document: &mut EstateDocument, reader: &mut Reader<'_>) {
         let unread: Vec<usize> =
             (0..document.node.len()).filter(|node| self.is_unknown(Table::Node(*node), "service")).collect();
@@ -103,8 +103,8 @@ impl Survey {
         let wanted: BTreeMap<String, &Field<String>> =
             names.filter_map(|name| Some((folded(name.text()?), name))).collect();
         let stated: usize = document.node.iter().map(|node| node.value.service.len()).sum();
-        if stated + unread.len() * wanted.len() > MOST_SERVICES {
-            let message = format!("the nodes would have more than {MOST_SERVICES} services together");
+        if stated + unread.len() * wanted.len() > MAX_SERVICES {
+            let message = format!("the nodes would have more than {MAX_SERVICES} services together");
             reader.report("SYN008", "service", self.place, message).help("list the services of each node");
             return;
         }

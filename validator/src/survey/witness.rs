@@ -6,15 +6,15 @@ use super::paths::unc_host;
 use super::server_names::{Host, split_server_name};
 use super::{ResourceType, Survey, same_name};
 
-/// A part of the cluster that serves a share, and takes it down when it stops.
+/// A part of the cluster that hosts a file share, so that the share fails with it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ShareServer {
     Node(usize),
-    /// A network name or an IP address.
+    /// The Network Name or IP Address resource with this index.
     AccessPoint(usize),
     /// The cluster's own name, where the estate lists no resource for it.
     Cluster,
-    /// The node that asks, as in `\\localhost\witness`.
+    /// Whichever node accesses the share, as with `\\localhost\witness`.
     Localhost,
 }
 

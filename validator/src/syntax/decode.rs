@@ -1,10 +1,10 @@
-//! Decodes a tree into a document with serde. Every value keeps its place, every unknown key and every wrong
-//! value is a complaint, and one wrong value does not hide the next.
+//! A serde deserializer over a parsed [`Tree`]. Values keep their source locations. Every unknown key and
+//! invalid value is reported, and decoding continues after each error.
 
 use std::cell::RefCell;
 use std::fmt;
 
-use serde::de::value::StrDeserializer;
+use serde::de::value::{StrDeserializer, StringDeserializer, U32Deserializer};
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use super::field::{FIELD, LOCATED, LOCATED_FIELDS};
@@ -14,20 +14,20 @@ use super::{Complaint, Complaints};
 use crate::source::{Located, Place};
 use crate::words::keywords;
 
-/// Decodes a document; its texts are those of the tree.
+/// Deserializes a tree into `T`, and returns it with all errors that were found.
 pub fn decode<T: DeserializeOwned + Default>(tree: Tree) -> (T, Vec<Complaint>) {
-    let (document, complaints) = decode_in_detail(tree);
+    let (document, complaints) = decode_with_rejected_keys(tree);
     (document, complaints.into_list())
 }
 
-/// The same, with the keys whose values were refused.
-pub(crate) fn decode_in_detail<T: DeserializeOwned + Default>(tree: Tree) -> (T, Complaints) {
+/// Like [`decode`], but also returns the keys whose values were rejected.
+pub(crate) fn decode_with_rejected_keys<T: DeserializeOwned + Default>(tree: Tree) -> (T, Complaints) {
     let complaints = RefCell::new(Complaints::default());
     let document = T::deserialize(TreeDeserializer { tree, complaints: &complaints }).unwrap_or_default();
     (document, complaints.into_inner())
 }
 
-/// An error on its way up; it has been complained about where it arose.
+/// A deserialization error. `reported` prevents it from being recorded again as it propagates.
 #[derive(Debug)]
 struct DecodeError {
     message: String,
@@ -62,15 +62,15 @@ struct TreeDeserializer<'a> {
     complaints: &'a RefCell<Complaints>,
 }
 
-/// Where to report an error that is not reported yet.
+/// The context needed to report an error in one value.
 #[derive(Clone, Copy)]
-struct At<'a> {
+struct ErrorContext<'a> {
     place: Place,
     number: Option<Number>,
     complaints: &'a RefCell<Complaints>,
 }
 
-/// A number that is read: what was meant as text is written in quotes.
+/// A numeric value, kept so that the help can suggest putting it in quotes.
 #[derive(Clone, Copy)]
 enum Number {
     Integer(i64),
@@ -86,7 +86,7 @@ impl fmt::Display for Number {
     }
 }
 
-impl At<'_> {
+impl ErrorContext<'_> {
     fn reported<T>(self, result: Result<T, DecodeError>) -> Result<T, DecodeError> {
         result.map_err(|error| self.report(error))
     }
@@ -95,14 +95,15 @@ impl At<'_> {
         if !error.reported {
             let mut complaints = self.complaints.borrow_mut();
             let key = complaints.key;
-            complaints.refused_keys.insert(key);
-            complaints
-                .push("SYN003", self.place, || (plain(&error.message), self.advice(key, &error.message)));
+            complaints.rejected_keys.insert(key);
+            complaints.push("SYN003", self.place, || {
+                (reword_serde_error(&error.message), self.help_for(key, &error.message))
+            });
         }
         DecodeError { reported: true, ..error }
     }
 
-    fn advice(self, key: &str, message: &str) -> Option<String> {
+    fn help_for(self, key: &str, message: &str) -> Option<String> {
         match (key, self.number) {
             ("windows-server" | "sql-server", _) => {
                 Some("write the year of the release in quotes, such as `\"2016\"`".to_owned())
@@ -138,8 +139,8 @@ impl At<'_> {
 }
 
 impl<'a> TreeDeserializer<'a> {
-    /// Takes `"5"` and `5.0` for the number that they are.
-    fn take_for_number(&mut self) {
+    /// Converts `"5"` and `5.0` to the integer 5.
+    fn coerce_to_integer(&mut self) {
         let number = match &self.tree.node {
             Node::String(text) => keywords::number(text),
             Node::Float(number) => keywords::number(&number.to_string()),
@@ -150,8 +151,9 @@ impl<'a> TreeDeserializer<'a> {
         }
     }
 
-    /// The items of a list. One text is a list of one; anything else is reported, and the rest of the file is read on.
-    fn into_items(self) -> Items<'a> {
+    /// Returns the items of an array. A single string counts as an array of one. Any other value is reported
+    /// and treated as empty.
+    fn into_items(self) -> ArrayItems<'a> {
         let at = self.at();
         let items = match self.tree.node {
             Node::Array(items) => items,
@@ -166,17 +168,17 @@ impl<'a> TreeDeserializer<'a> {
                 Vec::new()
             }
         };
-        Items { at, items: items.into_iter() }
+        ArrayItems { at, items: items.into_iter() }
     }
 
-    /// The entries of a table. Anything else is reported, and the rest of the file is read on.
+    /// Returns the entries of a table. Any other value is reported and treated as empty.
     fn into_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
         let at = self.at();
         let entries = match self.tree.node {
             Node::Table(entries) => entries,
             other => {
                 at.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
-                at.complaints.borrow_mut().refused_keys.extend(known);
+                at.complaints.borrow_mut().rejected_keys.extend(known);
                 Vec::new()
             }
         };
@@ -184,18 +186,18 @@ impl<'a> TreeDeserializer<'a> {
         TableEntries { at, entries: entries.into_iter(), value: None, known: Some(known) }
     }
 
-    fn at(&self) -> At<'a> {
+    fn at(&self) -> ErrorContext<'a> {
         let number = match self.tree.node {
             Node::Integer(number) => Some(Number::Integer(number)),
             Node::Float(number) => Some(Number::Float(number)),
             _ => None,
         };
-        At { place: self.tree.place, number, complaints: self.complaints }
+        ErrorContext { place: self.tree.place, number, complaints: self.complaints }
     }
 }
 
-/// serde's wording in the words of TOML: what was expected, then what was found.
-fn plain(message: &str) -> String {
+/// Rewords a serde error in TOML terms, as "expected X, found Y".
+fn reword_serde_error(message: &str) -> String {
     const WORDS: [(&str, &str); 12] = [
         ("a tuple of size 2", "an array of two values"),
         ("i64", "a whole number"),
@@ -231,7 +233,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
             Node::Integer(number) => visitor.visit_i64(number),
             Node::Float(number) => visitor.visit_f64(number),
             Node::Boolean(value) => visitor.visit_bool(value),
-            Node::Array(items) => visitor.visit_seq(Items { at, items: items.into_iter() }),
+            Node::Array(items) => visitor.visit_seq(ArrayItems { at, items: items.into_iter() }),
             Node::Table(entries) => {
                 let entries = entries.into_iter();
                 visitor.visit_map(TableEntries { at, entries, value: None, known: None })
@@ -240,7 +242,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         at.reported(result)
     }
 
-    /// The keys of documents: always text.
+    /// Deserializes a table key, which is always a string.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
         match self.tree.node {
             Node::String(key) => visitor.visit_string(key),
@@ -270,7 +272,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
         if name == LOCATED {
-            return visitor.visit_map(PlaceThenValue { of: Some(self), part: 0 });
+            return visitor.visit_map(LocatedFields::new(self.tree.place, self));
         }
         self.at().reported(visitor.visit_map(self.into_entries(fields)))
     }
@@ -302,7 +304,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
     }
 
     fn deserialize_i64<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
-        self.take_for_number();
+        self.coerce_to_integer();
         self.deserialize_any(visitor)
     }
 
@@ -320,12 +322,12 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
     }
 }
 
-struct Items<'a> {
-    at: At<'a>,
+struct ArrayItems<'a> {
+    at: ErrorContext<'a>,
     items: std::vec::IntoIter<Tree>,
 }
 
-impl<'de> SeqAccess<'de> for Items<'_> {
+impl<'de> SeqAccess<'de> for ArrayItems<'_> {
     type Error = DecodeError;
 
     fn next_element_seed<S: DeserializeSeed<'de>>(
@@ -333,7 +335,7 @@ impl<'de> SeqAccess<'de> for Items<'_> {
         seed: S,
     ) -> Result<Option<S::Value>, DecodeError> {
         let complaints = self.at.complaints;
-        // A wrong item has been reported. It ends its list, not the document.
+        // An invalid item was already reported. It ends this list, but decoding of the document continues.
         Ok(self.items.next().and_then(|tree| seed.deserialize(TreeDeserializer { tree, complaints }).ok()))
     }
 
@@ -343,14 +345,14 @@ impl<'de> SeqAccess<'de> for Items<'_> {
 }
 
 struct TableEntries<'a> {
-    at: At<'a>,
+    at: ErrorContext<'a>,
     entries: std::vec::IntoIter<(Located<String>, Tree)>,
     value: Option<Tree>,
     known: Option<&'static [&'static str]>,
 }
 
 impl TableEntries<'_> {
-    /// The next key that the document has.
+    /// Advances to the next key, skipping those that the target struct does not have.
     fn next_known(&mut self) -> Option<Located<String>> {
         loop {
             let (key, value) = self.entries.next()?;
@@ -377,7 +379,7 @@ impl<'de> MapAccess<'de> for TableEntries<'_> {
     }
 }
 
-/// A key is text; as a located value it also has a place.
+/// Deserializes a table key as a string, or as a `Located<String>`.
 struct KeyDeserializer(Located<String>);
 
 impl<'de> Deserializer<'de> for KeyDeserializer {
@@ -393,7 +395,7 @@ impl<'de> Deserializer<'de> for KeyDeserializer {
         _: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
-        visitor.visit_map(PlaceThenKey { key: self.0, part: 0 })
+        visitor.visit_map(LocatedFields::new(self.0.place, StringDeserializer::new(self.0.value)))
     }
 
     serde::forward_to_deserialize_any! {
@@ -402,55 +404,34 @@ impl<'de> Deserializer<'de> for KeyDeserializer {
     }
 }
 
-fn place_part(place: Place, part: usize) -> u32 {
-    match part {
-        0 => place.source.number(),
-        1 => place.start,
-        _ => place.end,
+/// Presents a value to serde as the fields of a `Located`: three numbers for its source location, then the
+/// value itself.
+struct LocatedFields<D> {
+    place: Place,
+    value: Option<D>,
+    next_field: usize,
+}
+
+impl<D> LocatedFields<D> {
+    fn new(place: Place, value: D) -> Self {
+        LocatedFields { place, value: Some(value), next_field: 0 }
     }
 }
 
-struct PlaceThenValue<'a> {
-    of: Option<TreeDeserializer<'a>>,
-    part: usize,
-}
-
-impl<'de> MapAccess<'de> for PlaceThenValue<'_> {
+impl<'de, D: Deserializer<'de, Error = DecodeError>> MapAccess<'de> for LocatedFields<D> {
     type Error = DecodeError;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
-        let Some(key) = LOCATED_FIELDS.get(self.part) else { return Ok(None) };
+        let Some(key) = LOCATED_FIELDS.get(self.next_field) else { return Ok(None) };
         seed.deserialize(StrDeserializer::new(key)).map(Some)
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
-        self.part += 1;
-        let part = match (self.part, &self.of) {
-            (part @ ..4, Some(of)) => place_part(of.tree.place, part - 1),
-            _ => return seed.deserialize(self.of.take().expect("there is a value to place")),
-        };
-        seed.deserialize(de::value::U32Deserializer::new(part))
-    }
-}
-
-struct PlaceThenKey {
-    key: Located<String>,
-    part: usize,
-}
-
-impl<'de> MapAccess<'de> for PlaceThenKey {
-    type Error = DecodeError;
-
-    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, DecodeError> {
-        let Some(key) = LOCATED_FIELDS.get(self.part) else { return Ok(None) };
-        seed.deserialize(StrDeserializer::new(key)).map(Some)
-    }
-
-    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, DecodeError> {
-        self.part += 1;
-        match self.part {
-            4 => seed.deserialize(de::value::StringDeserializer::new(std::mem::take(&mut self.key.value))),
-            part => seed.deserialize(de::value::U32Deserializer::new(place_part(self.key.place, part - 1))),
+        let numbers = [self.place.source.number(), self.place.start, self.place.end];
+        self.next_field += 1;
+        match numbers.get(self.next_field - 1) {
+            Some(number) => seed.deserialize(U32Deserializer::new(*number)),
+            None => seed.deserialize(self.value.take().expect("serde asks for each field once")),
         }
     }
 }
@@ -464,17 +445,17 @@ mod tests {
 
     #[derive(Debug, Default, serde::Deserialize)]
     #[serde(default, rename_all = "kebab-case")]
-    struct Thing {
+    struct Example {
         name: Field<String>,
         restart_threshold: Field<u32>,
         owners: Field<Vec<Located<String>>>,
         online: Entries<u32>,
-        part: Vec<Located<Thing>>,
+        part: Vec<Located<Example>>,
     }
 
     type Shown = (&'static str, String, Option<String>);
 
-    fn read(text: &str) -> (Thing, Vec<Shown>) {
+    fn read(text: &str) -> (Example, Vec<Shown>) {
         let mut sources = Sources::default();
         let source = sources.add("x.toml", text);
         let (tree, _) = parse(source, text);
@@ -490,7 +471,7 @@ mod tests {
     }
 
     #[test]
-    fn values_keep_their_places() {
+    fn values_keep_their_source_locations() {
         let text = "name = \"a\"\nowners = [\"x\", \"y\"]\n[online]\nDisk = 3\n";
         let (thing, complaints) = read(text);
         assert_eq!(complaints, []);
@@ -500,7 +481,7 @@ mod tests {
     }
 
     #[test]
-    fn every_wrong_thing_is_named_in_one_pass() {
+    fn all_errors_are_reported_in_one_pass() {
         let text =
             "nmae = 1\nname = 2\nrestart-threshold = \"x\"\n[[part]]\nrestart-treshold = 1\nname = \"ok\"\n";
         let (thing, complaints) = read(text);
@@ -512,7 +493,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_out_of_range_is_a_complaint() {
+    fn a_number_out_of_range_is_an_error() {
         let (thing, complaints) = read("restart-threshold = -1\n");
         assert_eq!(thing.restart_threshold.value(), None);
         assert_eq!(complaints.len(), 1);

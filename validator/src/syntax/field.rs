@@ -1,4 +1,5 @@
-//! The building blocks of documents: values that keep their places, keys that may be missing or wrong.
+//! Field types for deserialized documents: values with source locations, and keys that may be missing or
+//! invalid.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -8,12 +9,14 @@ use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
 
 use crate::source::{Located, Place};
 
-/// The names by which a value asks the tree's deserializer for more than serde knows: its place, or leave to fail.
+/// Special type names by which `Located` asks the deserializer for a source location, and `Field` asks to
+/// handle errors itself.
 pub(super) const LOCATED: &str = "$Located";
 pub(super) const FIELD: &str = "$Field";
 pub(super) const LOCATED_FIELDS: &[&str] = &["$source", "$start", "$end", "$value"];
 
-/// A key's value, when the file has the key and the value makes sense. Boxed, because most keys are not stated.
+/// An optional value with its source location. It is `None` if the key is missing or its value is invalid.
+/// The value is boxed because most keys are absent.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Field<T>(pub Option<Box<Located<T>>>);
 
@@ -24,35 +27,35 @@ impl<T> Default for Field<T> {
 }
 
 impl<T> Field<T> {
-    /// A field with a value.
+    /// Creates a field that holds `value`.
     pub fn of(value: Located<T>) -> Field<T> {
         Field(Some(Box::new(value)))
     }
 
-    /// The value.
+    /// Returns the value, if the key is present and valid.
     pub fn value(&self) -> Option<&T> {
         self.0.as_deref().map(|located| &located.value)
     }
 
-    /// The value with its place.
+    /// Returns the value with its source location, if there is one.
     pub fn located(&self) -> Option<Located<&T>> {
         self.0.as_deref().map(Located::as_ref)
     }
 
-    /// The place, when there is a value.
+    /// Returns the source location of the value, if there is one.
     pub fn place(&self) -> Option<Place> {
         self.0.as_ref().map(|located| located.place)
     }
 }
 
 impl Field<String> {
-    /// The text.
+    /// Returns the value as a string slice, if there is one.
     pub fn text(&self) -> Option<&str> {
         self.value().map(String::as_str)
     }
 }
 
-/// Keys of the file's own choosing with their values, in the order of the file.
+/// A table with user-defined keys, in file order.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entries<T>(pub Vec<(Located<String>, Located<T>)>);
 
@@ -64,8 +67,8 @@ impl<T> Default for Entries<T> {
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Located<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Parts<T>(std::marker::PhantomData<T>);
-        impl<'de, T: Deserialize<'de>> Visitor<'de> for Parts<T> {
+        struct LocatedVisitor<T>(std::marker::PhantomData<T>);
+        impl<'de, T: Deserialize<'de>> Visitor<'de> for LocatedVisitor<T> {
             type Value = Located<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -83,21 +86,21 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Located<T> {
                 Ok(Located::new(value, Place::from_parts(source, start, end)))
             }
         }
-        deserializer.deserialize_struct(LOCATED, LOCATED_FIELDS, Parts(std::marker::PhantomData))
+        deserializer.deserialize_struct(LOCATED, LOCATED_FIELDS, LocatedVisitor(std::marker::PhantomData))
     }
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Field<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct OrNothing<T>(std::marker::PhantomData<T>);
-        impl<'de, T: Deserialize<'de>> Visitor<'de> for OrNothing<T> {
+        struct FieldVisitor<T>(std::marker::PhantomData<T>);
+        impl<'de, T: Deserialize<'de>> Visitor<'de> for FieldVisitor<T> {
             type Value = Field<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("a value")
             }
 
-            // What is wrong with the value has been complained about; the rest of the file is read on.
+            // An invalid value was already reported, so it is dropped and decoding continues.
             fn visit_newtype_struct<D: Deserializer<'de>>(
                 self,
                 deserializer: D,
@@ -105,14 +108,14 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Field<T> {
                 Ok(Field(Located::deserialize(deserializer).ok().map(Box::new)))
             }
         }
-        deserializer.deserialize_newtype_struct(FIELD, OrNothing(std::marker::PhantomData))
+        deserializer.deserialize_newtype_struct(FIELD, FieldVisitor(std::marker::PhantomData))
     }
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Entries<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct InOrder<T>(std::marker::PhantomData<T>);
-        impl<'de, T: Deserialize<'de>> Visitor<'de> for InOrder<T> {
+        struct EntriesVisitor<T>(std::marker::PhantomData<T>);
+        impl<'de, T: Deserialize<'de>> Visitor<'de> for EntriesVisitor<T> {
             type Value = Entries<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -128,33 +131,29 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Entries<T> {
                 Ok(Entries(entries))
             }
         }
-        deserializer.deserialize_map(InOrder(std::marker::PhantomData))
+        deserializer.deserialize_map(EntriesVisitor(std::marker::PhantomData))
     }
 }
 
-impl<T: JsonSchema> JsonSchema for Field<T> {
-    fn inline_schema() -> bool {
-        T::inline_schema()
-    }
-    fn schema_name() -> Cow<'static, str> {
-        T::schema_name()
-    }
-    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        T::json_schema(generator)
-    }
+/// Gives a wrapper type the JSON Schema of the value in it.
+macro_rules! transparent_schema {
+    ($wrapper:ident) => {
+        impl<T: JsonSchema> JsonSchema for $wrapper<T> {
+            fn inline_schema() -> bool {
+                T::inline_schema()
+            }
+            fn schema_name() -> Cow<'static, str> {
+                T::schema_name()
+            }
+            fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+                T::json_schema(generator)
+            }
+        }
+    };
 }
 
-impl<T: JsonSchema> JsonSchema for Located<T> {
-    fn inline_schema() -> bool {
-        T::inline_schema()
-    }
-    fn schema_name() -> Cow<'static, str> {
-        T::schema_name()
-    }
-    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        T::json_schema(generator)
-    }
-}
+transparent_schema!(Field);
+transparent_schema!(Located);
 
 impl<T: JsonSchema> JsonSchema for Entries<T> {
     fn inline_schema() -> bool {

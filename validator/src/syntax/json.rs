@@ -1,4 +1,4 @@
-//! A JSON file as the same tree in which everything has a place. A `null` says nothing, so its key is left out.
+//! Parses JSON into the same [`Tree`] as TOML, with source locations. Keys whose value is `null` are omitted.
 
 use std::collections::BTreeSet;
 
@@ -7,20 +7,20 @@ use super::tree::{Node, Tree};
 use crate::source::{Located, Place, SourceId};
 
 /// The maximum depth of nesting.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
-/// Reads a whole file. `None` when it is not JSON; the complaint says where.
+/// Parses a JSON file. Returns no tree if there is a syntax error.
 pub fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
-    let mut reading = JsonParser { source, text, at: 0, complaints: Vec::new() };
-    let tree = reading.value(0).and_then(|tree| {
-        reading.skip_space();
-        if reading.at < text.len() {
-            return Err(reading.fault("unexpected text after the JSON value"));
+    let mut parser = JsonParser { source, text, at: 0, complaints: Vec::new() };
+    let tree = parser.value(0).and_then(|tree| {
+        parser.skip_space();
+        if parser.at < text.len() {
+            return Err(parser.error("unexpected text after the JSON value"));
         }
-        tree.ok_or_else(|| reading.fault("expected a value"))
+        tree.ok_or_else(|| parser.error("expected a value"))
     });
-    let tree = tree.map_err(|fault| reading.complaints.push(fault)).ok();
-    (tree, reading.complaints)
+    let tree = tree.map_err(|fault| parser.complaints.push(fault)).ok();
+    (tree, parser.complaints)
 }
 
 struct JsonParser<'a> {
@@ -48,7 +48,7 @@ impl JsonParser<'_> {
         Place::new(self.source, from..self.at)
     }
 
-    fn fault(&self, message: &str) -> Complaint {
+    fn error(&self, message: &str) -> Complaint {
         let place = Place::new(self.source, self.at..self.at);
         Complaint { code: "SYN001", place, message: message.to_owned(), help: None, times: 1 }
     }
@@ -62,31 +62,31 @@ impl JsonParser<'_> {
         found
     }
 
-    /// `None` is `null`.
+    /// Parses one value. Returns `None` for `null`.
     fn value(&mut self, depth: usize) -> Result<Option<Tree>, Complaint> {
         self.skip_space();
         let from = self.at;
-        if depth > DEEPEST {
-            return Err(self.fault("nested too deeply"));
+        if depth > MAX_DEPTH {
+            return Err(self.error("nested too deeply"));
         }
         let node = match self.peek() {
             Some('{') => self.object(depth)?,
             Some('[') => self.array(depth)?,
             Some('"') => Node::String(self.string()?),
             Some('-' | '0'..='9') => self.number()?,
-            _ => match self.word() {
+            _ => match self.boolean() {
                 Some(node) => node,
                 None if self.rest().starts_with("null") => {
                     self.at += "null".len();
                     return Ok(None);
                 }
-                None => return Err(self.fault("expected a value")),
+                None => return Err(self.error("expected a value")),
             },
         };
         Ok(Some(Tree { place: self.place(from), node }))
     }
 
-    fn word(&mut self) -> Option<Node> {
+    fn boolean(&mut self) -> Option<Node> {
         for (word, value) in [("true", true), ("false", false)] {
             if self.rest().starts_with(word) {
                 self.at += word.len();
@@ -106,12 +106,12 @@ impl JsonParser<'_> {
             self.skip_space();
             let from = self.at;
             if self.peek() != Some('"') {
-                return Err(self.fault("expected a key in quotes"));
+                return Err(self.error("expected a key in quotes"));
             }
             let key = self.string()?;
             let key = Located::new(key, self.place(from));
             if !self.eat(':') {
-                return Err(self.fault("expected `:` after the key"));
+                return Err(self.error("expected `:` after the key"));
             }
             let value = self.value(depth + 1)?;
             if !known.insert(key.value.clone()) {
@@ -124,7 +124,7 @@ impl JsonParser<'_> {
                 return Ok(Node::Table(entries));
             }
             if !self.eat(',') {
-                return Err(self.fault("expected `,` and a key, or `}`"));
+                return Err(self.error("expected `,` and a key, or `}`"));
             }
         }
     }
@@ -141,12 +141,12 @@ impl JsonParser<'_> {
                 return Ok(Node::Array(items));
             }
             if !self.eat(',') {
-                return Err(self.fault("expected `,` and a value, or `]`"));
+                return Err(self.error("expected `,` and a value, or `]`"));
             }
         }
     }
 
-    /// Finds the end here, and leaves escapes and what else JSON knows of strings to serde.
+    /// Parses a string: finds the closing quote, and lets serde_json handle the escapes.
     fn string(&mut self) -> Result<String, Complaint> {
         let from = self.at;
         let mut escaped = false;
@@ -155,14 +155,16 @@ impl JsonParser<'_> {
             escaped = *character == '\\' && !escaped;
             closes
         });
-        let Some((end, _)) = end else { return Err(self.fault("this string has no closing quote")) };
+        let Some((end, _)) = end else { return Err(self.error("this string has no closing quote")) };
         let text = &self.text[from..=from + end];
         match serde_json::from_str(text) {
             Ok(value) => {
                 self.at = from + end + 1;
                 Ok(value)
             }
-            Err(error) => Err(self.fault(&format!("invalid JSON string: {}", plain(&error)))),
+            Err(error) => {
+                Err(self.error(&format!("invalid JSON string: {}", message_without_position(&error))))
+            }
         }
     }
 
@@ -173,15 +175,17 @@ impl JsonParser<'_> {
         let node = match (digits.parse(), serde_json::from_str(digits)) {
             (Ok(whole), Ok(_)) => Node::Integer(whole),
             (_, Ok(number)) => Node::Float(number),
-            (_, Err(error)) => return Err(self.fault(&format!("invalid JSON number: {}", plain(&error)))),
+            (_, Err(error)) => {
+                return Err(self.error(&format!("invalid JSON number: {}", message_without_position(&error))));
+            }
         };
         self.at += length;
         Ok(node)
     }
 }
 
-/// serde's words without its own place, which counts from the string's start.
-fn plain(error: &serde_json::Error) -> String {
+/// Returns the message of a serde_json error without its position, which is not relative to the file.
+fn message_without_position(error: &serde_json::Error) -> String {
     let message = error.to_string();
     message.split(" at line ").next().unwrap_or_default().to_owned()
 }
@@ -198,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn values_have_places_and_null_says_nothing() {
+    fn values_have_locations_and_nulls_are_omitted() {
         let text = "{ \"a\": [1, \"\\u00e9\\\"\", null], \"b\": null, \"c\": -1.5 }";
         let (tree, complaints) = read(text);
         let tree = tree.unwrap();
@@ -212,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_has_a_place() {
+    fn a_syntax_error_has_a_location() {
         for (text, at, message) in [
             ("", 0, "expected a value"),
             ("null", 4, "expected a value"),
@@ -233,7 +237,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_reads_what_serde_reads(text in "[\\[\\]{}\",:a0\\-1.e\\\\un tr]{0,24}") {
+        fn accepts_the_same_texts_as_serde_json(text in "[\\[\\]{}\",:a0\\-1.e\\\\un tr]{0,24}") {
             let ours = read(&text);
             let theirs: Result<serde_json::Value, _> = serde_json::from_str(&text);
             let is_null = theirs.as_ref().is_ok_and(serde_json::Value::is_null);

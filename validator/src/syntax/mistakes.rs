@@ -3,10 +3,10 @@
 use crate::words::keywords::yes_or_no;
 use crate::words::names::{is_invisible, is_unusual_blank};
 
-/// What is wrong with a line and what to do, given what the parser says of it.
-pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
+/// Returns a message and a help text for a line with a syntax error, given the parser's own message.
+pub(super) fn explain_syntax_error(line: &str, parser_message: &str) -> (String, String) {
     let line = line.trim_ascii();
-    let outside = outside_quotes(line);
+    let outside = strip_strings_and_comment(line);
     let (key, value) = line.split_once('=').map_or(("", ""), |(key, value)| (key.trim(), value.trim()));
     let both = |message: &str, help: &str| (message.to_owned(), help.to_owned());
     if let Some(found) = outside.chars().find(|c| is_unusual_blank(*c) || is_invisible(*c)) {
@@ -27,32 +27,32 @@ pub(super) fn of_line(line: &str, said: &str) -> (String, String) {
         both("this line marks a merge conflict", "keep one side, and delete the markers")
     } else if ["//", ";", "--"].iter().any(|mark| line.starts_with(mark)) {
         both("this is not a TOML comment", "begin a comment with `#`")
-    } else if said.contains("duplicate") {
-        both(said, "keep only one; a table that repeats needs double brackets, such as `[[node]]`")
-    } else if said.contains("carriage return") {
+    } else if parser_message.contains("duplicate") {
+        both(parser_message, "keep only one; a table that repeats needs double brackets, such as `[[node]]`")
+    } else if parser_message.contains("carriage return") {
         both(
             "lines end with a carriage return alone",
             "save the file with the line endings of Windows or Unix",
         )
     } else if line.contains('"')
         && line.contains('\\')
-        && ["escape", "unicode", "basic string"].iter().any(|word| said.contains(word))
+        && ["escape", "unicode", "basic string"].iter().any(|word| parser_message.contains(word))
     {
         both(
             "in double quotes a backslash begins an escape",
             r"put paths and accounts in single quotes: 'S:\SSIS'",
         )
-    } else if let Some(help) = unquoted(key, value) {
+    } else if let Some(help) = missing_quotes_help(key, value) {
         both("this value is not a number, so it needs quotes", &help)
     } else if key.contains(' ') && !key.contains(['"', '\'', '{', '[']) {
         both("this key contains a space", "join its words with hyphens; if it is a name, put it in quotes")
     } else {
-        both(said, "fix this first; callboard checks the rest once the file is valid TOML")
+        both(parser_message, "fix this first; callboard checks the rest once the file is valid TOML")
     }
 }
 
-/// The advice for a value that is a word, or a list of words.
-fn unquoted(key: &str, value: &str) -> Option<String> {
+/// Returns advice for a value that looks like a string, or a list of strings, without quotes.
+fn missing_quotes_help(key: &str, value: &str) -> Option<String> {
     let value = value.split('#').next()?.trim();
     let is_word = value.contains(char::is_alphanumeric) && !value.contains(['"', '\'', '{']);
     if !is_word || value.parse::<f64>().is_ok() || matches!(value, "true" | "false") {
@@ -68,8 +68,8 @@ fn unquoted(key: &str, value: &str) -> Option<String> {
     })
 }
 
-/// A line without its texts and its comment.
-fn outside_quotes(line: &str) -> String {
+/// Returns a line without its quoted strings and its comment.
+fn strip_strings_and_comment(line: &str) -> String {
     let mut open = None;
     let outside = line.chars().filter(|character| {
         match open {

@@ -1,31 +1,31 @@
-//! TOML, and JSON, with places: a tree that can be overlaid by another and decoded into documents.
+//! Parses TOML and JSON into a tree with source locations, merges such trees, and deserializes them.
 
 pub mod decode;
+mod fast_path;
 pub mod field;
 pub mod json;
 mod mistakes;
 pub mod nearest;
 pub mod overlay;
-mod regular;
 pub mod tree;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::source::limits::MOST_FINDINGS;
+use crate::source::limits::MAX_FINDINGS;
 use crate::source::{Place, SourceId};
 
-/// Something a file says that cannot be what it means to say.
+/// A syntax or type error in an input file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Complaint {
-    /// The rule of the `SYN` family.
+    /// The code of the violated rule, such as `SYN001`.
     pub code: &'static str,
-    /// Where.
+    /// The source location of the error.
     pub place: Place,
-    /// The fact.
+    /// The error message.
     pub message: String,
-    /// What to do about it.
+    /// Advice on how to fix the error.
     pub help: Option<String>,
-    /// How many such things it stands for: more than one where nobody would read them all.
+    /// The number of errors that this entry represents. Above 1 for the summary of errors past the limit.
     pub times: usize,
 }
 
@@ -35,30 +35,31 @@ impl Complaint {
     }
 }
 
-/// Collects complaints. Of one kind in one file so many are formed as will be kept.
+/// Collects syntax and type errors. Past the limit per rule and file, errors are only counted.
 #[derive(Debug, Default)]
 pub(crate) struct Complaints {
-    formed: Vec<Complaint>,
+    kept: Vec<Complaint>,
     /// The key whose value is being decoded.
     key: &'static str,
-    /// Keys that are there, with a value of the wrong kind.
-    pub(crate) refused_keys: BTreeSet<&'static str>,
+    /// The keys that are present, but have a value of the wrong type.
+    pub(crate) rejected_keys: BTreeSet<&'static str>,
     counts: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
 }
 
 impl Complaints {
-    /// Takes a complaint, formed only if it will be kept.
+    /// Adds an error. `form` builds its message and help, and is called only if the error is within the
+    /// limit.
     pub(crate) fn push(
         &mut self,
         code: &'static str,
         place: Place,
         form: impl FnOnce() -> (String, Option<String>),
     ) {
-        let (formed, more) = self.counts.entry((code, place.source)).or_default();
-        if *formed < MOST_FINDINGS {
-            *formed += 1;
+        let (kept, more) = self.counts.entry((code, place.source)).or_default();
+        if *kept < MAX_FINDINGS {
+            *kept += 1;
             let (message, help) = form();
-            self.formed.push(Complaint { help, ..Complaint::new(code, place, message) });
+            self.kept.push(Complaint { help, ..Complaint::new(code, place, message) });
         } else {
             let first = more
                 .get_or_insert_with(|| Complaint { times: 0, ..Complaint::new(code, place, String::new()) });
@@ -66,15 +67,15 @@ impl Complaints {
         }
     }
 
-    /// All of them, and for each kind with too many one that stands for the others.
+    /// Returns the errors, plus one summary entry for each rule and file that exceeded the limit.
     pub(crate) fn into_list(self) -> Vec<Complaint> {
-        let mut list = self.formed;
+        let mut list = self.kept;
         list.extend(self.counts.into_values().filter_map(|(_, more)| more));
         list
     }
 }
 
-/// A text as a string of TOML.
+/// Formats a text as a TOML string on one line, with quotes and escapes.
 pub(crate) fn quoted(text: &str) -> String {
     if text.bytes().all(|byte| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\')) {
         return ["\"", text, "\""].concat();
@@ -82,6 +83,6 @@ pub(crate) fn quoted(text: &str) -> String {
     if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {
         return format!("'{text}'");
     }
-    // TOML has the escapes of JSON, and needs one more.
+    // TOML strings use the escapes of JSON, and must also escape DEL.
     serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f")
 }

@@ -1,35 +1,35 @@
-//! The nearest known word.
+//! "Did you mean" suggestions, and lists of known names for messages.
 
-/// The candidate that a misspelt word most likely means, if any is near enough.
+/// Returns the candidate that a misspelled word most likely means, if any is similar enough.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    nearest_of(word, &mut candidates.into_iter())
+    nearest_dyn(word, &mut candidates.into_iter())
 }
 
-/// Compiled once, and not for every kind of list.
-fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
-    let limit = (word.chars().take(LONGEST + 1).count() / 3).max(1);
-    let lower: String = word.chars().take(LONGEST + 1).flat_map(char::to_lowercase).collect();
+/// The non-generic body of [`nearest`], so that it is compiled only once.
+fn nearest_dyn<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
+    let limit = (word.chars().take(MAX_WORD_LEN + 1).count() / 3).max(1);
+    let lower: String = word.chars().take(MAX_WORD_LEN + 1).flat_map(char::to_lowercase).collect();
     let letters: Vec<char> = lower.chars().collect();
-    if letters.len() > LONGEST {
+    if letters.len() > MAX_WORD_LEN {
         return None;
     }
-    let mut rows = Rows::default();
     let (mut best, mut part_of) = (None, None);
-    for candidate in candidates.filter(|candidate| candidate.len() <= 4 * LONGEST) {
+    for candidate in candidates.filter(|candidate| candidate.len() <= 4 * MAX_WORD_LEN) {
         if !candidate.is_ascii() || may_be_near(&letters, candidate, limit) {
-            let distance = rows.distance(&letters, &candidate.to_lowercase());
+            let distance = strsim::osa_distance(&lower, &candidate.to_lowercase());
             if distance <= limit && best.is_none_or(|(least, _)| distance < least) {
                 best = Some((distance, candidate));
             }
         }
-        if part_of.is_none() && lower.len() >= SHORTEST_PART && contains(candidate, &lower) {
+        if part_of.is_none() && lower.len() >= MIN_SUBSTRING_LEN && contains(candidate, &lower) {
             part_of = Some(candidate);
         }
     }
     best.map(|(_, candidate)| candidate).or(part_of)
 }
 
-/// Each letter that an ASCII candidate lacks costs an edit, and so does each by which their lengths differ.
+/// A cheap filter for an ASCII candidate: each missing letter and each difference in length costs at least
+/// one edit.
 fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
     let present = || candidate.bytes().fold(0_u128, |present, byte| present | 1 << byte.to_ascii_lowercase());
     let lacking =
@@ -37,7 +37,7 @@ fn may_be_near(letters: &[char], candidate: &str, limit: usize) -> bool {
     candidate.len().abs_diff(letters.len()) <= limit && lacking(present()) <= limit
 }
 
-/// Whether a candidate contains a word in lower case, ignoring case.
+/// Whether `candidate` contains the lowercase word `lower`, ignoring case.
 fn contains(candidate: &str, lower: &str) -> bool {
     match candidate.is_ascii() {
         true => {
@@ -47,24 +47,24 @@ fn contains(candidate: &str, lower: &str) -> bool {
     }
 }
 
-/// Words longer than any key are not worth comparing.
-const LONGEST: usize = 128;
-/// A shorter word is part of too many others.
-const SHORTEST_PART: usize = 4;
-/// What a message lists of the names there are.
-const MOST_LISTED: usize = 64;
-const LONGEST_LIST: usize = 1_500;
+/// The maximum length of a word to compare. No key is longer.
+const MAX_WORD_LEN: usize = 128;
+/// The minimum length for a substring match. Shorter words occur in too many candidates.
+const MIN_SUBSTRING_LEN: usize = 4;
+/// The maximum number of names that a message lists.
+const MAX_LISTED_NAMES: usize = 64;
+const MAX_LIST_LEN: usize = 1_500;
 
-/// Names for a message: all of them, or the first and how many more.
+/// Joins names with commas for a message. A long list is cut and ends with "and N more".
 pub fn listed<'a>(mut names: impl Iterator<Item = &'a str>) -> String {
-    list_of(&mut names)
+    listed_dyn(&mut names)
 }
 
-fn list_of(names: &mut dyn Iterator<Item = &str>) -> String {
+fn listed_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     let mut list = String::new();
     let (mut listed, mut more) = (0, 0);
     for name in names {
-        if more > 0 || listed == MOST_LISTED || list.len() + name.len() > LONGEST_LIST {
+        if more > 0 || listed == MAX_LISTED_NAMES || list.len() + name.len() > MAX_LIST_LEN {
             more += 1;
             continue;
         }
@@ -78,50 +78,12 @@ fn list_of(names: &mut dyn Iterator<Item = &str>) -> String {
     list
 }
 
-/// The rows of the table of edit distances, kept between words.
-#[derive(Default)]
-struct Rows {
-    before: Vec<usize>,
-    above: Vec<usize>,
-    row: Vec<usize>,
-    theirs: Vec<char>,
-}
-
-impl Rows {
-    /// Edit distance with transpositions.
-    fn distance(&mut self, a: &[char], b: &str) -> usize {
-        let Rows { before, above, row, theirs: b_letters } = self;
-        b_letters.clear();
-        b_letters.extend(b.chars());
-        let b = &*b_letters;
-        for rows in [&mut *before, &mut *row] {
-            rows.clear();
-            rows.resize(b.len() + 1, 0);
-        }
-        above.clear();
-        above.extend(0..=b.len());
-        for (i, from) in a.iter().enumerate() {
-            row[0] = i + 1;
-            for (j, to) in b.iter().enumerate() {
-                let change = above[j] + usize::from(from != to);
-                row[j + 1] = change.min(above[j + 1] + 1).min(row[j] + 1);
-                if i > 0 && j > 0 && *from == b[j - 1] && a[i - 1] == *to {
-                    row[j + 1] = row[j + 1].min(before[j - 1] + 1);
-                }
-            }
-            std::mem::swap(before, above);
-            std::mem::swap(above, row);
-        }
-        above[b.len()]
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn a_slip_of_the_finger_finds_its_word_and_another_word_does_not() {
+    fn a_typo_gets_a_suggestion_and_an_unrelated_word_does_not() {
         let keys = ["restart-action", "restart-threshold", "name", "type"];
         assert_eq!(nearest("restart-treshold", keys), Some("restart-threshold"));
         assert_eq!(nearest("Restart-Action", keys), Some("restart-action"));

@@ -1,4 +1,5 @@
-//! A change laid over an estate: tables merge, lists of named things merge by name, the rest is replaced.
+//! Merges overrides into a TOML tree. Tables merge by key, arrays of tables merge by name, and other values
+//! are replaced.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
@@ -7,89 +8,90 @@ use super::{Complaint, Complaints};
 use crate::words::accounts;
 use crate::words::names::folded;
 
-/// Keys that only a change uses.
+/// Keys that have a special meaning in overrides.
 const REMOVE: &str = "remove";
 const UNSET: &str = "unset";
 
-/// Lays `change` over `base`. In a named thing, `remove = true` takes it out and `unset = ["key"]` takes keys out.
-/// What the change asks for and the base does not allow is a complaint.
+/// Merges `change` into `base`. In an entry, `remove = true` deletes the entry and `unset = ["key"]` deletes
+/// keys. Returns errors, such as the removal of an entry that does not exist.
 pub fn lay_over(base: &mut Tree, change: Tree) -> Vec<Complaint> {
     let mut complaints = Complaints::default();
-    lay(base, change, &mut complaints);
+    merge_value(base, change, &mut complaints);
     complaints.into_list()
 }
 
-fn lay(base: &mut Tree, change: Tree, complaints: &mut Complaints) {
+fn merge_value(base: &mut Tree, change: Tree, complaints: &mut Complaints) {
     match (&mut base.node, change.node) {
-        (Node::Table(into), Node::Table(from)) => lay_table(into, from, complaints),
-        (Node::Array(into), Node::Array(from)) if is_list_of_things(&from) => {
-            lay_things(into, from, complaints);
+        (Node::Table(into), Node::Table(from)) => merge_table(into, from, complaints),
+        (Node::Array(into), Node::Array(from)) if is_array_of_tables(&from) => {
+            merge_entries(into, from, complaints);
         }
-        (_, node) => *base = cleaned(Tree { place: change.place, node }),
+        (_, node) => *base = without_unset(Tree { place: change.place, node }),
     }
 }
 
-fn lay_table(into: &mut Table, from: Table, complaints: &mut Complaints) {
+fn merge_table(into: &mut Table, from: Table, complaints: &mut Complaints) {
     let positions = |into: &Table| -> HashMap<String, usize> {
         into.iter().enumerate().map(|(position, (key, _))| (key.value.clone(), position)).collect()
     };
     let mut known = positions(into);
     for (key, value) in from {
         match known.get(&key.value) {
-            Some(position) => lay(&mut into[*position].1, value, complaints),
+            Some(position) => merge_value(&mut into[*position].1, value, complaints),
             None if key.value == UNSET => {
                 unset(into, &value, complaints);
                 known = positions(into);
             }
             None => {
                 known.insert(key.value.clone(), into.len());
-                into.push((key, cleaned(value)));
+                into.push((key, without_unset(value)));
             }
         }
     }
 }
 
-fn is_list_of_things(items: &[Tree]) -> bool {
+fn is_array_of_tables(items: &[Tree]) -> bool {
     !items.is_empty() && items.iter().all(|item| matches!(item.node, Node::Table(_)))
 }
 
-/// Lays named things over those of the same name; the first of several has it.
-fn lay_things(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints) {
-    let mut things: Vec<Option<Tree>> = std::mem::take(into).into_iter().map(Some).collect();
+/// Merges each entry of `from` into the first entry of `into` with the same name, or appends it.
+fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints) {
+    let mut entries: Vec<Option<Tree>> = std::mem::take(into).into_iter().map(Some).collect();
     let mut named: HashMap<String, VecDeque<usize>> = HashMap::new();
-    let note = |named: &mut HashMap<String, VecDeque<usize>>, thing: &Tree, position| {
-        if let Some(identity) = identity(thing) {
+    let note = |named: &mut HashMap<String, VecDeque<usize>>, entry: &Tree, position| {
+        if let Some(identity) = identity(entry) {
             named.entry(identity).or_default().push_back(position);
         }
     };
-    for (position, thing) in things.iter().flatten().enumerate() {
-        note(&mut named, thing, position);
+    for (position, entry) in entries.iter().flatten().enumerate() {
+        note(&mut named, entry, position);
     }
-    for thing in from {
-        let of_name = identity(&thing).and_then(|identity| named.get_mut(&identity));
-        let removed = matches!(thing.get(REMOVE), Some(Tree { node: Node::Boolean(true), .. }));
+    for entry in from {
+        let of_name = identity(&entry).and_then(|identity| named.get_mut(&identity));
+        let removed = matches!(entry.get(REMOVE), Some(Tree { node: Node::Boolean(true), .. }));
         match of_name.and_then(|of_name| if removed { of_name.pop_front() } else { of_name.front().copied() })
         {
-            Some(position) if removed => things[position] = None,
+            Some(position) if removed => entries[position] = None,
             Some(position) => {
-                lay(things[position].as_mut().expect("it has not been removed"), thing, complaints);
+                merge_value(entries[position].as_mut().expect("it has not been removed"), entry, complaints);
             }
-            None if removed => complaints.push("SYN006", thing.place, || {
+            None if removed => complaints.push("SYN006", entry.place, || {
                 let help = "use the same name as in the estate";
                 ("the estate has no such entry to remove".to_owned(), Some(help.to_owned()))
             }),
             None => {
-                note(&mut named, &thing, things.len());
-                things.push(Some(cleaned(thing)));
+                note(&mut named, &entry, entries.len());
+                entries.push(Some(without_unset(entry)));
             }
         }
     }
-    into.extend(things.into_iter().flatten());
+    into.extend(entries.into_iter().flatten());
 }
 
-/// What names a thing in a list: its name, its path, the resource and key of a checkpoint, or the group and server of a replica.
-fn identity(thing: &Tree) -> Option<String> {
-    let text = |key: &str| thing.get(key).and_then(Tree::text).map(folded);
+/// Returns the identity by which entries are matched: the name, the path, the resource and key of a
+/// checkpoint, or the group and server of a replica.
+fn identity(entry: &Tree) -> Option<String> {
+    let text = |key: &str| entry.get(key).and_then(Tree::text).map(folded);
     text("name")
         .or_else(|| text("path").map(|path| path.replace('/', "\\").trim_end_matches('\\').to_owned()))
         .or_else(|| Some(format!("{}\n{}", text("resource")?, text("key").unwrap_or_default())))
@@ -108,8 +110,8 @@ fn unset(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {
     table.retain(|(name, _)| !keys.contains(name.value.as_str()));
 }
 
-/// A new thing carries no instructions for a base it does not have.
-fn cleaned(mut tree: Tree) -> Tree {
+/// Removes `unset` from a new entry, which has no existing keys to delete.
+fn without_unset(mut tree: Tree) -> Tree {
     if let Node::Table(table) = &mut tree.node {
         table.retain(|(name, _)| name.value != UNSET);
     }
@@ -138,8 +140,8 @@ mod tests {
 
     fn names(tree: &Tree, list: &str) -> Vec<String> {
         match tree.get(list).map(|list| &list.node) {
-            Some(Node::Array(things)) => {
-                things.iter().filter_map(|thing| thing.get("name")?.text().map(str::to_owned)).collect()
+            Some(Node::Array(entries)) => {
+                entries.iter().filter_map(|entry| entry.get("name")?.text().map(str::to_owned)).collect()
             }
             _ => Vec::new(),
         }
@@ -148,7 +150,7 @@ mod tests {
     const BASE: &str = "windows = \"2016\"\n[[node]]\nname = \"N1\"\nweight = 1\nregistry = \"a.reg\"\n[[node]]\nname = \"N2\"\n";
 
     #[test]
-    fn a_named_thing_is_changed_in_place_and_a_new_one_is_added() {
+    fn a_named_entry_is_merged_and_a_new_one_is_appended() {
         let result = overlaid(
             BASE,
             "windows = \"2019\"\n[[node]]\nname = \"n1\"\nweight = 0\n[[node]]\nname = \"N3\"\n",
@@ -161,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_and_unset_take_away() {
+    fn remove_deletes_an_entry_and_unset_a_key() {
         let result = overlaid(
             BASE,
             "[[node]]\nname = \"N1\"\nunset = [\"registry\"]\n[[node]]\nname = \"N2\"\nremove = true\n",
@@ -173,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_there_cannot_be_removed() {
+    fn removing_a_missing_entry_is_an_error() {
         let mut base = tree(BASE);
         let complaints = lay_over(&mut base, tree("[[node]]\nname = \"N9\"\nremove = true\n"));
         assert_eq!(complaints.len(), 1);

@@ -1,4 +1,4 @@
-//! A TOML file as a tree in which everything has a place.
+//! A syntax tree for TOML in which every key and value has a source location.
 
 #[cfg(test)]
 mod tests;
@@ -7,16 +7,16 @@ use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
-use super::{Complaint, Complaints, mistakes, regular};
-use crate::source::limits::cut_to;
+use super::{Complaint, Complaints, fast_path, mistakes};
+use crate::source::limits::truncate_at_char_boundary;
 use crate::source::{Located, Place, SourceId};
 
-/// A value and where it stands.
+/// A TOML value with its source location.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tree {
-    /// The value's text; for a table made by a header, the header.
+    /// The source location of the value. For a table with a header, that of the header.
     pub place: Place,
-    /// The value.
+    /// The parsed value.
     pub node: Node,
 }
 
@@ -32,11 +32,11 @@ pub enum Node {
     Boolean(bool),
 }
 
-/// Keys and values in the order of the file.
+/// The entries of a TOML table, in file order.
 pub type Table = Vec<(Located<String>, Tree)>;
 
 impl Node {
-    /// What people call it.
+    /// Returns the type of the value for use in messages, such as "an array".
     pub fn kind(&self) -> &'static str {
         match self {
             Node::Table(_) => "a table",
@@ -50,7 +50,7 @@ impl Node {
 }
 
 impl Tree {
-    /// The value under a key, if this is a table that has it.
+    /// Returns the value of `key`, if this is a table that has it.
     pub fn get(&self, key: &str) -> Option<&Tree> {
         match &self.node {
             Node::Table(table) => table.iter().find(|(name, _)| name.value == key).map(|(_, value)| value),
@@ -58,7 +58,8 @@ impl Tree {
         }
     }
 
-    /// The value under a key, to be changed; a table that has none gets an empty table there.
+    /// Returns the value of `key` mutably, and inserts an empty table if it is missing. `None` if this is not
+    /// a table.
     pub fn table_at(&mut self, key: &str, place: Place) -> Option<&mut Tree> {
         let Node::Table(table) = &mut self.node else { return None };
         let position = match table.iter().position(|(name, _)| name.value == key) {
@@ -72,7 +73,7 @@ impl Tree {
         Some(&mut table[position].1)
     }
 
-    /// Puts a value under a key, in place of what was there.
+    /// Sets `key` to `value`, replacing any existing entry.
     pub fn put(&mut self, key: Located<String>, value: Tree) {
         if let Node::Table(table) = &mut self.node {
             table.retain(|(name, _)| name.value != key.value);
@@ -80,7 +81,7 @@ impl Tree {
         }
     }
 
-    /// Takes the value under a key out.
+    /// Removes `key` from this table and returns its value.
     pub fn take(&mut self, key: &str) -> Option<Tree> {
         match &mut self.node {
             Node::Table(table) => {
@@ -91,7 +92,7 @@ impl Tree {
         }
     }
 
-    /// The text, if this is a string.
+    /// Returns the content, if this value is a string.
     pub fn text(&self) -> Option<&str> {
         match &self.node {
             Node::String(text) => Some(text),
@@ -100,42 +101,43 @@ impl Tree {
     }
 }
 
-/// Reads a whole file. Syntax errors are complaints; what could be understood is in the tree.
+/// Parses a TOML file. Returns the parts that could be parsed, and the syntax errors.
 pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
-    let mut values = Values::new(source);
-    let text = if regular::has_huge_piece(text) { until_enough_errors(text) } else { text };
-    let table = match regular::read(text, regular::PIECE, &mut values) {
+    let mut values = NodeFactory::new(source);
+    let text = if fast_path::has_huge_chunk(text) { truncate_after_error_limit(text) } else { text };
+    let table = match fast_path::read(text, fast_path::CHUNK_SIZE, &mut values) {
         Some(table) => table,
         None => {
-            values = Values::new(source);
-            read_any(text, &mut values)
+            values = NodeFactory::new(source);
+            parse_with_recovery(text, &mut values)
         }
     };
     let place = Place::new(source, 0..0);
     (Tree { place, node: Node::Table(table) }, values.complaints.into_list())
 }
 
-/// Reads one value that stands for itself, as on a command line; `None` when the text is not a TOML value.
+/// Parses a single TOML value, such as a command-line argument. Returns `None` if it is invalid.
 pub fn parse_value(text: &str, place: Place) -> Option<Tree> {
-    let mut values = Values { start: place.start as usize, ..Values::new(place.source) };
+    let mut values = NodeFactory { start: place.start as usize, ..NodeFactory::new(place.source) };
     let read = DeValue::parse(text).ok()?;
     let value = values.value(read.into_inner(), place);
     values.complaints.into_list().is_empty().then_some(value)
 }
 
-/// Reads with the parser that recovers from errors.
-fn read_any(text: &str, values: &mut Values) -> Table {
-    let (table, errors) = DeTable::parse_recoverable(until_enough_errors(text));
+/// Parses with the `toml` crate, which recovers from errors.
+fn parse_with_recovery(text: &str, values: &mut NodeFactory) -> Table {
+    let (table, errors) = DeTable::parse_recoverable(truncate_after_error_limit(text));
     let mut lines = Vec::new();
-    for error in errors.iter().take(MOST_COMPLAINTS) {
+    for error in errors.iter().take(MAX_SYNTAX_ERRORS) {
         let span = error.span().unwrap_or(0..0);
         let start =
             memchr::memrchr(b'\n', &text.as_bytes()[..span.start.min(text.len())]).map_or(0, |end| end + 1);
-        // Further errors of a line follow from its first.
+        // Only the first error of a line is reported, because the others usually follow from it.
         if !lines.contains(&start) {
             lines.push(start);
-            let line: String = text[start..].chars().take_while(|c| *c != '\n').take(LONGEST_TEXT).collect();
-            let (message, help) = mistakes::of_line(&line, &one_line(error.message()));
+            let line: String =
+                text[start..].chars().take_while(|c| *c != '\n').take(MAX_STRING_LEN).collect();
+            let (message, help) = mistakes::explain_syntax_error(&line, &one_line(error.message()));
             values.complaints.push("SYN001", values.place(span), || (message, Some(help)));
         }
     }
@@ -143,17 +145,18 @@ fn read_any(text: &str, values: &mut Values) -> Table {
     values.table(table.into_inner())
 }
 
-/// The start of a text that has more errors than are reported, else all of it. The parser keeps every error, at hundreds of
-/// bytes each, so they are counted piece by piece first.
-fn until_enough_errors(text: &str) -> &str {
+/// Truncates a text that has more syntax errors than will be reported. The `toml` crate stores every error at
+/// hundreds of bytes each, so errors are first counted chunk by chunk.
+fn truncate_after_error_limit(text: &str) -> &str {
     let errors = |text: &str| DeTable::parse_recoverable(text).1.len();
     let (mut start, mut suspected) = (0, 0);
-    while let Some(end) = (start + regular::PIECE..text.len()).find(|end| text.is_char_boundary(*end)) {
+    while let Some(end) = (start + fast_path::CHUNK_SIZE..text.len()).find(|end| text.is_char_boundary(*end))
+    {
         suspected += errors(&text[start..end]);
-        // A piece that begins within a value has errors that the file has not. Looking from the start settles it, and is
-        // rare enough to keep the work in proportion.
+        // A chunk that starts inside a value has spurious errors. Parsing from the start of the file confirms
+        // them, and happens rarely enough to keep the cost linear.
         if suspected > end / 8 {
-            if errors(&text[..end]) > 4 * MOST_COMPLAINTS {
+            if errors(&text[..end]) > 4 * MAX_SYNTAX_ERRORS {
                 return &text[..end];
             }
             suspected = 0;
@@ -163,37 +166,37 @@ fn until_enough_errors(text: &str) -> &str {
     text
 }
 
-const MOST_COMPLAINTS: usize = 50;
-/// Names, paths and lessons are far shorter.
-const LONGEST_TEXT: usize = 8_192;
+const MAX_SYNTAX_ERRORS: usize = 50;
+/// The maximum length of a string value in bytes. Names, paths and lesson texts are far shorter.
+const MAX_STRING_LEN: usize = 8_192;
 
 fn one_line(message: &str) -> String {
     message.lines().map(str::trim).collect::<Vec<_>>().join(", ")
 }
 
-/// Makes values of a tree, and complains about what no value can be.
-pub(super) struct Values {
+/// Converts parsed values to tree nodes, and reports oversized strings and numbers.
+pub(super) struct NodeFactory {
     source: SourceId,
-    /// Where what is read begins in its source.
+    /// The offset of the parsed text in its file.
     start: usize,
     complaints: Complaints,
 }
 
-impl Values {
+impl NodeFactory {
     fn new(source: SourceId) -> Self {
-        Values { source, start: 0, complaints: Complaints::default() }
+        NodeFactory { source, start: 0, complaints: Complaints::default() }
     }
 
     pub(super) fn place(&self, span: Range<usize>) -> Place {
         Place::new(self.source, self.start + span.start..self.start + span.end)
     }
 
-    /// A text, cut where it is longer than any that means something.
+    /// Returns the string, truncated and reported if it exceeds the length limit.
     pub(super) fn text(&mut self, mut text: String, place: Place) -> String {
-        if text.len() > LONGEST_TEXT {
-            let message = format!("this text has {} bytes; the limit is {LONGEST_TEXT}", text.len());
+        if text.len() > MAX_STRING_LEN {
+            let message = format!("this text has {} bytes; the limit is {MAX_STRING_LEN}", text.len());
             self.complaints.push("SYN003", place, || (message, None));
-            cut_to(&mut text, LONGEST_TEXT);
+            truncate_at_char_boundary(&mut text, MAX_STRING_LEN);
             text.shrink_to_fit();
         }
         text
@@ -230,7 +233,7 @@ impl Values {
             DeValue::String(text) => Node::String(self.text(text.into_owned(), place)),
             DeValue::Boolean(value) => Node::Boolean(value),
             DeValue::Datetime(moment) => Node::String(moment.to_string()),
-            DeValue::Float(number) => Values::float(number.as_str()),
+            DeValue::Float(number) => NodeFactory::float(number.as_str()),
             DeValue::Integer(number) => self.integer(number.as_str(), number.radix(), place),
             DeValue::Array(items) => Node::Array(
                 items

@@ -1,4 +1,4 @@
-//! Users, groups and service accounts.
+//! Parses and compares the names of Windows users, groups and service accounts.
 
 use super::keywords::{Synonyms, one_of, plain};
 use super::lists;
@@ -8,7 +8,7 @@ const EVERYONE: &str = "Everyone";
 const AUTHENTICATED_USERS: &str = r"NT AUTHORITY\Authenticated Users";
 const USERS: &str = r"BUILTIN\Users";
 
-/// The accounts that Windows itself has: the English name, the SID, and the names on other installations.
+/// The built-in accounts of Windows, each with its English name, its SID, and its localized names.
 #[rustfmt::skip]
 pub(crate) const BUILT_IN: Synonyms = &[
     &[EVERYONE, "S-1-1-0", "Jeder", "Tout le monde", "Todos", "Iedereen", "Wszyscy", "Все"],
@@ -28,32 +28,32 @@ pub(crate) const BUILT_IN: Synonyms = &[
         "Servicio de red", "Servizio di rete", "Serviço de rede", "Netwerkservice", "Usługa sieciowa"],
 ];
 
-/// What stands before their names.
+/// The domain prefixes that built-in accounts can have, in several languages.
 #[rustfmt::skip]
 pub(crate) const AUTHORITIES: [&str; 10] = [
     "", ".", "BUILTIN", "VORDEFINIERT", "INGEBOUWD", "NT AUTHORITY", "NT-AUTORITÄT", "AUTORITE NT", "AUTORIDADE NT",
     "ZARZĄDZANIE NT",
 ];
 
-/// The group that every user of a domain is in.
+/// The localized names of the group `Domain Users`.
 #[rustfmt::skip]
 pub(crate) const DOMAIN_USERS: [&str; 8] = [
     "Domain Users", "Domänen-Benutzer", "Utilisateurs du domaine", "Usuarios del dominio", "Usuários do domínio",
     "Domeingebruikers", "Użytkownicy domeny", "Пользователи домена",
 ];
 
-/// An account in its parts.
+/// An account name, split into domain and user.
 #[derive(Debug, Clone, Copy)]
 pub struct Account<'a> {
     /// The domain or computer, by its short name or its DNS name; empty where none is written.
     pub domain: &'a str,
-    /// The name within it.
+    /// The user or group name without the domain.
     pub name: &'a str,
 }
 
 impl<'a> Account<'a> {
-    /// From `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`, `harbor.example/Users/ines`,
-    /// `CN=ines,CN=Users,DC=harbor,DC=example` or `ines`.
+    /// Parses `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`,
+    /// `harbor.example/Users/ines`, `CN=ines,CN=Users,DC=harbor,DC=example` or `ines`.
     pub fn of(written: &'a str) -> Self {
         const SEPARATORS: [char; 2] = ['\\', '/'];
         let written = written.trim();
@@ -69,12 +69,13 @@ impl<'a> Account<'a> {
         Account { domain: domain.trim(), name: name.trim() }
     }
 
-    /// Its English name, if Windows itself has it.
+    /// Returns the English name, if this is a built-in account.
     fn built_in(self) -> Option<&'static str> {
         one_of(self.domain, &AUTHORITIES).and_then(|_| plain(self.name, BUILT_IN))
     }
 
-    /// The short name of a domain is one of the labels of its DNS name: `HARBOR` of `ad.harbor.example`.
+    /// Whether both accounts are in the same domain. A short name matches a label of a DNS name, as `HARBOR`
+    /// does in `ad.harbor.example`.
     fn shares_domain_with(self, other: Account<'_>) -> bool {
         let is_short_for = |short: &str, long: &str| {
             !short.is_empty() && long.rsplit('.').skip(1).any(|label| same_name(label, short))
@@ -84,14 +85,15 @@ impl<'a> Account<'a> {
             || is_short_for(other.domain, self.domain)
     }
 
-    /// Windows looks a name without a domain up in the computer's own.
+    /// Like `shares_domain_with`, but a name without a domain matches any, because Windows looks it up in the
+    /// computer's domain.
     fn may_share_domain_with(self, other: Account<'_>) -> bool {
         let is_bare = |account: Account<'_>| account.domain.is_empty() && account.built_in().is_none();
         self.shares_domain_with(other) || is_bare(self) || is_bare(other)
     }
 }
 
-/// The plain spelling: `DOMAIN\name`, `name@domain`, or the English name of a built-in account.
+/// Normalizes an account to `DOMAIN\name`, `name@domain`, or the English name of a built-in account.
 pub fn plain_spelling(written: &str) -> String {
     let account = Account::of(written);
     match account.built_in() {
@@ -102,13 +104,14 @@ pub fn plain_spelling(written: &str) -> String {
     }
 }
 
-/// The SID of an account that Windows itself has, which is the same in every language.
+/// Returns the SID of a built-in account, which is the same in every language.
 pub fn built_in_sid(written: &str) -> Option<&'static str> {
     let english = Account::of(written).built_in()?;
     BUILT_IN.iter().find(|names| names[0] == english).map(|names| names[1])
 }
 
-/// The accounts in a text. No name of an account has a semicolon, and only a distinguished name has commas.
+/// Splits a list of accounts at semicolons and commas. Distinguished names contain commas, so they are split
+/// only at semicolons.
 pub fn several(written: &str) -> Vec<&str> {
     match after(written.trim(), "CN=") {
         Some(_) => written.split(';').filter(|name| !name.trim().is_empty()).collect(),
@@ -125,13 +128,14 @@ pub fn same_account(a: &str, b: &str) -> bool {
     }
 }
 
-/// Whether an entry of an access list, in its plain spelling, is this account or group.
+/// Whether a normalized access list entry names exactly this account or group.
 pub(crate) fn names(entry: &str, account: &str) -> bool {
     let (entry, account) = (Account::of(entry), Account::of(account));
     same_name(entry.name, account.name) && entry.may_share_domain_with(account)
 }
 
-/// Whether an entry of an access list is this account, or a group that it is in without anybody's doing.
+/// Whether an access list entry names this account, or a group that it belongs to implicitly, such as
+/// `Everyone`.
 pub fn includes(entry: &str, account: &str) -> bool {
     let (group, member) = (Account::of(entry), Account::of(account));
     match group.built_in() {

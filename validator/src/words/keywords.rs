@@ -1,41 +1,43 @@
-//! Words out of a list, yes and no, whole numbers.
+//! Parses keywords, booleans and integers, ignoring case and punctuation.
 
 use super::names::after;
 
-/// What tells a word from others: its letters and digits, in lower case.
+/// Returns the letters and digits of a keyword in lower case, which is the form in which keywords are
+/// compared.
 pub(crate) fn letters(word: &str) -> impl Iterator<Item = char> {
     word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
 }
 
-/// Whether two spellings are one word: `FullControl`, `full control` and `FULL_CONTROL` are. In a number, signs count.
+/// Whether two keywords are equal apart from case and punctuation, like `FullControl` and `FULL_CONTROL`.
+/// Numbers must match exactly.
 pub fn same_word(a: &str, b: &str) -> bool {
     a.trim() == b.trim() || letters(a).eq(letters(b)) && a.contains(char::is_alphabetic)
 }
 
-/// The word of a list that is meant.
+/// Finds the keyword in `words` that matches `written`, ignoring case and punctuation.
 pub fn one_of<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
     words.iter().copied().find(|word| same_word(word, written))
 }
 
-/// Rows of words that mean the same. The first of a row is the plain one.
+/// Groups of equivalent keywords. The first of each group is the canonical one.
 pub type Synonyms = &'static [&'static [&'static str]];
 
-/// The plain word for what is written.
+/// Returns the canonical keyword for any of its synonyms.
 pub fn plain(written: &str, synonyms: Synonyms) -> Option<&'static str> {
     let mut plain_words = synonyms.iter().map(|row| row[0]);
-    // Nearly everything is written plainly.
+    // Most input is already canonical, so try the cheap exact comparison first.
     let as_written = plain_words.find(|word| *word == written);
     as_written.or_else(|| synonyms.iter().find(|row| one_of(written, row).is_some()).map(|row| row[0]))
 }
 
-/// A yes or a no.
+/// Parses a boolean such as `true`, `1`, `yes`, `off` or `disabled`.
 pub fn yes_or_no(written: &str) -> Option<bool> {
     const WORDS: Synonyms =
         &[&["true", "1", "yes", "y", "on", "enabled"], &["false", "0", "no", "n", "off", "disabled"]];
     plain(written, WORDS).map(|word| word == "true")
 }
 
-/// A whole number, also as the registry editor and `cluster.exe` show it: `0x00000005 (5)`, `5 (0x5)`.
+/// Parses an integer, also as the registry editor and `cluster.exe` show it: `0x00000005 (5)`, `5 (0x5)`.
 pub fn number(written: &str) -> Option<i64> {
     let one = |text: &str| match after(text.trim(), "0x") {
         Some(digits) => i64::from_str_radix(digits, 16).ok(),
@@ -47,7 +49,7 @@ pub fn number(written: &str) -> Option<i64> {
     }
 }
 
-/// The key for a property as Microsoft writes it: `FailoverThreshold` is `failover-threshold`.
+/// Converts a Windows property name to an estate key: `FailoverThreshold` becomes `failover-threshold`.
 pub fn key(property: &str) -> String {
     let mut key = String::new();
     let mut follows_small_letter = false;
@@ -61,7 +63,7 @@ pub fn key(property: &str) -> String {
     key
 }
 
-/// Start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
+/// The names of service start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
 pub const START_TYPES: Synonyms = &[
     &[
         "Automatic",
@@ -89,14 +91,14 @@ pub const START_TYPES: Synonyms = &[
     &["Disabled", "4", "4 DISABLED", "SERVICE_DISABLED"],
 ];
 
-/// Roles of a network in `Get-ClusterNetwork` and Failover Cluster Manager.
+/// The names of cluster network roles in `Get-ClusterNetwork` and Failover Cluster Manager.
 pub const NETWORK_ROLES: Synonyms = &[
     &["0", "None", "Disabled"],
     &["1", "Cluster", "Cluster Only", "Internal", "InternalUse"],
     &["3", "ClusterAndClient", "InternalAndClient", "Enabled"],
 ];
 
-/// Rights on a folder in Explorer, `Get-Acl` and `icacls`.
+/// The names of folder rights in Explorer, `Get-Acl` and `icacls`.
 pub const RIGHTS: Synonyms = &[
     &["Full Control", "Full", "F"],
     &["Modify", "Change", "M"],
@@ -106,23 +108,23 @@ pub const RIGHTS: Synonyms = &[
     &["Write", "W"],
 ];
 
-/// The right that holds Read and List Folders.
+/// The folder right that includes Read and List Folders.
 pub const READ_AND_EXECUTE: &str = "Read & Execute";
 
-/// RestartAction.
+/// The names for the values 0, 1 and 2 of the resource property RestartAction.
 pub const RESTART_ACTIONS: Synonyms = &[
     &["DontRestart", "DoNotRestart", "ClusterResourceDontRestart"],
     &["RestartNoNotify", "ClusterResourceRestartNoNotify"],
     &["RestartNotify", "ClusterResourceRestartNotify"],
 ];
 
-/// AutoFailbackType.
+/// The names for the values 0 and 1 of the role property AutoFailbackType.
 pub const FAILBACK_TYPES: Synonyms = &[
     &["Prevent", "Prevent failback", "ClusterGroupPreventFailback", "false", "no"],
     &["Allow", "Allow failback", "ClusterGroupAllowFailback", "true", "yes"],
 ];
 
-/// Types of quorum in `Get-ClusterQuorum`, `Set-ClusterQuorum` and the wizard.
+/// The names of quorum types in `Get-ClusterQuorum`, `Set-ClusterQuorum` and the quorum wizard.
 pub const QUORUM_TYPES: Synonyms = &[
     &["NodeMajority", "NoWitness"],
     &["NodeAndDiskMajority", "DiskWitness"],

@@ -1,4 +1,4 @@
-//! Words as people type them and as Windows prints them. Every file and every command line is understood through this.
+//! Parsers for names, keywords and values in the many spellings that users type and Windows prints.
 
 pub mod accounts;
 pub mod keywords;

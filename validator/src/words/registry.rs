@@ -1,10 +1,10 @@
-//! Keys and values of the registry.
+//! Normalizes the names of registry keys and values.
 
 use super::keywords::one_of;
 use super::names::same_name;
 
-/// A key relative to `HKEY_LOCAL_MACHINE`, from the way that `reg`, PowerShell or the address bar of the registry editor
-/// write it.
+/// Makes a registry key relative to `HKEY_LOCAL_MACHINE`. Accepts the notations of `reg`, PowerShell and the
+/// address bar of the registry editor.
 pub fn key(written: &str) -> String {
     let written = written.trim();
     let path = written.split_once("::").map_or(written, |(_provider, path)| path);
@@ -18,7 +18,7 @@ pub fn key(written: &str) -> String {
     parts[hive.map_or(0, |hive| hive + 1)..].join("\\")
 }
 
-/// The name of a value; empty for the default value, which tools show under a name.
+/// Normalizes the name of a registry value: `@`, `(Default)` and its translations become the empty name.
 pub fn value_name(written: &str) -> &str {
     const DEFAULT: [&str; 7] =
         ["@", "(Default)", "(Standard)", "(par défaut)", "(Predeterminado)", "(Predefinito)", "(Standaard)"];

@@ -1,4 +1,4 @@
-//! Releases by their product names and their version numbers.
+//! Parses Windows Server and SQL Server releases from product names and version numbers.
 
 use callboard_sim::model::version::{LITERALS, SqlVersion, WindowsVersion};
 
@@ -14,7 +14,8 @@ const BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
     (WindowsVersion::Ws2025, "10.0.26100", &["26100"]),
 ];
 
-/// `2012R2`, `Microsoft Windows Server 2012 R2 Standard`, `10.0.17763`.
+/// Parses a Windows Server release from `2012R2`, `Microsoft Windows Server 2012 R2 Standard` or
+/// `10.0.17763`.
 pub fn windows(written: &str) -> Option<WindowsVersion> {
     let release = first_number(written, "sql")?;
     let by_build = BUILDS.iter().find(|(_, version, builds)| {
@@ -23,7 +24,7 @@ pub fn windows(written: &str) -> Option<WindowsVersion> {
     WindowsVersion::named(&release).or(by_build.map(|(windows, ..)| *windows))
 }
 
-/// `SQL Server 2016 SP2`, `13.0.5026.0`, the answer to `SELECT @@VERSION`.
+/// Parses a SQL Server release from `SQL Server 2016 SP2`, `13.0.5026.0` or the result of `SELECT @@VERSION`.
 pub fn sql_server(written: &str) -> Option<SqlVersion> {
     let release = first_number(written, "win")?;
     let (major, minor) = release.split_once('.').unwrap_or((&release, ""));
@@ -35,8 +36,8 @@ pub fn sql_server(written: &str) -> Option<SqlVersion> {
     SqlVersion::named(&release).or(by_number.map(|row| row.version))
 }
 
-/// The first number of a text, with the `R2` that belongs to it. None where it follows the name of the other product, or where
-/// the text is about another `R`.
+/// Extracts the first number of a text, with a suffix such as `R2`. Returns `None` if `other_product` is
+/// named before it.
 fn first_number(written: &str, other_product: &str) -> Option<String> {
     let text = written.to_lowercase();
     let (product, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);

@@ -1,8 +1,8 @@
-//! Types of resources by their names.
+//! Cluster resource types and their display names.
 
 use super::keywords::{Synonyms, one_of, plain};
 
-/// A resource type.
+/// The type of a cluster resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are display names")]
 pub enum ResourceType {
@@ -23,7 +23,7 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// The types that mean something here, with their display names.
+    /// The resource types that callboard knows, with their display names.
     pub const NAMED: [(ResourceType, &'static str); 18] = [
         (ResourceType::PhysicalDisk, "Physical Disk"),
         (ResourceType::IpAddress, "IP Address"),
@@ -45,7 +45,7 @@ impl ResourceType {
         (ResourceType::DistributedNetworkName, "Distributed Network Name"),
     ];
 
-    /// Whether it is simulated with a behavior of its own, rather than as something that comes online and goes offline.
+    /// Whether this type has specific simulated behavior. Other types only come online and go offline.
     pub fn is_modelled(self) -> bool {
         !matches!(
             self,
@@ -58,7 +58,7 @@ impl ResourceType {
         )
     }
 
-    /// The type of that name, however it is spelled.
+    /// Parses a type name in any known spelling. Unknown types become `Other`.
     pub fn named(name: &str) -> ResourceType {
         let name = display_name(name);
         ResourceType::NAMED
@@ -68,7 +68,7 @@ impl ResourceType {
     }
 }
 
-/// Other names under which Windows and its documentation show a type.
+/// Localized and alternative names of resource types.
 pub(crate) const OTHER_NAMES: Synonyms = &[
     &["Physical Disk", "Physischer Datenträger", "Disque physique", "Disco físico"],
     &["IP Address", "IPv4 Address", "IP-Adresse", "Adresse IP", "Dirección IP"],
@@ -81,7 +81,8 @@ pub(crate) const OTHER_NAMES: Synonyms = &[
     &["Virtual Machine"],
 ];
 
-/// The display name of a known type: of `PhysicalDisk`, or of `SQL Server (DWH)`, as Setup names the resource.
+/// Returns the standard display name for a spelling such as `PhysicalDisk` or `SQL Server (DWH)`, if the type
+/// is known.
 pub fn display_name(written: &str) -> Option<&'static str> {
     if let Some((_, name)) = ResourceType::NAMED.iter().find(|(_, name)| *name == written) {
         return Some(name);

@@ -11,7 +11,7 @@ pub(crate) struct Subnet {
 }
 
 impl Subnet {
-    /// The subnet of this length that contains an address.
+    /// Returns the subnet with this prefix length that contains `address`.
     pub(crate) fn around(address: Ipv4Addr, prefix_length: u32) -> Subnet {
         let mask = !u32::MAX.checked_shr(prefix_length).unwrap_or(0);
         Subnet { first: Ipv4Addr::from_bits(address.to_bits() & mask), prefix_length }

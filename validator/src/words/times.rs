@@ -1,4 +1,4 @@
-//! Lengths of time, and times of day.
+//! Parses durations and times of day.
 
 use callboard_sim::model::time::Millis;
 
@@ -13,7 +13,8 @@ const UNITS: [(u64, &[&str]); 7] = [
 ];
 const DAY: u64 = 86_400_000;
 
-/// `500ms`, `46.6s`, `15 Minutes`, `1h 30min`, `PT15M`, or a TimeSpan: `00:15:00`, `1.06:00:00`.
+/// Parses a duration: `500ms`, `46.6s`, `15 Minutes`, `1h 30min`, `PT15M`, or a .NET TimeSpan such as
+/// `1.06:00:00`.
 pub fn parse_time(text: &str) -> Option<Millis> {
     let text = text.trim();
     if text.contains(':') {
@@ -36,19 +37,22 @@ pub fn parse_time(text: &str) -> Option<Millis> {
     }
 }
 
-/// All three parts are needed: `15:00` may be minutes or hours.
+/// Parses a .NET TimeSpan to milliseconds. It must have three parts, because `15:00` could be minutes or
+/// hours.
 fn time_span(text: &str) -> Option<u64> {
     let [hours, minutes, seconds] = text.split(':').collect::<Vec<_>>()[..] else { return None };
     let (days, hours) = hours.split_once('.').unwrap_or(("0", hours));
-    scaled(days, DAY)?.checked_add(scaled(hours, 3_600_000)?)?.checked_add(within_the_hour(minutes, seconds)?)
+    scaled(days, DAY)?
+        .checked_add(scaled(hours, 3_600_000)?)?
+        .checked_add(minutes_and_seconds(minutes, seconds)?)
 }
 
-fn within_the_hour(minutes: &str, seconds: &str) -> Option<u64> {
+fn minutes_and_seconds(minutes: &str, seconds: &str) -> Option<u64> {
     let minutes = scaled(minutes, 60_000).filter(|time| minutes.len() == 2 && *time < 3_600_000)?;
     Some(minutes + scaled(seconds, 1_000).filter(|time| *time < 60_000)?)
 }
 
-/// Since midnight: `22:30`, `9:30`, `21:59:59.999`, `10 PM`.
+/// Parses a time of day such as `22:30`, `21:59:59.999` or `10 PM` into the time since midnight.
 pub fn time_of_day(text: &str) -> Option<Millis> {
     let text = text.trim().to_lowercase();
     let halves = [("am", 0), ("a.m.", 0), ("pm", 12), ("p.m.", 12)];
@@ -65,10 +69,11 @@ pub fn time_of_day(text: &str) -> Option<Millis> {
         (hours @ 1..=12, Some((_, begins))) => begins + hours % 12,
         _ => return None,
     };
-    Some(Millis(hours * 3_600_000 + within_the_hour(minutes, seconds)?))
+    Some(Millis(hours * 3_600_000 + minutes_and_seconds(minutes, seconds)?))
 }
 
-/// A decimal number times a unit, exactly. A comma is a decimal point unless it could separate thousands.
+/// Multiplies a decimal number by `unit`, if the result is an exact integer. A comma is a decimal point
+/// unless it could separate thousands.
 pub(crate) fn scaled(number: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, "0"));
     if fraction.len() > 9 || number.contains(',') && fraction.len() == 3 {

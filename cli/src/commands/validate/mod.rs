@@ -130,12 +130,12 @@ fn check_all(
         reports.push(report);
     }
     if let (true, Some(last)) = (alone.len() > 1, reports.last_mut()) {
-        last.take_in(check::check_together(files, &alone));
+        last.merge(check::check_together(files, &alone));
     }
     for (name, notes) in &targets.notes {
         let found = import::as_report(notes);
         match names.iter().position(|checked| checked == name) {
-            Some(estate) => reports[estate].take_in(found),
+            Some(estate) => reports[estate].merge(found),
             None => {
                 names.push(name.clone());
                 reports.push(found);

@@ -69,7 +69,7 @@ fn verdict(files: &dyn Files) -> Verdict {
     let (_, rehearsal) = check::scenario(files, "scenario.toml");
     let rehearsal = rehearsal.expect("it can be played");
     let verdict = run::run(&rehearsal.scenario, &mut Nominal).verdict();
-    assert_eq!(rehearsal.play().verdict(), verdict);
+    assert_eq!(rehearsal.simulate().verdict(), verdict);
     let outcome = Outcome::of(files, "scenario.toml", Terms::default()).expect("it can be played");
     assert_eq!(outcome.passed(), verdict == Verdict::Pass, "{:?}", outcome.judgements());
     verdict

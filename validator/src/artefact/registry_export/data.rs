@@ -1,4 +1,4 @@
-//! What stands right of the `=`.
+//! Parses the data of a registry value: the part to the right of the `=`.
 
 use std::ops::Range;
 
@@ -14,23 +14,23 @@ const REG_BINARY: u32 = 3;
 const REG_DWORD: u32 = 4;
 const REG_MULTI_SZ: u32 = 7;
 
-const KNOWN: &str = "data is a string in quotes, `dword:`, `hex:`, `hex(n):` or `-`";
-const HEX: &str = "bytes are two hexadecimal digits each, with a comma between them";
+const DATA_HELP: &str = "data is a string in quotes, `dword:`, `hex:`, `hex(n):` or `-`";
+const HEX_HELP: &str = "bytes are two hexadecimal digits each, with a comma between them";
 
 impl ExportParser<'_> {
-    /// Reads `right`, the trimmed rest of the line; `named` is what stands left of it.
+    /// Parses the data in the trimmed span `right`. `named` is the span of the name and the `=`, for errors.
     pub(super) fn data(&mut self, named: Range<usize>, right: Range<usize>) -> Option<Located<ExportedData>> {
         if self.text[right.clone()].starts_with('"') {
-            let right = self.with_further_lines(right);
+            let right = self.extend_multiline_string(right);
             let string = self.string(right.clone())?;
-            self.nothing_after(string.place.span().end..right.end)?;
+            self.expect_end_of_line(string.place.span().end..right.end)?;
             return Some(string.map(ExportedData::Sz));
         }
         let word = self.without_comment(right);
         let content = &self.text[word.clone()];
         if content.is_empty() {
             let message = format_args!("`{}` has no data", Excerpt(&self.text[named.clone()]));
-            self.malformed(named, message, KNOWN);
+            self.malformed(named, message, DATA_HELP);
             None
         } else if content == "-" {
             Some(Located::new(ExportedData::Deleted, self.problems.place(word)))
@@ -39,14 +39,14 @@ impl ExportParser<'_> {
         } else if let Some((kind, digits)) = hex_kind(content) {
             self.hex(kind, word.end - digits.len()..word.end, word.start)
         } else {
-            self.malformed(word, format_args!("`{}` is not registry data", Excerpt(content)), KNOWN);
+            self.malformed(word, format_args!("`{}` is not registry data", Excerpt(content)), DATA_HELP);
             None
         }
     }
 
-    fn nothing_after(&mut self, rest: Range<usize>) -> Option<()> {
+    fn expect_end_of_line(&mut self, rest: Range<usize>) -> Option<()> {
         let rest = trimmed(self.text, rest);
-        if self.ends_at(&rest) {
+        if self.is_end_of_line(&rest) {
             return Some(());
         }
         let message = format_args!("unexpected `{}` after the string", Excerpt(&self.text[rest.clone()]));
@@ -65,7 +65,7 @@ impl ExportParser<'_> {
 
     /// Reads bytes from `segment` and the lines that continue it; the data as a whole starts at `start`.
     fn hex(&mut self, kind: u32, mut segment: Range<usize>, start: usize) -> Option<Located<ExportedData>> {
-        let mut bytes = HexBytes { bytes: Vec::new(), byte_may_follow: true, sound: true };
+        let mut bytes = HexBytes { bytes: Vec::new(), byte_may_follow: true, is_valid: true };
         loop {
             let continued = self.text[segment.clone()].ends_with('\\');
             let digits = segment.start..segment.end - usize::from(continued);
@@ -81,10 +81,10 @@ impl ExportParser<'_> {
             };
             segment = next;
         }
-        if !bytes.sound {
+        if !bytes.is_valid {
             return None;
         }
-        let data = self.interpreted(kind, bytes.bytes, start..segment.end)?;
+        let data = self.decode_bytes(kind, bytes.bytes, start..segment.end)?;
         Some(Located::new(data, self.problems.place(start..segment.end)))
     }
 
@@ -95,8 +95,12 @@ impl ExportParser<'_> {
             if index > 0 {
                 let comma = from - 1;
                 if bytes.byte_may_follow {
-                    bytes.sound = false;
-                    self.malformed(comma..comma + 1, format_args!("a byte is missing before the `,`"), HEX);
+                    bytes.is_valid = false;
+                    self.malformed(
+                        comma..comma + 1,
+                        format_args!("a byte is missing before the `,`"),
+                        HEX_HELP,
+                    );
                 }
                 bytes.byte_may_follow = true;
             }
@@ -110,19 +114,19 @@ impl ExportParser<'_> {
             match byte {
                 Some(byte) if bytes.byte_may_follow => bytes.bytes.push(byte),
                 Some(_) => {
-                    bytes.sound = false;
-                    self.malformed(span, format_args!("a `,` is missing before `{token}`"), HEX);
+                    bytes.is_valid = false;
+                    self.malformed(span, format_args!("a `,` is missing before `{token}`"), HEX_HELP);
                 }
                 None => {
-                    bytes.sound = false;
-                    self.malformed(span, format_args!("`{}` is not a byte", Excerpt(token)), HEX);
+                    bytes.is_valid = false;
+                    self.malformed(span, format_args!("`{}` is not a byte", Excerpt(token)), HEX_HELP);
                 }
             }
             bytes.byte_may_follow = false;
         }
     }
 
-    /// The next line that is not a comment, unless it clearly starts something else.
+    /// Consumes the next line that continues a hex value, skipping comments. Stops at a new key or value.
     fn continuation(&mut self) -> Option<Range<usize>> {
         let mut before = self.lines.next;
         while let Some(line) = self.lines.next() {
@@ -142,7 +146,7 @@ impl ExportParser<'_> {
         trimmed(self.text, span.start..end)
     }
 
-    fn interpreted(&mut self, kind: u32, bytes: Vec<u8>, span: Range<usize>) -> Option<ExportedData> {
+    fn decode_bytes(&mut self, kind: u32, bytes: Vec<u8>, span: Range<usize>) -> Option<ExportedData> {
         match kind {
             REG_SZ | REG_EXPAND_SZ => self.characters(&bytes, span).map(|mut text| {
                 // A string ends at its first NUL, whatever else the buffer held.
@@ -161,10 +165,10 @@ impl ExportParser<'_> {
         }
     }
 
-    /// The text in `bytes`, without the NULs at its end.
+    /// Decodes the bytes of a string value, and removes trailing NULs.
     fn characters(&mut self, bytes: &[u8], span: Range<usize>) -> Option<String> {
         let text = match self.export.version {
-            // The file does not name its code page: as for its text, the western one is taken.
+            // The file does not name its code page, so Windows-1252 is assumed, as for the file's own text.
             HeaderVersion::Regedit4 => {
                 encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned()
             }
@@ -192,12 +196,12 @@ impl ExportParser<'_> {
 /// Bytes read so far, across the lines of one value.
 struct HexBytes {
     bytes: Vec<u8>,
-    /// Whether this is the start, or just right of a comma.
+    /// Whether a byte is allowed next: at the start, or after a comma.
     byte_may_follow: bool,
-    sound: bool,
+    is_valid: bool,
 }
 
-/// The registry type and the bytes of `hex:` or `hex(n):`.
+/// Splits `hex:...` or `hex(n):...` into the registry type and the digits.
 fn hex_kind(content: &str) -> Option<(u32, &str)> {
     let rest = after(content, "hex")?;
     if let Some(digits) = rest.strip_prefix(':') {
@@ -207,7 +211,7 @@ fn hex_kind(content: &str) -> Option<(u32, &str)> {
     Some((hexadecimal(kind)?, digits))
 }
 
-/// One to eight hexadecimal digits and nothing else; the standard parser would also take a sign.
+/// Parses one to eight hexadecimal digits. Unlike `from_str_radix`, it rejects a sign.
 fn hexadecimal(digits: &str) -> Option<u32> {
     let plain = (1..=8).contains(&digits.len()) && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
     plain.then(|| u32::from_str_radix(digits, 16).ok()).flatten()

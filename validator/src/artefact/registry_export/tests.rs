@@ -3,7 +3,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::source::Sources;
 
-/// The shape that shared/reference/ssis.md describes: key `ServiceConfigFile`, value `(Default)`.
+/// A typical export of the SSIS key: the path is the default value of the key `ServiceConfigFile`.
 const EXPORT: &str = "Windows Registry Editor Version 5.00\r\n\r\n\
     [HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]\r\n\
     @=\"S:\\\\SSIS\\\\MsDtsSrvr.ini.xml\"\r\n\r\n";
@@ -12,7 +12,7 @@ fn read_text(text: &str) -> (RegistryExport, Vec<Problem>) {
     read(Sources::default().add("export.reg", text), text)
 }
 
-/// The value that a version 5 file with `line` below a key holds, which must be read without a problem.
+/// Parses one value line in a version 5 file, and asserts that there are no problems.
 fn data_of(line: &str) -> ExportedData {
     let text = format!("Windows Registry Editor Version 5.00\n\n[K]\n{line}\n");
     let (export, problems) = read_text(&text);
@@ -20,7 +20,7 @@ fn data_of(line: &str) -> ExportedData {
     export.keys[0].values[0].data.value.clone()
 }
 
-/// The text that each problem points at, and how its message starts.
+/// Returns the offending text and the message of each problem.
 fn problems_of(text: &str) -> Vec<(&str, String)> {
     let (_, problems) = read_text(text);
     problems.iter().map(|problem| (&text[problem.place.span()], problem.message.clone())).collect()
@@ -83,7 +83,7 @@ fn every_form_of_data() {
 }
 
 #[test]
-fn hexadecimal_runs_over_lines() {
+fn hex_data_can_span_lines() {
     let text = "REGEDIT4\n[K]\n\"x\"=hex(2):61,\\  ; more\n; note\n   62\\\n  ,00 \n@=\"y\"\n";
     let (export, problems) = read_text(text);
     assert_eq!(problems, []);
@@ -160,7 +160,7 @@ fn values_without_a_readable_key_are_dropped() {
 }
 
 #[test]
-fn doubtful_text_is_kept_and_pointed_at() {
+fn suspicious_text_is_kept_and_reported() {
     let text = "REGEDIT4\n[K]\n@=\"S:\\SSIS\\x.xml\"\n\"b\"=hex(2):e4\n";
     let (export, problems) = read_text(text);
     assert_eq!(export.keys[0].values[0].data.value, ExportedData::Sz("S:SSISx.xml".into()));

@@ -1,10 +1,10 @@
-//! The `Folder` elements.
+//! Parses the `Folder` elements of an SSIS configuration file.
 
 use std::ops::Range;
 
 use super::FolderKind;
 use super::nearest::nearest;
-use super::reading::{ConfigurationParser, Context, Field, plain_name};
+use super::parser::{ConfigurationParser, ElementContext, ValueTarget, plain_name};
 use crate::artefact::ProblemClass;
 use crate::artefact::problems::{Excerpt, Problems};
 use crate::artefact::xml::{Attribute, Element, SCHEMA_INSTANCE};
@@ -12,21 +12,22 @@ use crate::source::Located;
 
 const NAME: &str = "Name";
 
-/// A folder whose end was not seen yet.
+/// A `Folder` element that is still being parsed.
 pub(super) struct OpenFolder {
     pub(super) at: Range<usize>,
-    /// `None` when the type was reported as wrong; then either location is taken.
+    /// The type of the folder. `None` if it is invalid, in which case either location element is accepted.
     pub(super) kind: Option<FolderKind>,
     name_seen: bool,
     location_seen: bool,
-    /// Elements that are nearly one of the folder's; whether that one is missing shows at its end.
-    pub(super) misspelt: Vec<Misspelt>,
+    /// Child elements that look like misspellings. They are reported at the end tag, when it is known what is
+    /// missing.
+    pub(super) misspelt: Vec<MisspelledElement>,
     pub(super) name: Option<Located<String>>,
     pub(super) location: Option<Located<String>>,
 }
 
-/// An element that is nearly one of the folder's.
-pub(super) struct Misspelt {
+/// An unknown child element whose name is close to a known one.
+pub(super) struct MisspelledElement {
     pub(super) at: Range<usize>,
     pub(super) name: String,
     pub(super) near: &'static str,
@@ -45,13 +46,14 @@ impl OpenFolder {
         }
     }
 
-    /// The elements that this folder takes for its location.
+    /// Returns the element names that this folder accepts for its location.
     fn locations(&self) -> Vec<&'static str> {
         let kinds = FolderKind::ALL.into_iter().filter(|kind| self.kind.is_none_or(|known| known == *kind));
         kinds.map(FolderKind::location_element).collect()
     }
 
-    /// Reports what is misspelt or missing; `None` when the folder has no valid type.
+    /// Finishes the folder, and reports misspelled and missing elements. Returns `None` if its type is
+    /// invalid.
     pub(super) fn close(mut self, problems: &mut Problems) -> Option<(FolderKind, OpenFolder)> {
         for misspelt in std::mem::take(&mut self.misspelt) {
             self.report_misspelt(&misspelt, problems);
@@ -69,9 +71,9 @@ impl OpenFolder {
         Some((self.kind?, self))
     }
 
-    /// An element that is nearly one of the folder's: skipped, which is worse when that one is nowhere else.
-    fn report_misspelt(&mut self, misspelt: &Misspelt, problems: &mut Problems) {
-        let Misspelt { at, name, near } = misspelt;
+    /// Reports a misspelled element. It is more severe if the correctly spelled element is missing.
+    fn report_misspelt(&mut self, misspelt: &MisspelledElement, problems: &mut Problems) {
+        let MisspelledElement { at, name, near } = misspelt;
         let is_location = self.kind.is_some_and(|kind| kind.location_element() == *near);
         let lacks = if is_location { !self.location_seen } else { *near == NAME && !self.name_seen };
         let class = if is_location && lacks { ProblemClass::Incomplete } else { ProblemClass::Suspicious };
@@ -86,7 +88,7 @@ impl OpenFolder {
             let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(name));
             problems.report(class, at.clone(), message, help);
         }
-        // It has been said that it is missing.
+        // This message already covers the missing element, so do not report it again.
         self.name_seen |= *near == NAME;
         self.location_seen |= is_location;
     }
@@ -100,7 +102,7 @@ impl ConfigurationParser {
             let message = format_args!("a folder has no `xsi:type`");
             let help =
                 format_args!("write `xsi:type=\"SqlServerFolder\"` or `xsi:type=\"FileSystemFolder\"`");
-            self.invalid(&element.at, message, help);
+            self.report_invalid(&element.at, message, help);
             return None;
         };
         let kind = FolderKind::ALL.into_iter().find(|kind| kind.type_name() == written.value);
@@ -108,18 +110,20 @@ impl ConfigurationParser {
             let known = FolderKind::ALL.map(FolderKind::type_name);
             let message = format_args!("`{}` is not a folder type", Excerpt(&written.value));
             match nearest(&written.value, &known) {
-                Some(near) => self.invalid(&written.at, message, format_args!("did you mean `{near}`?")),
+                Some(near) => {
+                    self.report_invalid(&written.at, message, format_args!("did you mean `{near}`?"))
+                }
                 None => {
                     let help = format_args!("write `{}` or `{}`", known[0], known[1]);
-                    self.invalid(&written.at, message, help);
+                    self.report_invalid(&written.at, message, help);
                 }
             }
         }
         kind
     }
 
-    pub(super) fn folder_field(&mut self, element: &Element<'_>) -> Context {
-        let Some(folder) = &mut self.folder else { return Context::Skipped };
+    pub(super) fn folder_field(&mut self, element: &Element<'_>) -> ElementContext {
+        let Some(folder) = &mut self.folder else { return ElementContext::Skipped };
         let locations = folder.locations();
         let seen = match plain_name(element) {
             Some(NAME) => std::mem::replace(&mut folder.name_seen, true),
@@ -127,23 +131,27 @@ impl ConfigurationParser {
             name => {
                 let other = FolderKind::ALL.into_iter().find(|kind| name == Some(kind.location_element()));
                 if let (Some(_), Some(kind)) = (other, folder.kind) {
-                    return self.other_location(element, kind);
+                    return self.report_wrong_location_element(element, kind);
                 }
-                return self.unknown(element, &[&[NAME], locations.as_slice()].concat());
+                return self.report_unknown(element, &[&[NAME], locations.as_slice()].concat());
             }
         };
         if seen {
-            return self.repeated(element);
+            return self.report_repeated(element);
         }
-        Context::Value(if element.local == NAME { Field::Name } else { Field::Location })
+        ElementContext::Value(if element.local == NAME { ValueTarget::Name } else { ValueTarget::Location })
     }
 
-    /// The location of the other kind of folder.
-    fn other_location(&mut self, element: &Element<'_>, kind: FolderKind) -> Context {
+    /// Reports a location element that belongs to the other kind of folder.
+    fn report_wrong_location_element(&mut self, element: &Element<'_>, kind: FolderKind) -> ElementContext {
         let (name, of, takes) = (element.local, kind.type_name(), kind.location_element());
         let message = format_args!("the service ignores `<{name}>` in a `{of}`");
-        self.suspicious(&element.at, message, format_args!("write `<{takes}>`, or change the `xsi:type`"));
-        Context::Skipped
+        self.report_suspicious(
+            &element.at,
+            message,
+            format_args!("write `<{takes}>`, or change the `xsi:type`"),
+        );
+        ElementContext::Skipped
     }
 
     pub(super) fn folder_name(&mut self, name: String, span: Range<usize>) {
@@ -151,7 +159,7 @@ impl ConfigurationParser {
             let bad = bad.to_string();
             let message = format_args!("the folder name contains `{}`", Excerpt(&bad));
             let help = format_args!("use a valid file name, without `\" < > | : * ? \\ /`");
-            self.suspicious(&span, message, help);
+            self.report_suspicious(&span, message, help);
         }
         let name = Located::new(name, self.problems.place(span));
         if let Some(folder) = &mut self.folder {
@@ -160,7 +168,8 @@ impl ConfigurationParser {
     }
 }
 
-/// What .NET's `Path.GetInvalidFileNameChars` returns on Windows; the documentation of the file refers to it.
+/// Whether .NET's `Path.GetInvalidFileNameChars` has this character on Windows. The SSIS documentation refers
+/// to that list.
 fn is_invalid_in_file_name(character: char) -> bool {
     character < ' ' || "\"<>|:*?\\/".contains(character)
 }

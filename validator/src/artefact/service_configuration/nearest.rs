@@ -1,32 +1,16 @@
-//! Which known word a misspelt one was meant to be.
+//! Suggests corrections for misspelled XML names.
 
-/// The word in `known` that differs from `word` in case only, or else in two letters at most.
+/// Returns the most similar word in `known` that is at most two edits from `word`, ignoring case.
 pub(super) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    const MOST_EDITS: usize = 2;
-    // Longer words are never near, and comparing them could take long.
-    const LONGEST: usize = 64;
-    if word.len() > LONGEST {
+    const MAX_EDITS: usize = 2;
+    // Longer words never match, and would be slow to compare.
+    const MAX_WORD_LEN: usize = 64;
+    if word.len() > MAX_WORD_LEN {
         return None;
     }
     let word = word.to_ascii_lowercase();
-    let ranked = known.iter().map(|known| (edits(&word, &known.to_ascii_lowercase()), *known));
-    ranked.min_by_key(|(edits, _)| *edits).filter(|(edits, _)| *edits <= MOST_EDITS).map(|(_, known)| known)
-}
-
-/// The Levenshtein distance.
-fn edits(from: &str, to: &str) -> usize {
-    let to: Vec<char> = to.chars().collect();
-    let mut row: Vec<usize> = (0..=to.len()).collect();
-    for (above, letter) in from.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = above + 1;
-        for (column, other) in to.iter().enumerate() {
-            let replaced = diagonal + usize::from(letter != *other);
-            diagonal = row[column + 1];
-            row[column + 1] = replaced.min(diagonal + 1).min(row[column] + 1);
-        }
-    }
-    row[to.len()]
+    let ranked = known.iter().map(|known| (strsim::levenshtein(&word, &known.to_ascii_lowercase()), *known));
+    ranked.min_by_key(|(edits, _)| *edits).filter(|(edits, _)| *edits <= MAX_EDITS).map(|(_, known)| known)
 }
 
 #[cfg(test)]
@@ -34,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn case_and_two_letters_are_forgiven() {
+    fn case_and_up_to_two_edits_still_match() {
         let known = ["Name", "ServerName", "StorePath"];
         assert_eq!(nearest("Servername", &known), Some("ServerName"));
         assert_eq!(nearest("StoragePath", &known), Some("StorePath"));
@@ -42,6 +26,5 @@ mod tests {
         assert_eq!(nearest("Server", &known), None);
         assert_eq!(nearest("", &known), None);
         assert_eq!(nearest(&"x".repeat(1_000_000), &known), None);
-        assert_eq!((edits("kitten", "sitting"), edits("", "abc"), edits("abc", "")), (3, 3, 3));
     }
 }

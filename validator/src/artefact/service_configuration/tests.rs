@@ -22,12 +22,12 @@ const DEFAULT: &str = r#"<?xml version="1.0" encoding="utf-8"?>
   </TopLevelFolders>    
 </DtsServiceConfiguration>  "#;
 
-/// The named-instance example differs in one element.
+/// Returns Microsoft's example for a named instance, which differs from the default file in one element.
 fn named_instance() -> String {
     DEFAULT.replace("<ServerName>.<", "<ServerName>ServerName\\InstanceName<")
 }
 
-/// The current page escapes these brackets.
+/// Returns the example with Markdown escapes, as in the source of Microsoft's current page.
 fn escaped_brackets() -> String {
     named_instance().replace("<?xml", "\\<?xml").replace("<Dts", "\\<Dts").replace("<Folder", "\\<Folder")
 }
@@ -46,7 +46,7 @@ fn folder(kind: &str, content: &str) -> String {
     root(&format!("<TopLevelFolders><Folder xsi:type=\"{kind}\">{content}</Folder></TopLevelFolders>"))
 }
 
-/// The class, the place and the message of every problem.
+/// Returns the class, the offending text and the message of every problem.
 fn problems(text: &str) -> Vec<(ProblemClass, &str, String)> {
     let (configuration, problems) = read_text(text);
     let refused = problems.iter().any(|problem| problem.class.is_refused());

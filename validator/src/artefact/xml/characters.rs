@@ -1,19 +1,19 @@
-//! Names, references and the characters XML allows.
+//! XML character classes, names and entity references.
 
 use std::borrow::Cow;
 use std::ops::Range;
 
 use super::{Excerpt, XmlError};
 
-/// What XML takes for white space.
-pub(super) const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
+/// The characters that XML treats as whitespace.
+pub(in crate::artefact) const WHITESPACE: [char; 4] = [' ', '\t', '\r', '\n'];
 
-/// Whether a character may stand in a document at all.
+/// Whether XML allows this character in a document.
 pub(super) fn is_allowed(character: char) -> bool {
     matches!(character, '\t' | '\n' | '\r' | ' '..='\u{fffd}' | '\u{10000}'..)
 }
 
-/// Whether this is a name: at most one prefix, and only characters that names may have.
+/// Whether a text is a valid XML name with at most one namespace prefix.
 pub(super) fn is_name(text: &str) -> bool {
     let mut parts = text.splitn(3, ':');
     parts.clone().count() <= 2 && parts.all(is_plain_name)
@@ -38,12 +38,12 @@ fn starts_name(character: char) -> bool {
         | '\u{10000}'..='\u{effff}')
 }
 
-/// The character behind `text`, which starts with `&` and ends with `;`.
+/// Resolves an entity or character reference such as `&amp;` or `&#38;`.
 pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> {
     let name = text.trim_start_matches('&').trim_end_matches(';');
     if let Some(number) = name.strip_prefix('#') {
         let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
-        // The standard parser would also take a sign.
+        // `from_str_radix` would also accept a sign.
         let plain = digits.bytes().all(|digit| digit.is_ascii_hexdigit());
         let code = plain.then(|| u32::from_str_radix(digits, radix).ok()).flatten();
         return code.and_then(char::from_u32).filter(|character| is_allowed(*character)).ok_or_else(|| {
@@ -71,7 +71,7 @@ pub(super) fn stray_ampersand(at: usize) -> XmlError {
     XmlError::new(at..at + 1, "`&` does not start a valid reference", "write the character itself as `&amp;`")
 }
 
-/// An attribute value with its references replaced; `start` is where `raw` begins.
+/// Resolves the references in an attribute value. `start` is the offset of `raw` in the file.
 pub(super) fn unescaped(raw: &str, start: usize) -> Result<Cow<'_, str>, XmlError> {
     let mut value = Cow::Borrowed("");
     let mut from = 0;

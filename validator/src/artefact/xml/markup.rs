@@ -1,4 +1,4 @@
-//! Markup around the elements: the declaration, comments, instructions, document types.
+//! Checks XML declarations, comments, processing instructions and document types.
 
 use std::ops::Range;
 
@@ -38,7 +38,7 @@ pub(super) fn comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
 
 pub(super) fn instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let target =
-        text["<?".len()..text.len() - "?>".len()].split(characters::BLANKS).next().unwrap_or_default();
+        text["<?".len()..text.len() - "?>".len()].split(characters::WHITESPACE).next().unwrap_or_default();
     if characters::is_name(target) && !target.contains(':') && !target.eq_ignore_ascii_case("xml") {
         return Ok(());
     }
@@ -46,8 +46,8 @@ pub(super) fn instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> 
     Err(XmlError::new(at, message, "delete the instruction: the file needs none"))
 }
 
-/// The fault behind an error of quick-xml, which met it in what starts at `start`.
-pub(super) fn explained(error: &Error, text: &str, start: usize) -> XmlError {
+/// Converts a quick-xml error in the markup at offset `start` to an error with a helpful message.
+pub(super) fn explain_error(error: &Error, text: &str, start: usize) -> XmlError {
     let rest = &text[start..];
     let line = start..start + rest.find(['\r', '\n']).unwrap_or(rest.len());
     let (message, help) = match error {

@@ -1,4 +1,4 @@
-//! Which namespace a prefix means where.
+//! Resolves XML namespace prefixes.
 
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
@@ -6,12 +6,12 @@ use std::ops::Range;
 use super::tag::{RawAttribute, Tag, repeated};
 use super::{Attribute, Element, Excerpt, XmlError};
 
-/// A namespace, by number: a long name is stored once, however often its prefix is used.
+/// An interned XML namespace, so that a long URI is stored only once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(in crate::artefact) struct Namespace(usize);
 
 impl Namespace {
-    /// The namespace of names without one.
+    /// The value for names that are in no namespace.
     pub(in crate::artefact) const NONE: Namespace = Namespace(0);
 }
 
@@ -23,7 +23,7 @@ const XML: Namespace = Namespace(2);
 /// The prefixes that are bound at one point of a document.
 pub(super) struct Namespaces<'a> {
     numbers: HashMap<String, Namespace>,
-    /// For each prefix, what it meant from outside in; the default namespace has the empty prefix.
+    /// The stack of bindings for each prefix, innermost last. The default namespace has the empty prefix.
     bound: HashMap<&'a str, Vec<Namespace>>,
     /// For each open element, the prefixes it declares.
     declared: Vec<Vec<&'a str>>,
@@ -54,7 +54,7 @@ impl<'a> Namespaces<'a> {
         }
         let (prefix, local) = tag.name.split_once(':').unwrap_or(("", tag.name));
         let name_span = at.start + 1..at.start + 1 + tag.name.len();
-        let namespace = self.meaning(prefix, name_span)?;
+        let namespace = self.resolve_prefix(prefix, name_span)?;
         let mut seen = HashSet::new();
         let mut attributes = Vec::with_capacity(plain.len());
         for attribute in plain {
@@ -63,7 +63,7 @@ impl<'a> Namespaces<'a> {
                 None => (Namespace::NONE, attribute.name),
                 Some((prefix, local)) => {
                     let name_span = attribute.at.start..attribute.at.start + attribute.name.len();
-                    (self.meaning(prefix, name_span)?, local)
+                    (self.resolve_prefix(prefix, name_span)?, local)
                 }
             };
             if !seen.insert((namespace, local)) {
@@ -77,8 +77,8 @@ impl<'a> Namespaces<'a> {
     /// Leaves the innermost element.
     pub(super) fn leave(&mut self) {
         for prefix in self.declared.pop().unwrap_or_default() {
-            if let Some(meanings) = self.bound.get_mut(prefix) {
-                meanings.pop();
+            if let Some(bindings) = self.bound.get_mut(prefix) {
+                bindings.pop();
             }
         }
     }
@@ -101,8 +101,8 @@ impl<'a> Namespaces<'a> {
         Ok(())
     }
 
-    fn meaning(&self, prefix: &str, at: Range<usize>) -> Result<Namespace, XmlError> {
-        self.bound.get(prefix).and_then(|meanings| meanings.last()).copied().ok_or_else(|| {
+    fn resolve_prefix(&self, prefix: &str, at: Range<usize>) -> Result<Namespace, XmlError> {
+        self.bound.get(prefix).and_then(|bindings| bindings.last()).copied().ok_or_else(|| {
             let message = format!("the prefix `{}` is not declared", Excerpt(prefix));
             let name = match prefix {
                 "xsi" => "http://www.w3.org/2001/XMLSchema-instance",
@@ -114,7 +114,7 @@ impl<'a> Namespaces<'a> {
     }
 }
 
-/// The prefix that an attribute of this name declares.
+/// Returns the prefix that an `xmlns` attribute declares. `None` for other attributes.
 fn declared_prefix(name: &str) -> Option<&str> {
     if name == "xmlns" { Some("") } else { name.strip_prefix("xmlns:") }
 }

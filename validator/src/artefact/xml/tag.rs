@@ -1,10 +1,10 @@
-//! The inside of a start tag.
+//! Parses the name and attributes of an XML start tag.
 
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use super::characters::{self, BLANKS};
+use super::characters::{self, WHITESPACE};
 use super::{Excerpt, XmlError};
 
 /// A start tag before its prefixes are resolved.
@@ -13,19 +13,19 @@ pub(super) struct Tag<'a> {
     pub(super) attributes: Vec<RawAttribute<'a>>,
 }
 
-/// An attribute as written.
+/// An attribute before its prefix is resolved.
 pub(super) struct RawAttribute<'a> {
     pub(super) name: &'a str,
     pub(super) value: Cow<'a, str>,
-    /// From the name to the closing quote.
+    /// The span from the attribute's name to its closing quote.
     pub(super) at: Range<usize>,
 }
 
-/// Takes a start tag apart; `at` covers it with its brackets.
+/// Parses the start tag at `at`, a span that includes the angle brackets.
 pub(super) fn parse(text: &str, at: Range<usize>, empty: bool) -> Result<Tag<'_>, XmlError> {
     let inside = at.start + 1..at.end - if empty { 2 } else { 1 };
     let content = &text[inside.clone()];
-    let name = &content[..content.find(BLANKS).unwrap_or(content.len())];
+    let name = &content[..content.find(WHITESPACE).unwrap_or(content.len())];
     if name.contains('<') {
         return Err(unclosed(text, at));
     }
@@ -37,7 +37,7 @@ pub(super) fn parse(text: &str, at: Range<usize>, empty: bool) -> Result<Tag<'_>
     Ok(Tag { name, attributes })
 }
 
-/// A tag that runs into the next one, or into the end of the file.
+/// Creates the error for a tag without a closing `>`.
 pub(super) fn unclosed(text: &str, at: Range<usize>) -> XmlError {
     let content = &text[at.start + 1..at.end];
     let name = &content[..content.find(['<', '>', ' ', '\t', '\r', '\n']).unwrap_or(content.len())];
@@ -49,7 +49,7 @@ pub(super) fn unclosed(text: &str, at: Range<usize>) -> XmlError {
     )
 }
 
-/// The attributes in `span`, which starts just right of the name.
+/// Parses the attributes in `span`, which starts right after the element name.
 pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttribute<'_>>, XmlError> {
     let mut attributes = Vec::new();
     let mut names = HashSet::new();
@@ -72,7 +72,7 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
     }
 }
 
-/// The fault of naming an attribute twice.
+/// Creates the error for a duplicate attribute.
 pub(super) fn repeated(attribute: &RawAttribute<'_>) -> XmlError {
     let message = format!("the attribute `{}` is given twice", Excerpt(attribute.name));
     XmlError::new(attribute.at.clone(), message, "delete one of them")
@@ -119,5 +119,5 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
 }
 
 fn skip_blanks(text: &str, span: Range<usize>) -> usize {
-    span.end - text[span].trim_start_matches(BLANKS).len()
+    span.end - text[span].trim_start_matches(WHITESPACE).len()
 }

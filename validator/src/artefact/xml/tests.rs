@@ -2,45 +2,46 @@ use proptest::prelude::*;
 
 use super::*;
 
-/// What a document says in one line: `<local@namespace attribute=value>`, `/` for an end, text as it is.
-fn shape(text: &str) -> (String, Vec<XmlError>) {
+/// Summarizes a document's events in one line: `<name attribute=value>` for a start, `/` for an end, and text
+/// as it is.
+fn summarize(text: &str) -> (String, Vec<XmlError>) {
     let mut reader = XmlReader::new(text);
-    let (mut shape, mut faults) = (String::new(), Vec::new());
+    let (mut summarize, mut errors) = (String::new(), Vec::new());
     loop {
         match reader.next() {
             Ok(Some(Event::Start(element))) => {
                 assert!(text[element.at.clone()].starts_with('<') && text[element.at].ends_with('>'));
-                shape += &format!("<{}", element.local);
+                summarize += &format!("<{}", element.local);
                 for attribute in element.attributes {
-                    shape += &format!(" {}={}", attribute.local, attribute.value);
+                    summarize += &format!(" {}={}", attribute.local, attribute.value);
                 }
-                shape += ">";
+                summarize += ">";
             }
             Ok(Some(Event::End(at))) => {
                 assert!(at.is_empty() || text[at].starts_with("</"));
-                shape += "/";
+                summarize += "/";
             }
             Ok(Some(Event::Text(content, at))) => {
                 assert!(at.end <= text.len());
-                shape += &content;
+                summarize += &content;
             }
-            Ok(None) => return (shape, faults),
-            Err(fault) => faults.push(fault),
+            Ok(None) => return (summarize, errors),
+            Err(error) => errors.push(error),
         }
     }
 }
 
-/// The text that the first fault points at, and its message.
-fn first_fault(text: &str) -> (&str, String) {
-    let (_, faults) = shape(text);
-    let fault = faults.into_iter().next().unwrap_or_else(|| panic!("{text} is well-formed"));
-    (&text[fault.at], fault.message)
+/// Returns the offending text and the message of the first error.
+fn first_error(text: &str) -> (&str, String) {
+    let (_, errors) = summarize(text);
+    let error = errors.into_iter().next().unwrap_or_else(|| panic!("{text} is well-formed"));
+    (&text[error.at], error.message)
 }
 
 fn well_formed(text: &str) -> String {
-    let (shape, faults) = shape(text);
-    assert_eq!(faults, [], "{text}");
-    shape
+    let (summarize, errors) = summarize(text);
+    assert_eq!(errors, [], "{text}");
+    summarize
 }
 
 #[test]
@@ -71,7 +72,7 @@ fn namespaces_are_scoped() {
 }
 
 #[test]
-fn faults_have_exact_places() {
+fn errors_have_exact_locations() {
     for (text, place, message) in [
         ("", "", "the file has no XML element"),
         (" <!-- --> ", "", "the file has no XML element"),
@@ -135,8 +136,8 @@ fn faults_have_exact_places() {
         ("<?xml?><a/>", "<?xml?>", "the XML declaration is not valid XML 1.0"),
         ("\u{feff}<a/>", "\u{feff}", "a second byte order mark"),
     ] {
-        assert_eq!(first_fault(text), (place, message.to_owned()), "{text}");
-        assert_eq!(shape(text).1.len(), 1, "{text}");
+        assert_eq!(first_error(text), (place, message.to_owned()), "{text}");
+        assert_eq!(summarize(text).1.len(), 1, "{text}");
     }
 }
 
@@ -145,13 +146,13 @@ fn depth_is_limited() {
     let nested = |depth: usize| "<a>".repeat(depth) + &"</a>".repeat(depth);
     well_formed(&nested(64));
     let deep = nested(10_000);
-    let (_, faults) = shape(&deep);
-    assert_eq!(faults[0].message, "elements are nested deeper than 64 levels");
-    assert_eq!((faults[0].at.clone(), faults.len()), (64 * 3..65 * 3, 1));
+    let (_, errors) = summarize(&deep);
+    assert_eq!(errors[0].message, "elements are nested deeper than 64 levels");
+    assert_eq!((errors[0].at.clone(), errors.len()), (64 * 3..65 * 3, 1));
 }
 
 #[test]
-fn hostile_inputs_stay_linear() {
+fn large_malformed_inputs_do_not_panic() {
     for unit in [
         "<",
         "[",
@@ -171,7 +172,7 @@ fn hostile_inputs_stay_linear() {
         "é",
     ] {
         for start in ["", "<a>", "<a ", "<a b='", "<!DOCTYPE a [", "<!--", "<a><![CDATA["] {
-            shape(&(start.to_owned() + &unit.repeat(300_000 / unit.len())));
+            summarize(&(start.to_owned() + &unit.repeat(300_000 / unit.len())));
         }
     }
     let attributes: String =
@@ -182,7 +183,7 @@ fn hostile_inputs_stay_linear() {
 proptest! {
     #[test]
     fn never_panics(text: String) {
-        shape(&text);
+        summarize(&text);
     }
 
     #[test]
@@ -190,6 +191,6 @@ proptest! {
         prop::sample::select(&["<", ">", "/", "</", "/>", "<a", "a", ":", "b", "=", "'", "\"", " ", "&", "#", "x", ";",
             "amp", "<!--", "--", "-->", "-", "<![CDATA[", "]]>", "<?", "?>", "xml", "<!DOCTYPE", "<!", "!", "?", "[",
             "xmlns", "é", "\u{feff}", "\0", "\n"]), 0..40)) {
-        shape(&pieces.concat());
+        summarize(&pieces.concat());
     }
 }

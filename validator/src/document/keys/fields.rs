@@ -1,12 +1,12 @@
-//! The keys of a table, from the type that it is decoded into.
+//! Lists the field names of a struct through its `Deserialize` implementation.
 
 use serde::de::value::Error;
 use serde::de::{DeserializeOwned, Deserializer, Error as _, Visitor};
 
-/// The keys of a struct, as files write them.
+/// Returns the serialized field names of the struct `T`.
 pub(crate) fn of<T: DeserializeOwned>() -> &'static [&'static str] {
     let mut keys: &[&str] = &[];
-    // serde names the fields of a struct only to a deserializer. This one notes them, and refuses.
+    // serde reveals field names only to a deserializer. This one records them and then fails.
     let _ = T::deserialize(FieldNames(&mut keys));
     keys
 }

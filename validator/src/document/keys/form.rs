@@ -1,4 +1,4 @@
-//! The kinds of value that keys hold.
+//! The types of value that estate keys can have.
 
 use std::net::IpAddr;
 
@@ -8,48 +8,49 @@ use crate::words::keywords::{self, Synonyms, one_of};
 use crate::words::subnets::prefix_length;
 use crate::words::times::parse_time;
 
-/// The number by which Windows says "none", "never" or "as the type". People also write it as -1.
+/// The number that Windows uses for "none", "never" or "use the default". It can also be written as -1.
 pub const NOT_SET: u32 = u32::MAX;
 
-/// The numbers of an enumeration, each with its words. The first word is the plain spelling.
+/// The numeric codes of an enumeration, each with its accepted names. The first name is the canonical one.
 pub type Codes = &'static [(u32, &'static [&'static str])];
 
 /// The type, unit and range of a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Form {
-    /// 0 or 1.
+    /// A boolean, stored as 0 or 1.
     Flag,
-    /// A whole number from the first bound to the second.
+    /// An integer within these inclusive bounds.
     Number(u32, u32),
-    /// A duration. A bare number and the two bounds count this unit.
+    /// A duration within these inclusive bounds. The bounds and bare numbers are in the given unit.
     Time(Unit, u32, u32),
     /// An enumeration that Windows stores as a number.
     Coded(Codes),
-    /// An enumeration that an estate writes as a word.
+    /// An enumeration that is written by name.
     Word(Synonyms),
-    /// An hour of the day, or -1.
+    /// An hour of the day, or -1 for none.
     Hour,
     /// The NodeID of a node.
     NodeId,
-    /// A duration or a distribution of durations. A bare number counts this unit.
+    /// A duration or a distribution of durations. Bare numbers are in the given unit.
     Spread(Unit),
     /// A size, a speed or a probability.
     Amount,
-    /// One text.
+    /// A single string.
     Text(Meaning),
-    /// Texts in any order.
+    /// An unordered list of strings.
     Set(Meaning),
-    /// Texts whose order counts.
+    /// An ordered list of strings.
     Sequence(Meaning),
     /// A dependency expression, or a list of resources.
     Dependencies,
     /// A table, or a list of tables.
     Table(TableKind),
-    /// A table whose keys are resource types or assumptions.
+    /// A table with user-defined keys: resource types or assumptions.
     Entries,
 }
 
-/// The meaning of a text, which decides how it is spelled, compared, redacted and renamed.
+/// The kind of thing that a string denotes, which decides how it is normalized, compared, redacted and
+/// renamed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "most variants are plain words")]
 pub enum Meaning {
@@ -57,12 +58,12 @@ pub enum Meaning {
     Role,
     Resource,
     Network,
-    /// The name of any other thing of the estate.
+    /// The name of any other object in the estate.
     Name,
     Service,
     ResourceType,
     Site,
-    /// A computer or a subnet, as it is written.
+    /// The name of a computer or subnet, which is not normalized.
     Host,
     /// The name under which clients find a role, without its domain.
     NetworkName,
@@ -82,23 +83,23 @@ pub enum Meaning {
     Volume,
     Package,
     RegistryKey,
-    /// The name of a registry export beside the estate.
+    /// The path of a registry export, relative to the estate file.
     RegistryFile,
-    /// The name of an SSIS configuration file beside the estate.
+    /// The path of a local copy of an SSIS configuration file, relative to the estate file.
     ConfigurationFile,
     WindowsRelease,
     SqlRelease,
     Verb,
-    /// A sentence.
+    /// Free text, such as a title or a reason.
     Prose,
     /// A command line. It may hold a password, so it is never collected or shown.
     Secret,
-    /// A word of the format, a date or an identifier.
+    /// A fixed keyword, a date or an identifier.
     Other,
 }
 
 impl Form {
-    /// The meaning of its texts.
+    /// Returns what the strings in a value of this type denote, if it has strings.
     pub fn meaning(self) -> Option<Meaning> {
         match self {
             Form::Text(meaning) | Form::Set(meaning) | Form::Sequence(meaning) => Some(meaning),
@@ -107,7 +108,7 @@ impl Form {
         }
     }
 
-    /// Whether Windows stores it as a number.
+    /// Whether Windows stores values of this type as a number.
     pub fn is_number(self) -> bool {
         matches!(
             self,
@@ -115,7 +116,7 @@ impl Form {
         )
     }
 
-    /// The unit of a bare number.
+    /// Returns the time unit of a bare number, if this type is a duration.
     pub fn unit(self) -> Option<Unit> {
         match self {
             Form::Time(unit, ..) | Form::Spread(unit) => Some(unit),
@@ -123,7 +124,7 @@ impl Form {
         }
     }
 
-    /// Whether a number is within its range.
+    /// Whether `number` is within the range of this type.
     pub fn accepts(self, number: u32) -> bool {
         match self {
             Form::Flag => number <= 1,
@@ -135,7 +136,8 @@ impl Form {
         }
     }
 
-    /// Why Windows does not store a text. An estate may hold it all the same, and a rule reports that.
+    /// Returns an error message if Windows would reject `text` as an IP address or subnet mask. An estate
+    /// file may still contain such a value, which a rule then reports.
     pub(crate) fn malformed(self, text: &str) -> Option<String> {
         let text = text.trim();
         let kind = match self.meaning().filter(|_| !text.is_empty())? {
@@ -146,13 +148,14 @@ impl Form {
         Some(format!("`{text}` is not {kind}"))
     }
 
-    /// The number that a word of an enumeration stands for.
+    /// Returns the numeric code for a name of this enumeration.
     pub(crate) fn code_of(self, word: &str) -> Option<u32> {
         let Form::Coded(codes) = self else { return None };
         codes.iter().find(|(_, words)| one_of(word, words).is_some()).map(|(code, _)| *code)
     }
 
-    /// A value as Windows stores it: `"15min"` is a restart period of 900000, and `"High"` a priority of 3000.
+    /// Converts a value to the number that Windows stores: `"15min"` is a restart period of 900000, and
+    /// `"High"` a priority of 3000.
     pub(crate) fn stored_number(self, text: &str) -> Option<i64> {
         let of_time = || (parse_time(text)?.0 / Quantity::Number(1).time(self.unit()?)?.0).try_into().ok();
         match keywords::number(text) {

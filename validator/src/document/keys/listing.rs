@@ -1,4 +1,4 @@
-//! The commands that show keys on a real cluster.
+//! The PowerShell commands that show the values of estate keys on a real cluster.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
@@ -6,7 +6,8 @@ use callboard_sim::model::unknown::UnknownFact;
 
 use super::{Key, TableKind};
 
-/// The output of one command, or one part of the file that `collect.ps1` writes.
+/// A source of imported data: the output of one command, or one section of the file that `collect.ps1`
+/// writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants are named after what they list")]
 pub enum Listing {
@@ -36,7 +37,7 @@ pub enum Listing {
 }
 
 impl Listing {
-    /// The command whose output `import` reads.
+    /// Returns the command that produces this output, for advice to the user.
     pub fn command(self) -> &'static str {
         match self {
             Listing::Cluster => "Get-Cluster | Format-List *",
@@ -54,7 +55,8 @@ impl Listing {
             Listing::GroupSets => "Get-ClusterGroupSet | Format-List *",
             Listing::AffinityRules => "Get-ClusterAffinityRule | Format-List *",
             Listing::Replicas => "the query for replicas, run on the primary (callboard import --query)",
-            // A list of all parameters would include the key of a cloud witness.
+            // No cmdlet is suggested, because a list of all parameters would expose the access key of a cloud
+            // witness.
             Listing::Parameters
             | Listing::Checkpoints
             | Listing::Volumes
@@ -65,7 +67,7 @@ impl Listing {
     }
 }
 
-/// The command that shows a fact which an estate lacks. Without one, somebody has to state the key.
+/// Returns the command that shows a value missing from the estate. `None` if the user must enter it by hand.
 pub fn reading_command(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
     let tables: &[TableKind] = match fact.of {
         Object::Network(_) => &[TableKind::Network],
@@ -75,7 +77,7 @@ pub fn reading_command(estate: &Estate, fact: &UnknownFact) -> Option<&'static s
         _ => &[TableKind::Estate, TableKind::Cluster, TableKind::Quorum],
     };
     let listing = match (tables.iter().find_map(|table| table.key(fact.key))?, fact.of) {
-        // SQL Server decides where an availability group may go.
+        // SQL Server sets the possible owners of an availability group from its replicas.
         (Key::PossibleOwners, Object::Resource(id)) if estate.resources[id].is_availability_group() => {
             Listing::Replicas
         }

@@ -1,6 +1,7 @@
-//! The keys of an estate. [`Key`] names one, and its [`Row`] holds all that is known of it.
+//! The table of all keys of an estate file. [`Key`] identifies a key, and its [`Row`] holds its metadata.
 //!
-//! Reading, import, `diff`, `redact`, `set`, `plan` and `serve` ask the row. `docs/keys.md` is generated from the table.
+//! Validation, `import`, `diff`, `redact`, `set`, `plan` and `serve` all use the table, and `docs/keys.md` is
+//! generated from it.
 
 mod fields;
 mod form;
@@ -18,16 +19,16 @@ pub use table::{Key, TableKind};
 
 use crate::words::resource_types::ResourceType;
 
-/// The key under which a table lists those of its keys that were not read. It has no row.
+/// The key under which a table lists the keys that were not read from the real cluster. It has no [`Row`].
 pub const UNKNOWN: &str = "unknown";
 
 impl Key {
-    /// The key as an estate writes it.
+    /// Returns the key's name in an estate file.
     pub const fn name(self) -> &'static str {
         self.row().name
     }
 
-    /// The number that Windows stores for a value that an estate states, or for the fixed default in place of null.
+    /// Converts a value of this key to the number that Windows stores. Null gives the key's fixed default.
     pub fn stored_number(self, stated: &serde_json::Value) -> Option<i64> {
         match stated {
             serde_json::Value::Null => self.row().default_number().map(i64::from),
@@ -36,7 +37,8 @@ impl Key {
         }
     }
 
-    /// What a new value does to a running cluster. On a resource whose type does not have the key, it does nothing.
+    /// Returns the effect of changing this key on a running cluster. It has none on a resource of a type
+    /// without the key.
     pub(crate) fn consequence(self, of: ResourceType) -> Consequence {
         let row = self.row();
         let replaces = match self {
@@ -50,7 +52,7 @@ impl Key {
         Consequence { effect: if applies { row.effect } else { Effect::AtOnce }, replaces }
     }
 
-    /// The first key of this name in any table.
+    /// Finds the first key with this name in any table.
     pub(crate) fn in_any_table(name: &str) -> Option<Key> {
         TableKind::ALL.iter().find_map(|table| table.key(name))
     }
@@ -63,7 +65,7 @@ impl std::fmt::Display for Key {
 }
 
 impl TableKind {
-    /// Its keys, in the order of the table.
+    /// Iterates over the keys of this table, in declaration order.
     pub fn keys(self) -> impl Iterator<Item = Key> {
         Key::ALL.iter().copied().filter(move |key| key.row().table == self)
     }
@@ -78,7 +80,7 @@ mod tests {
     use super::*;
     use crate::document::estate::EstateDocument;
 
-    /// Compares the fields of a document type with the rows of its table, and goes on with the tables in it.
+    /// Recursively compares the fields of a document type with the rows of its table.
     fn compare(schema: &Value, document: &Value, table: TableKind, seen: &mut BTreeSet<TableKind>) {
         seen.insert(table);
         let fields = document["properties"].as_object().expect("a document has fields");

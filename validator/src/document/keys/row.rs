@@ -1,4 +1,4 @@
-//! The facts about one key, and the words in which the table states them.
+//! The metadata of one estate key, and the builder functions that the key table is written with.
 
 use callboard_sim::model::cluster::Cluster;
 use callboard_sim::model::resource::Resource;
@@ -7,105 +7,107 @@ use callboard_sim::model::version::WindowsVersion;
 use super::{Effect, Form, Listing, Meaning, TableKind};
 use crate::words::resource_types::ResourceType;
 
-/// The facts about one key.
+/// The metadata of one estate key: its names, type and default, and how it is read and changed.
 #[derive(Debug, Clone, Copy)]
 pub struct Row {
     /// The table that has the key.
     pub table: TableKind,
-    /// The key as an estate writes it.
+    /// The key's name in an estate file.
     pub name: &'static str,
     /// A second spelling, which `import` writes.
     pub other_name: Option<&'static str>,
-    /// Its name in Windows.
+    /// The name of the corresponding Windows property.
     pub windows: Option<&'static str>,
-    /// Another name under which `import` meets it.
+    /// Another property name that `import` accepts for this key.
     pub windows_alias: Option<&'static str>,
-    /// The resource types that have it; empty if all have it.
+    /// The resource types that have this key. Empty if all have it.
     pub types: &'static [ResourceType],
-    /// Its type, unit and range.
+    /// The type, unit and range of the value.
     pub form: Form,
-    /// The words that keep the spelling in which they are written, because a stored state of `serve` has a hash of it.
+    /// Keywords whose spelling is not normalized, because saved states of `serve` contain a hash of the
+    /// original text.
     pub(crate) as_written: &'static [&'static str],
-    /// Its value where an estate leaves it out.
+    /// The value that applies if an estate omits the key.
     pub default: DefaultValue,
-    /// The meaning of [`NOT_SET`](super::NOT_SET), if that is more than a large number.
+    /// The special meaning of the value [`NOT_SET`](super::NOT_SET) for this key, if it has one.
     pub not_set: Option<&'static str>,
-    /// The first release that has it.
+    /// The first Windows Server release that has this setting.
     pub since: Option<WindowsVersion>,
-    /// Who changes it on a real cluster.
+    /// Who changes this setting on a real cluster.
     pub changed_by: ChangedBy,
     /// When a new value takes effect.
     pub effect: Effect,
-    /// If `set` refuses it, the reason or the verb to use instead.
+    /// The help text with which the `set` verb rejects this key, if it does.
     pub not_for_set: Option<&'static str>,
-    /// The command that shows it.
+    /// The command that shows the value on a real cluster.
     pub read_by: Option<Listing>,
-    /// Whether `unknown` names it for its whole listing, of which `import` then has read nothing.
+    /// Whether this key, when listed in `unknown`, means that the whole output of `read_by` was not imported.
     pub stands_for_listing: bool,
-    /// The value for which `import` leaves the key out.
+    /// The value that `import` does not write, because it is the default.
     pub omitted_at: Option<u32>,
-    /// Why `collect.ps1` does not ask for it by its name in Windows.
+    /// The reason why `collect.ps1` does not request this property by name.
     pub not_collected: Option<&'static str>,
-    /// Why the PowerShell module of `serve` does not show it.
+    /// The reason why the PowerShell module of `serve` does not expose this property.
     pub not_served: Option<&'static str>,
 }
 
-/// The value of a key that an estate leaves out.
+/// The value that applies if an estate omits a key.
 #[derive(Debug, Clone, Copy)]
 pub enum DefaultValue {
-    /// The estate says nothing about it.
+    /// There is no default, so the value is unknown.
     Unstated,
-    /// The estate says nothing about it, and a new resource does not start without it.
+    /// There is no default, and a new resource does not start without a value.
     Needed,
     /// An empty text or list.
     Empty,
     /// A number, in the unit of the key.
     Number(u32),
-    /// A word of the key's enumeration.
+    /// A name from the key's enumeration.
     Word(&'static str),
-    /// It follows from other keys, as the text says.
+    /// A value computed from other keys. The string describes it for the documentation.
     Derived(&'static str),
-    /// A number that follows from the release, as the text says. The function reads it from the model.
+    /// A cluster property whose default depends on the release: a description, and a function that reads it
+    /// from the model.
     OfCluster(&'static str, fn(&Cluster) -> u64),
-    /// The same for a key of a resource.
+    /// A resource property whose default varies: a description, and a function that reads it from the model.
     OfResource(&'static str, fn(&Resource) -> u64),
 }
 
 /// Who changes a key on a real cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ChangedBy {
-    /// The change script, as a common or private property.
+    /// The generated change script, which sets it as a common or private property.
     Property,
-    /// The change script, with a command of its own.
+    /// The generated change script, with a dedicated cmdlet.
     Command,
-    /// A person, in a step of the plan.
+    /// A person, in a manual step of the change plan.
     Person,
     /// The cluster itself, as a result of other changes.
     Cluster,
-    /// Nobody: the key tells how a thing behaves, or what is expected of it.
+    /// Nobody: the key is not a Windows setting, but describes behavior or expectations.
     Nobody,
-    /// Whoever changes the table that has the key.
+    /// The key changes only together with its enclosing table.
     Table,
 }
 
 impl Row {
-    /// Whether its value is kept from the screen and from exports.
+    /// Whether the value may contain a password, and so is never displayed or exported.
     pub fn is_secret(&self) -> bool {
         self.form == Form::Text(Meaning::Secret)
     }
 
-    /// Whether a release has it.
+    /// Whether this setting exists in a Windows Server release.
     pub fn exists_in(&self, release: WindowsVersion) -> bool {
         self.since.is_none_or(|first| release >= first)
     }
 
-    /// Its default, if that is a fixed number.
+    /// Returns the default, if it is a fixed number.
     pub fn default_number(&self) -> Option<u32> {
         if let DefaultValue::Number(number) = self.default { Some(number) } else { None }
     }
 }
 
-/// A key of a table that changes as a whole, or not at all.
+/// Starts a row for a key that changes only together with its enclosing table.
 pub(super) const fn plain(form: Form) -> Row {
     Row {
         table: TableKind::Estate,
@@ -130,40 +132,42 @@ pub(super) const fn plain(form: Form) -> Row {
     }
 }
 
-/// A common property. It takes effect at once.
+/// Starts a row for a common property, whose changes take effect immediately.
 pub(super) const fn common(windows: &'static str, form: Form) -> Row {
     Row { changed_by: ChangedBy::Property, ..plain(form).windows(windows) }
 }
 
-/// A private property of some resource types. It takes effect when the resource next comes online.
+/// Starts a row for a private property of some resource types. Changes take effect when the resource next
+/// starts.
 pub(super) const fn private(types: &'static [ResourceType], windows: &'static str, form: Form) -> Row {
     common(windows, form).of(types).read_by(Listing::Parameters).effect(Effect::NextStart)
 }
 
-/// A key that the script changes with a command of its own.
+/// Starts a row for a key that the change script sets with a dedicated cmdlet.
 pub(super) const fn command(form: Form) -> Row {
     Row { changed_by: ChangedBy::Command, ..plain(form) }
 }
 
-/// A key that a person changes. Unless the row says otherwise, the effect of that is not simulated.
+/// Starts a row for a key that a person changes. By default the effect of the change is not simulated.
 pub(super) const fn manual(form: Form) -> Row {
     Row { changed_by: ChangedBy::Person, ..plain(form).effect(Effect::NotSimulated) }
 }
 
-/// A key that the cluster maintains.
+/// Starts a row for a key that the cluster itself updates.
 pub(super) const fn maintained(form: Form) -> Row {
     Row { changed_by: ChangedBy::Cluster, ..plain(form) }
 }
 
-/// A key that is no setting of Windows.
+/// Starts a row for a key that is not a Windows setting.
 pub(super) const fn annotation(form: Form) -> Row {
     Row { changed_by: ChangedBy::Nobody, ..plain(form) }
 }
 
-/// Each method sets the field of its name.
+/// Builder methods. Most set the field of the same name.
 impl Row {
-    /// Puts a row into its table, whose listing shows it if Windows has a name for it.
-    pub(super) const fn placed(
+    /// Sets the table and the names of a row. A Windows property is read by the table's command unless the
+    /// row names another.
+    pub(super) const fn in_table(
         self,
         table: TableKind,
         listing: Option<Listing>,
@@ -226,8 +230,8 @@ impl Row {
         Row { omitted_at: Some(number), ..self }
     }
 
-    /// A default that `import` leaves out.
-    pub(super) const fn silent_default(self, number: u32) -> Row {
+    /// Sets a default that `import` omits from its output.
+    pub(super) const fn omitted_default(self, number: u32) -> Row {
         self.default(number).omitted_at(number)
     }
 

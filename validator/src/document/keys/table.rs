@@ -1,4 +1,5 @@
-//! One row for each key of an estate. Properties stand in an order in which they can be set.
+//! The key table, with one row for each key of an estate file. Properties are listed in an order in which
+//! they can be set.
 
 use callboard_sim::model::version::WindowsVersion::{Ws2012, Ws2012R2, Ws2016, Ws2022};
 
@@ -13,26 +14,26 @@ use crate::document::values::Unit::{Hours, Milliseconds, Minutes, Seconds};
 use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTART_ACTIONS, START_TYPES};
 use crate::words::resource_types::ResourceType::{self, *};
 
-/// Declares each table with its headers and its listing, and each key with its spellings and its row.
+/// Generates `TableKind`, `Key` and the rows from a list of tables and their keys.
 macro_rules! keys {
     ($($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ => $row:expr,)* })*) => {
-        /// A kind of table in an estate.
+        /// A kind of TOML table in an estate file, such as `[cluster]` or `[[node]]`.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "the variants are named after their headers")]
         pub enum TableKind { $($table),* }
 
-        /// A key of one kind of table.
+        /// A key of an estate file. Keys of the same name in different tables are different variants.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "docs/keys.md describes them")]
         pub enum Key { $($($key,)*)* }
 
-        static ROWS: &[Row] = &[$($($row.placed(TableKind::$table, TableKind::$table.listing(), &[$($name),+]),)*)*];
+        static ROWS: &[Row] = &[$($($row.in_table(TableKind::$table, TableKind::$table.listing(), &[$($name),+]),)*)*];
 
         impl Key {
             /// Every key, in the order of the table.
             pub const ALL: &[Key] = &[$($(Key::$key,)*)*];
 
-            /// The facts about it.
+            /// Returns the metadata of this key.
             pub const fn row(self) -> &'static Row {
                 &ROWS[self as usize]
             }
@@ -42,7 +43,7 @@ macro_rules! keys {
             /// Every kind of table.
             pub const ALL: &[TableKind] = &[$(TableKind::$table),*];
 
-            /// The table under the last part of a header; an empty one is the top of the file.
+            /// Finds a table by the last part of its header. An empty header means the top level of the file.
             pub fn of_header(header: &str) -> Option<TableKind> {
                 match header {
                     $($($header)|+ => Some(TableKind::$table),)*
@@ -50,7 +51,7 @@ macro_rules! keys {
                 }
             }
 
-            /// Its key of this name.
+            /// Finds a key of this table by name.
             pub fn key(self, name: &str) -> Option<Key> {
                 match self {
                     $(TableKind::$table => match name {
@@ -60,7 +61,7 @@ macro_rules! keys {
                 }
             }
 
-            /// The command that lists such things with their common properties.
+            /// Returns the command that lists the objects of this table with their common properties.
             pub const fn listing(self) -> Option<L> {
                 match self {
                     $($(TableKind::$table => Some($listing),)?)*
@@ -166,7 +167,7 @@ keys! {
         HangRecoveryAction "hang-recovery-action" => common("HangRecoveryAction", Number(0, 6))
             .default_is(OfCluster("3; 6 from 2019 on", |it| if it.windows.ends_hung_service() { 6 } else { 3 })),
         ResiliencyLevel "resiliency-level" => common("ResiliencyLevel", Coded(RESILIENCY_LEVELS)).kept_as_written(&["1", "2"]).default(2).since(Ws2016),
-        LowerQuorumPriorityNodeId "lower-quorum-priority-node-id" => common("LowerQuorumPriorityNodeId", NodeId).silent_default(0).since(Ws2012R2),
+        LowerQuorumPriorityNodeId "lower-quorum-priority-node-id" => common("LowerQuorumPriorityNodeId", NodeId).omitted_default(0).since(Ws2012R2),
         EnforcedAntiAffinity "cluster-enforced-anti-affinity" => common("ClusterEnforcedAntiAffinity", Flag).default(0),
         IgnorePersistentStateOnStartup "ignore-persistent-state-on-startup" => common("IgnorePersistentStateOnStartup", Flag).default(0),
         ClusterPreferredSite "preferred-site" => common("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
@@ -224,19 +225,19 @@ keys! {
             .read_by(L::PreferredOwners).default_is(Empty),
         RolePersistentState "persistent-state" => maintained(Flag).windows("PersistentState")
             .default_is(Derived("whether one of its resources is online")),
-        DefaultOwner "default-owner" => maintained(NodeId).windows("DefaultOwner").not_set("none").silent_default(NOT_SET).since(Ws2012),
-        FailoverThreshold "failover-threshold" => common("FailoverThreshold", COUNT).not_set("nodes - 1").silent_default(NOT_SET),
+        DefaultOwner "default-owner" => maintained(NodeId).windows("DefaultOwner").not_set("none").omitted_default(NOT_SET).since(Ws2012),
+        FailoverThreshold "failover-threshold" => common("FailoverThreshold", COUNT).not_set("nodes - 1").omitted_default(NOT_SET),
         FailoverPeriod "failover-period" => common("FailoverPeriod", Time(Hours, 0, 1193)).default(6),
         Priority "priority" => common("Priority", Coded(PRIORITIES)).kept_as_written(&["NoAutoStart", "Low", "Medium", "High"]).default(2000).since(Ws2012),
-        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_STARTS)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).silent_default(0).since(Ws2016),
-        FailbackWindowStart "failback-window-start" => common("FailbackWindowStart", Hour).not_set("no window").silent_default(NOT_SET),
-        FailbackWindowEnd "failback-window-end" => common("FailbackWindowEnd", Hour).not_set("no window").silent_default(NOT_SET),
+        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_STARTS)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).omitted_default(0).since(Ws2016),
+        FailbackWindowStart "failback-window-start" => common("FailbackWindowStart", Hour).not_set("no window").omitted_default(NOT_SET),
+        FailbackWindowEnd "failback-window-end" => common("FailbackWindowEnd", Hour).not_set("no window").omitted_default(NOT_SET),
         AutoFailbackType "auto-failback-type" => common("AutoFailbackType", Coded(FAILBACKS)).default(0),
-        ResiliencyPeriod "resiliency-period" => common("ResiliencyPeriod", ANY_SECONDS).not_set("the cluster's").silent_default(NOT_SET).since(Ws2016),
+        ResiliencyPeriod "resiliency-period" => common("ResiliencyPeriod", ANY_SECONDS).not_set("the cluster's").omitted_default(NOT_SET).since(Ws2016),
         AntiAffinityClassNames "anti-affinity-class-names" => common("AntiAffinityClassNames", Set(M::Name)).default_is(Empty).stands_for_listing(),
         RolePreferredSite "preferred-site" => common("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
         GroupStartDelay "group-start-delay" => manual(Time(Milliseconds, 0, 1_800_000)).windows("GroupStartDelay").not_served(NOT_IN_MODULE).effect(AtOnce)
-            .silent_default(0).since(Ws2012R2),
+            .omitted_default(0).since(Ws2012R2),
     }
 
     Resource ["resource"] in L::Resources {
@@ -263,10 +264,10 @@ keys! {
             .default_is(OfResource("its type's", |it| it.deadlock_timeout.0)),
         EmbeddedFailureAction "embedded-failure-action" => common("EmbeddedFailureAction", Number(0, 2)).default(2),
         LooksAlivePollInterval "looks-alive-poll-interval" => common("LooksAlivePollInterval", Time(Milliseconds, 10, MAX))
-            .not_set("its type's").silent_default(NOT_SET),
+            .not_set("its type's").omitted_default(NOT_SET),
         IsAlivePollInterval "is-alive-poll-interval" => common("IsAlivePollInterval", Time(Milliseconds, 10, MAX))
-            .not_set("its type's").silent_default(NOT_SET),
-        SeparateMonitor "separate-monitor" => common("SeparateMonitor", Flag).silent_default(0).effect(NextStart),
+            .not_set("its type's").omitted_default(NOT_SET),
+        SeparateMonitor "separate-monitor" => common("SeparateMonitor", Flag).omitted_default(0).effect(NextStart),
         ServiceName "service-name" => private(&[GenericService], "ServiceName", Text(M::Service)).default_is(Needed).stands_for_listing()
             .not_for_set("the service of a resource cannot change during a simulation"),
         StartupParameters "startup-parameters" => private(&[GenericService], "StartupParameters", Text(M::Secret)).not_collected(MAY_HOLD_PASSWORD),
@@ -275,7 +276,7 @@ keys! {
         Network "network" => private(&[IpAddress], "Network", Text(M::Network)).default_is(Derived("the only network for clients")).stands_for_listing(),
         Address "address" => private(&[IpAddress], "Address", Text(M::IpAddress)).default_is(Needed),
         SubnetMask "subnet-mask" => private(&[IpAddress], "SubnetMask", Text(M::SubnetMask)).default_is(Derived("that of its network")),
-        ProbePort "probe-port" => private(&[IpAddress], "ProbePort", PORT).silent_default(0),
+        ProbePort "probe-port" => private(&[IpAddress], "ProbePort", PORT).omitted_default(0),
         DnsName "dns-name" => private(&[NetworkName, DistributedNetworkName], "DnsName", Text(M::NetworkName)).default_is(Needed)
             .stands_for_listing().not_for_set(NO_NEW_NAME),
         HostRecordTtl "host-record-ttl" => private(&[NetworkName], "HostRecordTTL", COUNT).default(1200),
@@ -285,7 +286,7 @@ keys! {
         FailureConditionLevel "failure-condition-level" => private(SQL_OR_GROUP, "FailureConditionLevel", Number(0, 5)).default(3).effect(AtOnce),
         LeaseTimeout "lease-timeout" => private(GROUP, "LeaseTimeout", ANY_MS).default(20_000).stands_for_listing(),
         SharePath "share-path" => command(Text(Path)).of(&[FileShareWitness]).windows("SharePath").read_by(L::Parameters),
-        MaintenanceMode "maintenance-mode" => manual(Number(0, 3)).windows("MaintenanceMode").effect(AtOnce).silent_default(0),
+        MaintenanceMode "maintenance-mode" => manual(Number(0, 3)).windows("MaintenanceMode").effect(AtOnce).omitted_default(0),
         Locked "locked" => manual(Flag).effect(AtOnce).default(0),
         VirtualServerName "virtual-server-name" => manual(Text(M::NetworkName)).of(SQL).windows("VirtualServerName").read_by(L::Parameters)
             .effect(NextStart).default_is(Derived("that of the network name it depends on")).not_for_set(NO_NEW_NAME),
@@ -351,10 +352,10 @@ keys! {
     ResourceType ["resource-type"] in L::ResourceTypes {
         TypeName "name" => plain(Text(M::ResourceType)),
         TypeLooksAlivePollInterval "looks-alive-poll-interval" => plain(Time(Milliseconds, 1, MAX)).windows("LooksAlivePollInterval")
-            .not_set("never").silent_default(5000),
+            .not_set("never").omitted_default(5000),
         TypeIsAlivePollInterval "is-alive-poll-interval" => plain(Time(Milliseconds, 1, MAX)).windows("IsAlivePollInterval")
-            .not_set("never").silent_default(60_000),
-        TypeDeadlockTimeout "deadlock-timeout" => plain(Time(Milliseconds, 30_000, MAX)).windows("DeadlockTimeout").silent_default(300_000),
+            .not_set("never").omitted_default(60_000),
+        TypeDeadlockTimeout "deadlock-timeout" => plain(Time(Milliseconds, 30_000, MAX)).windows("DeadlockTimeout").omitted_default(300_000),
     }
 
     GroupSet ["group-set"] in L::GroupSets {
@@ -362,7 +363,7 @@ keys! {
         GroupSetRoles "groups" => plain(Set(Role)).windows("GroupNames").not_served(NO_CMDLETS),
         GroupSetProviders "depends-on" => plain(Set(M::Name)).windows("ProviderNames").not_served(NO_CMDLETS),
         StartupSetting "startup-setting" => plain(Word(&[&["Delay", "1"], &["Online", "2"]])).kept_as_written(&["Delay", "Online"]).windows("StartupDelayTrigger").not_served(NO_CMDLETS).default_is(word("Delay")),
-        StartupCount "startup-count" => plain(COUNT).windows("StartupCount").not_served(NO_CMDLETS).not_set("all").silent_default(NOT_SET),
+        StartupCount "startup-count" => plain(COUNT).windows("StartupCount").not_served(NO_CMDLETS).not_set("all").omitted_default(NOT_SET),
         StartupDelay "startup-delay" => plain(ANY_SECONDS).windows("StartupDelay").not_served(NO_CMDLETS).default(20).omitted_at(NOT_SET),
     }
 

@@ -1,4 +1,4 @@
-//! Puts the suggestions of a report into the files they are about.
+//! Applies the suggested edits of a report to the texts of its files.
 
 use std::collections::BTreeMap;
 
@@ -8,28 +8,28 @@ use crate::finding::{Finding, Report};
 use crate::source::text::Encoding;
 use crate::source::{Place, SourceId};
 
-/// A file before and after.
+/// The text of a file before and after automatic fixes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Corrected {
-    /// The name it was read under.
+    /// The name under which the file was read.
     pub name: String,
-    /// How it is stored.
+    /// The encoding that the file was saved in.
     pub encoding: Encoding,
-    /// Its text.
+    /// The original text.
     pub before: String,
-    /// What happens to it.
+    /// The text with the fixes applied.
     pub after: String,
 }
 
-/// Every file that changes when the suggestions of the findings that `is_wanted` says yes to are followed.
-/// Where two of them want the same thing changed, the first one counts.
+/// Applies the suggested edits of the findings that `is_wanted` selects, and returns the files that change.
+/// If two edits conflict, the first wins.
 pub fn corrected(report: &Report, is_wanted: impl Fn(&Finding) -> bool) -> Vec<Corrected> {
     let wanted = report.findings.iter().filter(|finding| is_wanted(finding));
     let mut files: BTreeMap<SourceId, Vec<&Edit>> = BTreeMap::new();
     for edit in wanted.flat_map(|finding| &finding.suggestion) {
         if let Some(source) = source_of(report, edit) {
             let edits = files.entry(source).or_default();
-            if !edits.iter().any(|earlier| collide(earlier, edit)) {
+            if !edits.iter().any(|earlier| conflict(earlier, edit)) {
                 edits.push(edit);
             }
         }
@@ -47,7 +47,7 @@ pub fn corrected(report: &Report, is_wanted: impl Fn(&Finding) -> bool) -> Vec<C
     files.into_iter().filter_map(corrected).collect()
 }
 
-/// The estate is the first file that was read.
+/// Returns the file that an edit applies to. The estate is always the first file that was read.
 fn source_of(report: &Report, edit: &Edit) -> Option<SourceId> {
     match edit {
         Edit::Text { place, .. } => Some(place.source),
@@ -56,8 +56,8 @@ fn source_of(report: &Report, edit: &Edit) -> Option<SourceId> {
     }
 }
 
-/// Whether only one of two edits of a file can be made.
-fn collide(a: &Edit, b: &Edit) -> bool {
+/// Whether two edits of the same file conflict.
+fn conflict(a: &Edit, b: &Edit) -> bool {
     let overlap = |a: Place, b: Place| a.start < b.end.max(b.start + 1) && b.start < a.end.max(a.start + 1);
     match (a, b) {
         (Edit::Text { place: a, .. }, Edit::Text { place: b, .. }) => overlap(*a, *b),
@@ -67,7 +67,7 @@ fn collide(a: &Edit, b: &Edit) -> bool {
     }
 }
 
-/// What an edit of the estate decides alone.
+/// Returns the table and key that an edit overwrites, if it sets or removes a key.
 fn key_of(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
     match edit {
         EstateEdit::Set { table, key, .. } | EstateEdit::Unset { table, key } => Some((*table, *key)),
@@ -99,5 +99,5 @@ fn with_edits(text: &str, edits: &[&Edit]) -> Option<String> {
             _ => None,
         })
         .collect();
-    if of_estate.is_empty() { Some(text) } else { estate::edited(&text, &of_estate) }
+    if of_estate.is_empty() { Some(text) } else { estate::apply_edits(&text, &of_estate) }
 }

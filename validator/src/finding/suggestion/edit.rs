@@ -1,101 +1,101 @@
-//! What a suggestion changes.
+//! The file edits that make up an automatic fix.
 
 use crate::source::{Place, SourceId};
 
 /// A change to one file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Edit {
-    /// Another text at a place of an artefact, written as the file writes it.
+    /// Replaces a span of a configuration file or registry export.
     Text {
-        /// What is replaced.
+        /// The span to replace.
         place: Place,
-        /// By what.
+        /// The replacement, already escaped for the file's format.
         with: String,
     },
-    /// The Markdown escapes before angle brackets taken out of a whole file.
+    /// Replaces every Markdown escape `\<` in a file by `<`.
     Unescape(SourceId),
-    /// A change of the estate.
+    /// A structural edit of the estate's TOML.
     Estate(EstateEdit),
 }
 
-/// A change of the estate; things are named by their position among the tables of their kind.
+/// A structural edit of an estate file. Objects are identified by their index in their array of tables.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EstateEdit {
-    /// A key gets a value.
+    /// Sets a key to a value.
     Set {
-        /// The table.
+        /// The table that has the key.
         table: EstateTable,
-        /// The key.
+        /// The name of the key.
         key: &'static str,
-        /// The value.
+        /// The new value.
         value: EstateValue,
     },
-    /// A key is taken out.
+    /// Removes a key.
     Unset {
-        /// The table.
+        /// The table that has the key.
         table: EstateTable,
-        /// The key.
+        /// The name of the key.
         key: &'static str,
     },
-    /// A resource depends on another one besides.
+    /// Adds a dependency to a resource.
     Depend {
-        /// Which resource.
+        /// The index of the dependent resource.
         resource: usize,
-        /// On which, by name.
+        /// The name of the resource that it will depend on.
         on: String,
     },
-    /// A dependency names another resource.
+    /// Replaces a name in the dependencies of a resource.
     Rename {
-        /// Which resource depends.
+        /// The index of the dependent resource.
         resource: usize,
-        /// The name as it is.
+        /// The name to replace.
         from: String,
-        /// The name as it should be.
+        /// The new name.
         to: String,
     },
-    /// A checkpoint is added.
+    /// Adds a registry checkpoint.
     Checkpoint {
-        /// The resource's name.
+        /// The name of the resource that gets the checkpoint.
         resource: String,
-        /// The key.
+        /// The registry key to save.
         key: String,
     },
 }
 
-/// A table of the estate.
+/// The address of a TOML table in an estate file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EstateTable {
-    /// One that stands alone, such as `[cluster]`.
+    /// A top-level table by name, such as `[cluster]`.
     Single(&'static str),
-    /// One of a list, such as the second `[[resource]]`.
+    /// An entry of an array of tables by name and index, such as the second `[[resource]]`.
     Listed(&'static str, usize),
-    /// One of a list below another one of a list, such as `[[node.service]]`.
+    /// An entry of a nested array such as `[[node.service]]`: the outer name and index, then the inner ones.
     Nested(&'static str, usize, &'static str, usize),
 }
 
-/// A value of the estate.
+/// A TOML value that a fix writes into an estate file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EstateValue {
-    /// Text.
+    /// A TOML string.
     Text(String),
-    /// A whole number.
+    /// A TOML integer.
     Number(i64),
-    /// A list of texts.
+    /// A TOML array of strings.
     List(Vec<String>),
 }
 
 impl Edit {
-    /// A key of the estate gets a text.
+    /// Creates an edit that sets an estate key to a string.
     pub fn set(table: EstateTable, key: &'static str, text: impl Into<String>) -> Edit {
         Edit::Estate(EstateEdit::Set { table, key, value: EstateValue::Text(text.into()) })
     }
 
-    /// A key of the estate gets a number.
+    /// Creates an edit that sets an estate key to an integer.
     pub fn number(table: EstateTable, key: &'static str, number: i64) -> Edit {
         Edit::Estate(EstateEdit::Set { table, key, value: EstateValue::Number(number) })
     }
 
-    /// A key of the estate gets a list, or goes when nothing is left in it.
+    /// Creates an edit that sets an estate key to a list, or removes the key if the list is empty.
     pub fn list(table: EstateTable, key: &'static str, items: Vec<String>) -> Edit {
         Edit::Estate(match items.is_empty() {
             true => EstateEdit::Unset { table, key },
@@ -103,23 +103,23 @@ impl Edit {
         })
     }
 
-    /// A key of a resource gets a text.
+    /// Creates an edit that sets a key of a resource to a string.
     pub fn of_resource(resource: usize, key: &'static str, text: impl Into<String>) -> Edit {
         Edit::set(EstateTable::Listed("resource", resource), key, text)
     }
 
-    /// A resource depends on another one besides.
+    /// Creates an edit that makes a resource also depend on the resource named `on`.
     pub fn depend(resource: usize, on: impl Into<String>) -> Edit {
         Edit::Estate(EstateEdit::Depend { resource, on: on.into() })
     }
 
-    /// The data of a value in a registry export.
+    /// Creates an edit that replaces the data of a string value in a registry export.
     pub fn registry_data(place: Place, data: &str) -> Edit {
         let escaped = data.replace('\\', r"\\").replace('"', "\\\"");
         Edit::Text { place, with: format!("\"{escaped}\"") }
     }
 
-    /// The text of an element in a configuration file.
+    /// Creates an edit that replaces the text of an XML element in a configuration file.
     pub fn element_text(place: Place, text: &str) -> Edit {
         let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
         Edit::Text { place, with: escaped }

@@ -1,12 +1,13 @@
-//! Edits of an estate's TOML that keep everything else as it is written, comments too.
+//! Edits the TOML of an estate file while preserving its formatting and comments.
 
 use toml_edit::{Array, DocumentMut, InlineTable, Item, TableLike, value};
 
 use super::edit::{EstateEdit, EstateTable, EstateValue};
 use crate::words::lists;
 
-/// The text with the edits made. An edit whose table is not there is left out; `None` when the text is not TOML.
-pub(super) fn edited(text: &str, edits: &[&EstateEdit]) -> Option<String> {
+/// Applies the edits to a text, skipping those whose table is missing. Returns `None` if the text is not
+/// TOML.
+pub(super) fn apply_edits(text: &str, edits: &[&EstateEdit]) -> Option<String> {
     let mut document: DocumentMut = text.parse().ok()?;
     for edit in edits {
         apply(&mut document, edit);
@@ -14,7 +15,8 @@ pub(super) fn edited(text: &str, edits: &[&EstateEdit]) -> Option<String> {
     Some(with_line_endings_of(text, &document.to_string()))
 }
 
-/// `toml_edit` ends every line with a line feed. Here each line gets back the ending that it had; a new one gets its neighbor's.
+/// Restores the original line endings, which `toml_edit` replaces by line feeds. A new line gets its
+/// neighbor's ending.
 fn with_line_endings_of(before: &str, after: &str) -> String {
     let (old, new): (Vec<&str>, Vec<&str>) = (before.lines().collect(), after.lines().collect());
     let ended = before.split_inclusive('\n').filter(|line| line.ends_with('\n'));
@@ -46,7 +48,7 @@ fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
         }
         EstateEdit::Depend { resource, on } => {
             if let Some(table) = find(document, EstateTable::Listed("resource", *resource)) {
-                depend(table, on);
+                add_dependency(table, on);
             }
         }
         EstateEdit::Rename { resource, from, to } => {
@@ -87,7 +89,7 @@ fn find(document: &mut DocumentMut, table: EstateTable) -> Option<&mut dyn Table
     }
 }
 
-/// A table of a list, whether the list is written with headers or in line.
+/// Returns a table from an array of tables, or from an array of inline tables.
 fn nth(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
     match list {
         Item::ArrayOfTables(tables) => tables.get_mut(position).map(|table| table as &mut dyn TableLike),
@@ -101,13 +103,13 @@ fn nth(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
 
 const DEPENDS_ON: &str = "depends-on";
 
-/// Whether `or` follows the first name. Names may have parentheses of their own.
+/// Whether a dependency expression starts as `[a] or ...`, without parentheses around the alternatives.
 fn is_bare_or_list(expression: &str) -> bool {
     let after_first = expression.strip_prefix('[').and_then(|rest| rest.split_once(']'));
     after_first.is_some_and(|(_, rest)| rest.trim_start().to_lowercase().starts_with("or"))
 }
 
-fn depend(table: &mut dyn TableLike, on: &str) {
+fn add_dependency(table: &mut dyn TableLike, on: &str) {
     match table.get_mut(DEPENDS_ON).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
             if names.iter().all(|name| name.as_str() != Some(on)) {
@@ -174,11 +176,11 @@ mod tests {
     const ESTATE: &str = "# my cluster\nname = \"K\" # short\n\n[[resource]]\nname = \"A\"\ndepends-on = [\"B\"] # both\n\n[[resource]]\nname = \"B\"\ndepends-on = \"[x] or [y]\"\n";
 
     fn after(edit: &EstateEdit) -> String {
-        edited(ESTATE, &[edit]).unwrap()
+        apply_edits(ESTATE, &[edit]).unwrap()
     }
 
     #[test]
-    fn comments_and_everything_else_stay() {
+    fn comments_and_formatting_are_preserved() {
         let edit = EstateEdit::Depend { resource: 0, on: "C".to_owned() };
         assert_eq!(after(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
         let edit = EstateEdit::Set {
@@ -190,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn an_expression_stays_one() {
+    fn a_dependency_expression_stays_an_expression() {
         let edit = EstateEdit::Depend { resource: 1, on: "C".to_owned() };
         assert!(after(&edit).contains("\"([x] or [y]) and [C]\""));
         let edit = EstateEdit::Rename { resource: 1, from: "y".to_owned(), to: "z".to_owned() };
@@ -198,27 +200,27 @@ mod tests {
     }
 
     #[test]
-    fn tables_in_line_are_edited_in_line() {
+    fn inline_tables_stay_inline() {
         let text = "node = [{ name = \"N1\", service = [{ name = \"S\" }] }]\n";
         let edit = EstateEdit::Set {
             table: EstateTable::Nested("node", 0, "service", 0),
             key: "start-type",
             value: EstateValue::Text("Manual".to_owned()),
         };
-        let after = edited(text, &[&edit]).unwrap();
+        let after = apply_edits(text, &[&edit]).unwrap();
         assert!(after.contains("start-type = \"Manual\""), "{after}");
         assert_eq!(after.lines().count(), 1);
     }
 
     #[test]
-    fn lines_end_as_they_did() {
+    fn line_endings_are_preserved() {
         let edit = EstateEdit::Depend { resource: 0, on: "C".to_owned() };
         let text = ESTATE.replace('\n', "\r\n");
-        assert_eq!(edited(&text, &[&edit]).unwrap(), text.replace("[\"B\"]", "[\"B\", \"C\"]"));
+        assert_eq!(apply_edits(&text, &[&edit]).unwrap(), text.replace("[\"B\"]", "[\"B\", \"C\"]"));
     }
 
     #[test]
-    fn what_is_not_there_is_left_out() {
+    fn an_edit_of_a_missing_table_is_skipped() {
         let edit = EstateEdit::Unset { table: EstateTable::Listed("resource", 9), key: "name" };
         assert_eq!(after(&edit), ESTATE);
     }

@@ -1,4 +1,4 @@
-//! Changes to files that make a finding go away. Rules propose them; nothing is changed before somebody asks.
+//! Automatic fixes for findings. Rules only propose edits, which are applied on request.
 
 mod corrected;
 pub(super) mod edit;
@@ -7,10 +7,12 @@ mod estate;
 pub use corrected::{Corrected, corrected};
 pub use edit::{Edit, EstateEdit, EstateTable, EstateValue};
 
-/// The former name.
+/// The former name of [`EstateTable`].
 #[deprecated = "use `EstateTable`"]
+#[doc(hidden)]
 pub use EstateTable as Table;
 
-/// The former name.
+/// The former name of [`EstateValue`].
 #[deprecated = "use `EstateValue`"]
+#[doc(hidden)]
 pub use EstateValue as Value;

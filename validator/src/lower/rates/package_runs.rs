@@ -1,4 +1,4 @@
-//! `[[rates.package-run]]`: packages that run while things fail.
+//! Lowers `[[rates.package-run]]`: SSIS packages that run on a schedule while failures are sampled.
 
 use std::ops::RangeInclusive;
 
@@ -7,7 +7,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::{Millis, Timing};
 use callboard_sim::model::verb::Verb;
 
-use super::{LONGEST, RatesLowering};
+use super::{MAX_MEAN_TIME, RatesLowering};
 use crate::document::estate::PackageRunDocument;
 use crate::document::scenario::ScriptDocument;
 use crate::document::values::{Quantity, Spread};
@@ -16,26 +16,26 @@ use crate::source::{Located, Place};
 use crate::survey::script;
 use crate::syntax::field::Field;
 
-/// The maximum number of packages.
-const MOST_PACKAGES: usize = 1000;
-/// A run keeps each package that is under way.
-const MOST_AT_ONCE: u64 = 3_000_000;
+/// The maximum number of recurring packages.
+const MAX_PACKAGES: usize = 1000;
+/// The maximum number of packages that run at the same time, because the simulation stores each.
+const MAX_CONCURRENT_PACKAGES: u64 = 3_000_000;
 
-/// What a package's schedule may say.
-struct Schedule {
+/// The allowed range for one duration key of a recurring package.
+struct ScheduleLimits {
     key: &'static str,
     limits: RangeInclusive<Millis>,
     limits_in_words: &'static str,
 }
 
-/// The shortest interval between starts of a package.
-const EVERY: Schedule = Schedule {
+/// The allowed range for the interval between starts of a package.
+const INTERVAL_LIMITS: ScheduleLimits = ScheduleLimits {
     key: "every",
-    limits: Millis(1000)..=LONGEST,
+    limits: Millis(1000)..=MAX_MEAN_TIME,
     limits_in_words: "from a second to ten thousand years",
 };
-/// No package that is worth a schedule runs longer.
-const LASTS: Schedule = Schedule {
+/// The allowed range for the run time of a package.
+const DURATION_LIMITS: ScheduleLimits = ScheduleLimits {
     key: "lasts",
     limits: Millis(1)..=Millis::hours(24 * 30),
     limits_in_words: "from a millisecond to 30 days",
@@ -44,16 +44,18 @@ const LASTS: Schedule = Schedule {
 impl RatesLowering<'_, '_> {
     pub(super) fn all_package_runs(&mut self, runs: &[Located<PackageRunDocument>]) -> Vec<PackageRuns> {
         let lowered: Vec<PackageRuns> =
-            runs.iter().take(MOST_PACKAGES).filter_map(|runs| self.package_runs(runs)).collect();
+            runs.iter().take(MAX_PACKAGES).filter_map(|runs| self.package_runs(runs)).collect();
         let at_once: u64 = lowered.iter().map(|runs| runs.lasts.nominal().0 / runs.every.nominal().0).sum();
-        let (place, message) = match runs.get(MOST_PACKAGES) {
+        let (place, message) = match runs.get(MAX_PACKAGES) {
             Some(beyond) => (
                 beyond.place,
-                format!("too many package runs to sample ({}); the limit is {MOST_PACKAGES}", runs.len()),
+                format!("too many package runs to sample ({}); the limit is {MAX_PACKAGES}", runs.len()),
             ),
-            None if at_once > MOST_AT_ONCE => (
+            None if at_once > MAX_CONCURRENT_PACKAGES => (
                 runs[0].place,
-                format!("{at_once} packages would run at the same time; the limit is {MOST_AT_ONCE}"),
+                format!(
+                    "{at_once} packages would run at the same time; the limit is {MAX_CONCURRENT_PACKAGES}"
+                ),
             ),
             None => return lowered,
         };
@@ -61,11 +63,11 @@ impl RatesLowering<'_, '_> {
         Vec::new()
     }
 
-    /// Read as a line of a script is, but for how long it takes.
+    /// Lowers one recurring package. Its target is parsed like a script step, and its durations separately.
     fn package_runs(&mut self, written: &Located<PackageRunDocument>) -> Option<PackageRuns> {
         let document = &written.value;
-        let every = self.schedule(&EVERY, written.place, &document.every);
-        let lasts = self.schedule(&LASTS, written.place, &document.lasts);
+        let every = self.schedule(&INTERVAL_LIMITS, written.place, &document.every);
+        let lasts = self.schedule(&DURATION_LIMITS, written.place, &document.lasts);
         let of_this_line = |value| Field::of(Located { value, place: written.place });
         let line = ScriptDocument {
             verb: of_this_line(Verb::PackageRun.info().name.to_owned()),
@@ -85,7 +87,7 @@ impl RatesLowering<'_, '_> {
         }
     }
 
-    fn schedule(&mut self, of: &Schedule, line: Place, field: &Field<Spread>) -> Option<Timing> {
+    fn schedule(&mut self, of: &ScheduleLimits, line: Place, field: &Field<Spread>) -> Option<Timing> {
         let Some(written) = field.located() else {
             let message = format!("a recurring package needs `{}`", of.key);
             let help = "set how often it starts (`every`) and how long it runs (`lasts`)";

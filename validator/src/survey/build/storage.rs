@@ -1,4 +1,4 @@
-//! Files and folders, each where it lies: on a node, a clustered disk, a share.
+//! Loads the files and folders that an estate lists on nodes, clustered disks and shares.
 
 use super::*;
 use crate::document::estate::{FileDocument, FolderDocument, GrantDocument};
@@ -10,15 +10,20 @@ use crate::syntax::field::Field;
 use crate::words::accounts;
 
 impl Survey {
-    pub(super) fn take_files(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
+    pub(super) fn resolve_files(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for (node, facts) in document.node.iter().enumerate() {
-            self.take_files_at(FileLocation::Local(node), &facts.value.file, &facts.value.folder, reader);
+            self.resolve_files_at(FileLocation::Local(node), &facts.value.file, &facts.value.folder, reader);
         }
         for (resource, facts) in document.resource.iter().enumerate() {
-            self.take_files_at(FileLocation::Disk(resource), &facts.value.file, &facts.value.folder, reader);
+            self.resolve_files_at(
+                FileLocation::Disk(resource),
+                &facts.value.file,
+                &facts.value.folder,
+                reader,
+            );
         }
         for share in &document.share {
-            self.take_files_at(FileLocation::Share, &share.value.file, &share.value.folder, reader);
+            self.resolve_files_at(FileLocation::Share, &share.value.file, &share.value.folder, reader);
         }
         let disks = document.resource.iter().zip(0..).map(|(disk, at)| (disk.place, FileLocation::Disk(at)));
         let shares = document.share.iter().map(|share| (share.place, FileLocation::Share));
@@ -32,7 +37,7 @@ impl Survey {
             .collect();
     }
 
-    fn take_files_at(
+    fn resolve_files_at(
         &mut self,
         at: FileLocation,
         files: &[Located<FileDocument>],
@@ -54,7 +59,7 @@ impl Survey {
                     None
                 }
             };
-            self.files.push(FileFacts::new(self.whereabouts(at, &path.value), path, content));
+            self.files.push(FileFacts::new(self.effective_location(at, &path.value), path, content));
         }
         for folder in folders {
             let Some(path) = required_path(reader, &folder.value.path, folder.place) else { continue };
@@ -69,11 +74,16 @@ impl Survey {
                 };
                 folder.value.grant.iter().flat_map(|grant| each(&grant.value)).collect()
             });
-            self.folders.push(FolderFacts { at: self.whereabouts(at, &path.value), path, packages, grants });
+            self.folders.push(FolderFacts {
+                at: self.effective_location(at, &path.value),
+                path,
+                packages,
+                grants,
+            });
         }
     }
 
-    /// Whether a path lies on a Cluster Shared Volume that is a disk's: every node reaches it, whoever owns the disk.
+    /// Whether a path is on a Cluster Shared Volume of this disk, which every node can reach.
     fn is_on_shared_volume(&self, disk: usize, path: &str) -> bool {
         let path_of = paths::canonical(path);
         let holds = |volume: &str| {
@@ -83,15 +93,16 @@ impl Survey {
             && self.volumes.iter().any(|(volume, of)| *of == disk && holds(volume))
     }
 
-    /// Where something lies that is listed under a disk: on a Cluster Shared Volume it is everywhere.
-    fn whereabouts(&self, at: FileLocation, path: &str) -> FileLocation {
+    /// Returns the effective location of a file or folder. One on a Cluster Shared Volume counts as being on
+    /// a share.
+    fn effective_location(&self, at: FileLocation, path: &str) -> FileLocation {
         match at {
             FileLocation::Disk(disk) if self.is_on_shared_volume(disk, path) => FileLocation::Share,
             at => at,
         }
     }
 
-    /// A file of a disk lies on one of the disk's volumes, and a node's own file on none.
+    /// Reports a path that is not on the node, disk or share under which it is listed.
     fn check_volume(&self, at: FileLocation, path: &Located<String>, reader: &mut Reader<'_>) {
         let kind = paths::kind(&path.value, &self.volumes);
         let written = &path.value;
@@ -132,7 +143,7 @@ impl Survey {
     fn volumes_of(&self, disk: usize) -> String {
         let volumes = self.volumes.iter().filter(|(_, of)| **of == disk);
         let mut volumes: Vec<String> =
-            volumes.map(|(volume, _)| format!("`{}`", with_capital(volume))).collect();
+            volumes.map(|(volume, _)| format!("`{}`", capitalize_drive(volume))).collect();
         volumes.sort();
         if volumes.is_empty() { "none".to_owned() } else { volumes.join(", ") }
     }
@@ -146,8 +157,8 @@ fn required_path(reader: &mut Reader<'_>, path: &Field<String>, whole: Place) ->
     written
 }
 
-/// A drive as people write it.
-fn with_capital(volume: &str) -> String {
+/// Capitalizes the drive letter of a volume.
+fn capitalize_drive(volume: &str) -> String {
     let (drive, rest) = volume.split_at_checked(1).unwrap_or((volume, ""));
     format!("{}{rest}", drive.to_ascii_uppercase())
 }

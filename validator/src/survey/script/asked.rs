@@ -1,5 +1,6 @@
-//! The words of a command line that ask for a verb, read as the line of a script that they are: the verb, its targets,
-//! and its arguments as `key=value`. They become the same document that a file would, so a verb has one meaning.
+//! Parses command-line actions such as `move SQLG to=N2`: a verb, its targets, and `key=value` arguments.
+//! They are converted to the same document type as script steps in a file, so that verbs mean the same in
+//! both.
 
 use callboard_sim::model::verb::VERBS;
 
@@ -10,34 +11,36 @@ use crate::survey::Survey;
 use crate::syntax::tree::{Node, Table, Tree, parse_value};
 use crate::words::{keywords, lists};
 
-/// The name of the command line among the sources: files that it names are seen from the working folder.
+/// The file name under which the command line appears in [`crate::source::Sources`]. Paths in it are relative
+/// to the working directory.
 pub(crate) const COMMAND_LINE: &str = "command line";
 
-/// A verb as it is asked for: its words, and its moment where one is stated.
+/// An unparsed action from the command line, such as `move SQLG to=N2`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RequestedAction {
-    /// The verb, its targets, its arguments.
+    /// The verb, followed by its targets and `key=value` arguments.
     pub words: Vec<String>,
-    /// Its moment.
+    /// The time of the action, if the user gave one.
     pub at: Option<String>,
 }
 
 /// The former name of [`RequestedAction`].
 #[deprecated = "use `RequestedAction`"]
+#[doc(hidden)]
 pub type Asked = RequestedAction;
 
-/// Keys whose values are not plain text.
-const VALUES: [&str; 4] = ["allow-data-loss", "between", "force", "value"];
+/// The keys whose values are parsed as TOML instead of being taken as strings.
+const TOML_VALUED_KEYS: [&str; 4] = ["allow-data-loss", "between", "force", "value"];
 
-/// The lines that each is: one for every target, all at the same moment.
+/// Converts each action to script steps: one per target, all at the same time.
 pub(crate) fn lines(
     asked: &[RequestedAction],
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Vec<Vec<Located<ScriptDocument>>> {
-    let asked: Vec<RequestedAction> = asked.iter().map(|one| plainly(one, survey)).collect();
+    let asked: Vec<RequestedAction> = asked.iter().map(|one| normalize_words(one, survey)).collect();
     let mut text = String::new();
-    let spans: Vec<WordSpans> = asked.iter().map(|one| WordSpans::note(one, &mut text)).collect();
+    let spans: Vec<WordSpans> = asked.iter().map(|one| WordSpans::append(one, &mut text)).collect();
     let source = reader.sources.add(COMMAND_LINE, text);
     asked
         .iter()
@@ -46,10 +49,11 @@ pub(crate) fn lines(
         .collect()
 }
 
-/// One word for each target and each argument, from `N1,N2`, `To=N2`, `to = N2`, and a name with blanks but no quotes.
-pub(super) fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
-    /// Names have fewer words.
-    const LONGEST_NAME: usize = 8;
+/// Normalizes an action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`, and
+/// unquoted names with spaces.
+pub(super) fn normalize_words(asked: &RequestedAction, survey: &Survey) -> RequestedAction {
+    /// The maximum number of words that are joined into one unquoted name.
+    const MAX_WORDS_IN_NAME: usize = 8;
     let is_name = |name: &str| {
         let things =
             [Survey::node, Survey::group, Survey::resource, Survey::network, Survey::client, Survey::site];
@@ -61,10 +65,10 @@ pub(super) fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedActi
         let is_one_name = |count: &usize| {
             is_name(&rest[..*count].join(" ")) && !rest[..*count].iter().all(|word| is_name(word))
         };
-        if let Some(count) = (2..=rest.len().min(LONGEST_NAME)).rev().find(is_one_name) {
+        if let Some(count) = (2..=rest.len().min(MAX_WORDS_IN_NAME)).rev().find(is_one_name) {
             words.push(rest[..count].join(" "));
             rest = &rest[count..];
-        } else if let Some((argument, count)) = spelled_argument(rest).filter(|_| !is_name(word)) {
+        } else if let Some((argument, count)) = leading_argument(rest).filter(|_| !is_name(word)) {
             words.push(argument);
             rest = &rest[count..];
         } else {
@@ -75,8 +79,9 @@ pub(super) fn plainly(asked: &RequestedAction, survey: &Survey) -> RequestedActi
     RequestedAction { words, at: asked.at.clone() }
 }
 
-/// The `key=value` that some words begin with, and how many of them it takes.
-fn spelled_argument(words: &[String]) -> Option<(String, usize)> {
+/// Parses a `key=value` argument at the start of `words`, and returns it with the number of words that it
+/// spans.
+fn leading_argument(words: &[String]) -> Option<(String, usize)> {
     let words: Vec<&str> = words.iter().take(3).map(String::as_str).collect();
     let (key, value, count) = match words[..] {
         [key, "=", value] => (key, value, 3),
@@ -90,14 +95,14 @@ fn spelled_argument(words: &[String]) -> Option<(String, usize)> {
     Some((format!("{key}={value}"), count))
 }
 
-/// Where the words of a verb stand in the text of the command line.
+/// The byte ranges of an action's words in the text of the command line.
 struct WordSpans {
     words: Vec<std::ops::Range<usize>>,
     at: Option<std::ops::Range<usize>>,
 }
 
 impl WordSpans {
-    fn note(asked: &RequestedAction, text: &mut String) -> WordSpans {
+    fn append(asked: &RequestedAction, text: &mut String) -> WordSpans {
         let mut put = |word: &String| {
             text.push_str(word);
             let span = text.len() - word.len()..text.len();
@@ -108,7 +113,7 @@ impl WordSpans {
     }
 }
 
-/// The words of one verb, told apart.
+/// An action from the command line, split into targets and keys.
 struct ActionWords<'a> {
     place: Place,
     targets: Vec<Located<&'a str>>,
@@ -145,7 +150,7 @@ impl<'a> ActionWords<'a> {
             reader.report("SYN005", "verb", self.place, "the verb is missing").help(help);
             return Vec::new();
         }
-        if let Some(twice) = self.stated_twice() {
+        if let Some(twice) = self.duplicate_key() {
             let message = format!("`{}=...` is given twice", twice.value);
             reader.report("SYN002", twice.value, twice.place, message).help("give it once");
             return Vec::new();
@@ -156,8 +161,8 @@ impl<'a> ActionWords<'a> {
         }
     }
 
-    /// A key that is given again, and a target that is given in both ways.
-    fn stated_twice(&self) -> Option<Located<&'a str>> {
+    /// Finds a key that is given twice, including a target that is given both as a word and as `target=`.
+    fn duplicate_key(&self) -> Option<Located<&'a str>> {
         let is_known_before = |(index, (key, _)): &(usize, &(Located<&str>, Located<&str>))| {
             self.keys[..*index].iter().any(|(earlier, _)| earlier.value == key.value)
                 || (key.value == "target" && !self.targets.is_empty())
@@ -173,7 +178,7 @@ impl<'a> ActionWords<'a> {
     }
 }
 
-/// `key=value`, told by its key, which has small letters and hyphens only.
+/// Splits `key=value`, if the part before `=` has only lowercase letters and hyphens.
 fn argument(word: Located<&str>) -> Option<(Located<&str>, Located<&str>)> {
     let (key, value) = word.value.split_once('=')?;
     let is_key = !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
@@ -185,21 +190,21 @@ fn argument(word: Located<&str>) -> Option<(Located<&str>, Located<&str>)> {
 
 fn entry(key: Located<&str>, value: Located<&str>) -> (Located<String>, Tree) {
     let text = || Tree { place: value.place, node: Node::String(value.value.to_owned()) };
-    let read = match VALUES.contains(&key.value) {
+    let read = match TOML_VALUED_KEYS.contains(&key.value) {
         true => parse_value(value.value, value.place).unwrap_or_else(text),
         false => text(),
     };
     let read = match read.node {
         Node::String(ref sides) if key.value == "between" => {
-            Tree { node: listed(sides, value.place), ..read }
+            Tree { node: parse_sides(sides, value.place), ..read }
         }
         _ => read,
     };
     (key.map(str::to_owned), read)
 }
 
-/// `N1,N2+N3`, or `[N1, [N2, N3]]` without its quotes: sides, each a name or several.
-fn listed(sides: &str, place: Place) -> Node {
+/// Parses the sides of a network cut from `N1,N2+N3` or `[N1, [N2, N3]]`.
+fn parse_sides(sides: &str, place: Place) -> Node {
     let mut depth = 0_usize;
     let flattened = sides.chars().filter_map(|character| match character {
         '[' | ']' => {

@@ -1,23 +1,23 @@
-//! Faults, and how long they last.
+//! Parses the script steps that inject faults, with their durations.
 
 use super::*;
 
 impl LineReader<'_, '_> {
-    /// A fault and how long it lasts; to the end when the line does not say.
+    /// Builds the step for a fault. Without `lasts`, the fault persists to the end.
     pub(super) fn fault(&mut self, fault: FaultRef) -> Option<Step> {
         let written = self.line.value.lasts.located();
         let lasts = match written {
-            Some(written) => Some(self.length(written)?),
+            Some(written) => Some(self.duration(written)?),
             None => None,
         };
         Some(Step::Fault { fault, lasts })
     }
 
-    /// The same for a fault that otherwise lasts until another verb ends it.
+    /// Adds the optional `lasts` to a fault that otherwise persists until another verb ends it.
     pub(super) fn interruption(&mut self, fault: Step) -> Option<Step> {
         match self.line.value.lasts.located() {
             Some(written) => {
-                Some(Step::Interruption { fault: Box::new(fault), lasts: self.length(written)? })
+                Some(Step::Interruption { fault: Box::new(fault), lasts: self.duration(written)? })
             }
             None => Some(fault),
         }

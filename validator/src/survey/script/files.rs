@@ -1,4 +1,4 @@
-//! Edits of registry values and files.
+//! Parses the script steps that edit registry values and files.
 
 use super::*;
 use crate::words::registry;
@@ -9,7 +9,7 @@ impl LineReader<'_, '_> {
         let key = self.line.value.key.located()?;
         if key.value.starts_with('\\') {
             let message = "the key begins with a backslash".to_owned();
-            self.wrong(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
+            self.report_invalid(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
             return None;
         }
         let relative = registry::key(key.value);
@@ -24,17 +24,20 @@ impl LineReader<'_, '_> {
             (PathKind::Unc | PathKind::ClusterStorage, None) => FileLocation::Share,
             (PathKind::Local, Some(node)) => FileLocation::Local(self.node(node)?),
             (PathKind::Local, None) => {
-                self.missing("node", "add the node, because a local path is a different file on each node");
+                self.report_missing(
+                    "node",
+                    "add the node, because a local path is a different file on each node",
+                );
                 return None;
             }
             (PathKind::Disk(_) | PathKind::Unc | PathKind::ClusterStorage, Some(node)) => {
                 let message = "a file on shared storage does not belong to a node".to_owned();
-                self.wrong(node.place, message).help("remove `node`");
+                self.report_invalid(node.place, message).help("remove `node`");
                 return None;
             }
             (PathKind::Empty | PathKind::Relative, _) => {
                 let message = format!("`{}` is not the full path of a file", target.value);
-                self.wrong(target.place, message).help("start with the drive letter");
+                self.report_invalid(target.place, message).help("start with the drive letter");
                 return None;
             }
         };

@@ -1,16 +1,16 @@
-//! A scenario's script with its names resolved against a survey: what rules judge and what is lowered.
+//! Parses the script of a scenario, and resolves its names against a [`Survey`].
 
+pub(crate) mod aliases;
 pub mod asked;
-pub(crate) mod everyday;
 mod faults;
 mod files;
 mod lost_edits;
 pub mod network;
 mod nodes;
 mod replicas;
+mod resource_tracker;
 pub mod setting;
 mod upgrade;
-mod whereabouts;
 mod words;
 pub mod written;
 
@@ -33,30 +33,30 @@ use crate::survey::paths::PathKind;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
 use network::Cut;
-use words::{LineReader, Spelling};
+use words::{LineReader, StepSyntax};
 
 pub(crate) use lost_edits::lost_edits;
-pub(crate) use whereabouts::Whereabouts;
+pub(crate) use resource_tracker::ResourceTracker;
 
-/// The lines, in the order in which they are simulated.
+/// The steps of a scenario, with names resolved to indexes.
 #[derive(Debug, Clone, Default)]
 pub struct Script {
-    /// The lines.
+    /// The timed steps, sorted by time.
     pub lines: Vec<Line>,
 }
 
-/// One line.
+/// One timed step of a script.
 #[derive(Debug, Clone)]
 pub struct Line {
-    /// When.
+    /// The simulated time at which the step happens.
     pub at: SimTime,
-    /// Where the file says so.
+    /// The source location of the step.
     pub place: Place,
-    /// What.
+    /// The fault, command or request.
     pub step: Step,
 }
 
-/// A verb with its arguments; things are named by their index in the survey.
+/// A fault, command or client request with its arguments. The numbers are indexes into the survey.
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Step {
@@ -87,7 +87,7 @@ pub enum Step {
     CheckpointRemove { resource: usize, key: String },
     PackageRun { service: ServiceRef, package: String, lasts: Millis },
     Client { client: usize, action: RequestAction, store: StoreName, package: Option<String> },
-    Set(setting::Setting),
+    Set(setting::PropertyAssignment),
     ClusterServiceKill(usize),
     OneWayCut(Cut),
     Interruption { fault: Box<Step>, lasts: Millis },
@@ -98,7 +98,7 @@ pub enum Step {
     SiteLoss(usize),
 }
 
-/// A fault that lasts.
+/// A fault that persists for some time. The numbers are indexes into the survey.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum FaultRef {
@@ -113,21 +113,21 @@ pub enum FaultRef {
     NodeHang(usize),
 }
 
-/// A service: behind a resource, or by its name on a node.
+/// A reference to a Windows service, either through its cluster resource or on a specific node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceRef {
-    /// Behind a resource.
+    /// The service that the resource with this index runs.
     Resource(usize),
-    /// On a node: indexes of the node and of its service.
+    /// A service on one node, as (node index, service index).
     OnNode(usize, usize),
 }
 
-/// Reads every line. Unknown verbs, targets and keys are reported; lines that are wrong are left out.
+/// Parses all steps of a script. Invalid steps are reported and skipped.
 pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Reader<'_>) -> Script {
     let mut read: Vec<Line> = lines
         .iter()
         .filter_map(|line| {
-            let mut words = LineReader { line, survey, reader, spelling: Spelling::File };
+            let mut words = LineReader { line, survey, reader, spelling: StepSyntax::File };
             let (at, step) = (words.at(), words.step());
             Some(Line { at: at?, place: line.place, step: step? })
         })
@@ -136,18 +136,19 @@ pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Rea
     Script { lines: read }
 }
 
-/// Reads the verb of one line with its arguments; its moment does not matter.
+/// Parses the verb and arguments of one step, ignoring its time.
 pub(crate) fn step(line: &Located<ScriptDocument>, survey: &Survey, reader: &mut Reader<'_>) -> Option<Step> {
-    LineReader { line, survey, reader, spelling: Spelling::File }.step()
+    LineReader { line, survey, reader, spelling: StepSyntax::File }.step()
 }
 
-/// Reads one line of a command line: its step, and its moment where it has one. `None` when it is wrong.
-pub(crate) fn read_asked(
+/// Parses a step from the command line, where the time is optional. Reports an invalid step and returns
+/// `None`.
+pub(crate) fn read_from_command_line(
     line: &Located<ScriptDocument>,
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Option<(Option<SimTime>, Step)> {
-    let mut words = LineReader { line, survey, reader, spelling: Spelling::CommandLine };
+    let mut words = LineReader { line, survey, reader, spelling: StepSyntax::CommandLine };
     let at = match line.value.at.0 {
         Some(_) => Some(words.at()?),
         None => None,
@@ -158,7 +159,7 @@ pub(crate) fn read_asked(
 impl<'a> LineReader<'a, '_> {
     fn step(&mut self) -> Option<Step> {
         let Some(written) = self.line.value.verb.located() else {
-            self.missing("do", "say what happens, for example `do = \"node-power-off\"`");
+            self.report_missing("do", "say what happens, for example `do = \"node-power-off\"`");
             return None;
         };
         let Some(verb) = Verb::named(written.value) else {
@@ -182,8 +183,8 @@ impl<'a> LineReader<'a, '_> {
             Verb::NodeHang => {
                 return self.node(target?).and_then(|node| self.fault(FaultRef::NodeHang(node)));
             }
-            Verb::NodeStop => Step::NodeStop { node: self.node(target?)?, how: self.how()? },
-            Verb::NodeStart => Step::NodeStart { node: self.node(target?)?, how: self.how_to_start()? },
+            Verb::NodeStop => Step::NodeStop { node: self.node(target?)?, how: self.stop_kind()? },
+            Verb::NodeStart => Step::NodeStart { node: self.node(target?)?, how: self.start_kind()? },
             Verb::NodeReboot => Step::NodeReboot(self.node(target?)?),
             Verb::Pause => Step::Pause(self.node(target?)?),
             Verb::Resume if self.names_replica(target?) => self.resume_replica(target?)?,
@@ -238,8 +239,8 @@ impl<'a> LineReader<'a, '_> {
         })
     }
 
-    /// What a line is done to. `Some(None)` where its verb has no target, or may say it in other words; `None` when the
-    /// line lacks one.
+    /// Returns the `target` of the step. `Some(None)` if the verb needs none, and `None` if a required one is
+    /// missing.
     fn target(&mut self, verb: Verb) -> Option<Option<Located<&'a String>>> {
         let line = self.line;
         match (verb.info().target, line.value.target.located()) {
@@ -250,7 +251,7 @@ impl<'a> LineReader<'a, '_> {
             }
             (TargetKind::None | TargetKind::Network, target) => Some(target),
             (_, None) => {
-                self.missing("target", "add the name of the object that it applies to");
+                self.report_missing("target", "add the name of the object that it applies to");
                 None
             }
             (_, target) => Some(target),
@@ -279,7 +280,7 @@ impl<'a> LineReader<'a, '_> {
         let service = self.service(target);
         let package = self.line.value.package.text()?.to_owned();
         let lasts = self.line.value.lasts.located()?;
-        let lasts = self.length(lasts)?;
+        let lasts = self.duration(lasts)?;
         Some(Step::PackageRun { service: service?, package, lasts })
     }
 
@@ -299,7 +300,7 @@ impl<'a> LineReader<'a, '_> {
     }
 }
 
-/// `msdb` or `file-system`.
+/// Parses `msdb` or `file-system`, and reports any other value.
 pub(crate) fn store_name(reader: &mut Reader<'_>, written: Located<&String>) -> Option<StoreName> {
     match written.value.as_str() {
         "msdb" => Some(StoreName::Msdb),
@@ -317,7 +318,7 @@ pub(crate) fn store_name(reader: &mut Reader<'_>, written: Located<&String>) -> 
     }
 }
 
-/// A moment; a bare number is milliseconds.
+/// Parses a time since the start, and reports an invalid one. A bare number is milliseconds.
 pub(crate) fn moment(reader: &mut Reader<'_>, field: &Field<Quantity>) -> Option<SimTime> {
     let written = field.located()?;
     let time = written.value.time(Unit::Milliseconds);

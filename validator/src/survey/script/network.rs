@@ -1,4 +1,4 @@
-//! `network-cut` and `network-heal`: what is cut, in words.
+//! Parses the script steps `network-cut` and `network-heal`.
 
 use super::{LineReader, Step};
 use crate::document::values::Side;
@@ -6,43 +6,43 @@ use crate::reader::names::unknown_name;
 use crate::source::Located;
 use crate::words::keywords::same_word;
 
-/// What a line cuts or heals; nodes and networks are indexes in the survey.
+/// The connections that a step cuts or restores. Nodes and networks are indexes into the survey.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cut {
-    /// Everything there is.
+    /// All connections in all networks.
     Everything,
     /// A whole network.
     Network(usize),
     /// A node's adapters, in one network or in all.
     Adapters {
-        /// The node.
+        /// The index of the disconnected node.
         node: usize,
-        /// The network.
+        /// The affected network. `None` means all networks.
         on: Option<usize>,
     },
-    /// What lies between two sides, in one network or in all.
+    /// The connections between two sets of nodes, in one network or in all.
     Between {
-        /// The nodes of one side.
+        /// The nodes on the first side.
         these: Vec<usize>,
-        /// The nodes of the other.
+        /// The nodes on the second side.
         those: Vec<usize>,
-        /// The network.
+        /// The affected network. `None` means all networks.
         on: Option<usize>,
     },
 }
 
 impl LineReader<'_, '_> {
-    /// A line that cuts.
+    /// Parses a `network-cut` step.
     pub(super) fn network_cut(&mut self) -> Option<Step> {
         if self.line.value.target.0.is_none() && self.line.value.between.0.is_none() {
-            self.missing("target", "name a network, a node, or the two sides in `between`");
+            self.report_missing("target", "name a network, a node, or the two sides in `between`");
             return None;
         }
         let step = match (self.cut()?, self.line.value.how.located()) {
             (cut, None) => Step::NetworkCut(cut),
             (cut @ Cut::Between { .. }, Some(how)) if same_word(how.value, "one-way") => Step::OneWayCut(cut),
             (_, Some(how)) => {
-                self.wrong(how.place, format!("`{}` does not fit this cut", how.value)).help(
+                self.report_invalid(how.place, format!("`{}` does not fit this cut", how.value)).help(
                     "with `between`, `one-way` means that only the first side stops hearing the second",
                 );
                 return None;
@@ -51,7 +51,7 @@ impl LineReader<'_, '_> {
         self.interruption(step)
     }
 
-    /// A line that heals; without a target or a network, everything.
+    /// Parses a `network-heal` step. Without a target or network, it restores all connections.
     pub(super) fn network_heal(&mut self) -> Option<Step> {
         self.cut().map(Step::NetworkHeal)
     }
@@ -77,8 +77,8 @@ impl LineReader<'_, '_> {
                 1 => "`between` names only one side".to_owned(),
                 count => format!("`between` names {count} sides"),
             };
-            let help = self.spelling.two_sides();
-            self.wrong(between.place, message).help(help);
+            let help = self.spelling.two_sides_help();
+            self.report_invalid(between.place, message).help(help);
             return None;
         };
         Some(Cut::Between { these: self.side(these)?, those: self.side(those)?, on: network })
@@ -106,7 +106,7 @@ impl LineReader<'_, '_> {
         known
     }
 
-    /// The nodes of a side: each name is a node or a site.
+    /// Resolves one side of a cut to nodes. Each name is a node or a site.
     fn side(&mut self, side: &Located<Side>) -> Option<Vec<usize>> {
         let mut nodes = Vec::new();
         for name in &side.value.0 {

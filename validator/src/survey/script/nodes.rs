@@ -1,10 +1,10 @@
-//! How a node is started, stopped, drained and resumed; the time of day.
+//! Parses the script steps that start, stop, drain and resume a node, and that set the clock.
 
 use super::*;
 use crate::words::times;
 
 impl LineReader<'_, '_> {
-    pub(super) fn how_to_start(&mut self) -> Option<StartKind> {
+    pub(super) fn start_kind(&mut self) -> Option<StartKind> {
         let ways = [
             ("normal", StartKind::Normal),
             ("force-quorum", StartKind::ForceQuorum),
@@ -14,20 +14,20 @@ impl LineReader<'_, '_> {
         let Some(how) = self.line.value.how.located() else { return Some(StartKind::Normal) };
         let known = ways.iter().find(|(name, _)| name == how.value);
         if known.is_none() {
-            self.wrong(how.place, format!("`{}` is not a way to start a node", how.value))
+            self.report_invalid(how.place, format!("`{}` is not a way to start a node", how.value))
                 .help("one of: normal, force-quorum, prevent-quorum, clear-quarantine");
         }
         known.map(|(_, kind)| *kind)
     }
 
-    pub(super) fn how(&mut self) -> Option<StopKind> {
+    pub(super) fn stop_kind(&mut self) -> Option<StopKind> {
         match self.line.value.how.located() {
             None => Some(StopKind::ClusterService),
             Some(how) => match how.value.as_str() {
                 "cluster-service" => Some(StopKind::ClusterService),
                 "shutdown" => Some(StopKind::Shutdown),
                 other => {
-                    self.wrong(how.place, format!("`{other}` is not a way to stop a node"))
+                    self.report_invalid(how.place, format!("`{other}` is not a way to stop a node"))
                         .help("one of: cluster-service, shutdown");
                     None
                 }
@@ -39,13 +39,13 @@ impl LineReader<'_, '_> {
         let Some(written) = self.line.value.failback.located() else { return Some(None) };
         let known = ResumeFailback::NAMED.iter().find(|(word, _)| word == written.value);
         if known.is_none() {
-            self.wrong(written.place, format!("`{}` is not a failback option", written.value))
+            self.report_invalid(written.place, format!("`{}` is not a failback option", written.value))
                 .help("one of: no, immediate, policy");
         }
         known.map(|(_, failback)| Some(*failback))
     }
 
-    /// Draining came with 2012; before that the run refuses it.
+    /// Parses a `drain` step. Warns on releases before Windows Server 2012, which cannot drain.
     pub(super) fn drain(&mut self, target: Located<&String>) -> Option<Step> {
         if let Some(windows) = self.survey.windows.filter(|windows| !windows.has_priorities()) {
             let message = format!("`drain` has no effect on Windows Server {windows}");
@@ -60,12 +60,12 @@ impl LineReader<'_, '_> {
         Some(Step::Drain { node: self.node(target)?, to, force })
     }
 
-    /// `"22:30"`, with seconds where they matter: `"21:59:59.999"`.
+    /// Parses a time of day such as `"22:30"` or `"21:59:59.999"`.
     pub(super) fn time_of_day(&mut self) -> Option<Millis> {
         let written = self.line.value.time_of_day.located()?;
         let time = times::time_of_day(written.value);
         if time.is_none() {
-            self.wrong(written.place, format!("`{}` is not a time of day", written.value))
+            self.report_invalid(written.place, format!("`{}` is not a time of day", written.value))
                 .help("use \"00:00\" to \"23:59\", or add seconds as in \"21:59:59.999\"");
         }
         time

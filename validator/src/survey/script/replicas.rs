@@ -1,4 +1,4 @@
-//! Verbs for an availability group with replicas: `failover`, and `resume` and `set` with a `node`.
+//! Parses the script steps for availability groups: `failover`, and `resume` and `set` with a `node`.
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, ModeChange};
 
@@ -10,13 +10,14 @@ use crate::syntax::field::Field;
 use crate::syntax::tree::Tree;
 
 impl LineReader<'_, '_> {
-    /// An availability group with replicas, by its name or that of its role or of another resource in the role.
+    /// Finds an availability group with replicas by its name, its role's name, or that of another resource in
+    /// the role.
     fn availability_group(&mut self, target: Located<&String>) -> Option<usize> {
         if self.survey.availability_group_named(target.value).is_none() {
             if self.survey.node(target.value).is_none() {
                 self.group(target)?;
             }
-            self.wrong(
+            self.report_invalid(
                 target.place,
                 format!("`{}` is not an availability group with replicas", target.value),
             )
@@ -25,25 +26,25 @@ impl LineReader<'_, '_> {
         self.survey.availability_group_named(target.value)
     }
 
-    /// A node, also by the name of the replica on it.
+    /// Finds a node by its own name or by the name of the replica on it.
     fn replica_node(&mut self, group: usize, name: Located<&String>) -> Option<usize> {
         let replica =
             self.survey.replicas_of(group).find(|replica| same_name(&replica.name.value, name.value));
         replica.and_then(|replica| self.survey.replica_node(replica)).or_else(|| self.node(name))
     }
 
-    /// The group of `target`, and the node of `node`, which must have a replica of it.
+    /// Resolves `target` and `node` to an availability group and a node that hosts one of its replicas.
     fn replica(&mut self, target: Located<&String>) -> Option<(usize, usize)> {
         let group = self.availability_group(target)?;
         let Some(name) = self.line.value.node.located() else {
-            self.missing("node", "add the node of the replica");
+            self.report_missing("node", "add the node of the replica");
             return None;
         };
         let node = self.replica_node(group, name)?;
         if self.survey.replica_on(group, node).is_none() {
             let names: Vec<&str> =
                 self.survey.replicas_of(group).map(|replica| replica.name.value.as_str()).collect();
-            self.wrong(name.place, format!("`{}` has no replica on `{}`", target.value, name.value))
+            self.report_invalid(name.place, format!("`{}` has no replica on `{}`", target.value, name.value))
                 .help(format!("its replicas: {}", names.join(", ")));
             return None;
         }
@@ -56,7 +57,10 @@ impl LineReader<'_, '_> {
         let to = match self.line.value.to.located() {
             Some(to) => Some(self.replica_node(availability_group, to)?),
             None if allow_data_loss => {
-                self.missing("to", "a forced failover can lose data, so name the replica to go on with");
+                self.report_missing(
+                    "to",
+                    "a forced failover can lose data, so name the replica to go on with",
+                );
                 return None;
             }
             None => None,
@@ -74,7 +78,7 @@ impl LineReader<'_, '_> {
 
     pub(super) fn resume_replica(&mut self, target: Located<&String>) -> Option<Step> {
         if let Some(place) = self.line.value.failback.place() {
-            self.wrong(place, "data movement has no `failback`".to_owned()).help("remove it");
+            self.report_invalid(place, "data movement has no `failback`".to_owned()).help("remove it");
         }
         let (availability_group, node) = self.replica(target)?;
         Some(Step::ResumeReplica { availability_group, node })
@@ -91,21 +95,25 @@ impl LineReader<'_, '_> {
             Some(0) => ModeChange::Availability(keyword(self.reader, &word, AvailabilityMode::NAMED)?),
             Some(_) => ModeChange::Failover(keyword(self.reader, &word, FailoverMode::NAMED)?),
             None => {
-                self.wrong(property.place, format!("`set` cannot change `{}` of a replica", property.value))
-                    .help(format!("with `node` it changes one of: {}", ModeChange::KEYS.join(", ")));
+                self.report_invalid(
+                    property.place,
+                    format!("`set` cannot change `{}` of a replica", property.value),
+                )
+                .help(format!("with `node` it changes one of: {}", ModeChange::KEYS.join(", ")));
                 return None;
             }
         };
         Some(Step::ModifyReplica { availability_group, node, change })
     }
 
-    /// A service of a node, or an availability group for its instances. The cluster starts any other resource.
+    /// Parses a `service-start` step for a service on a node or an availability group. Other resources need
+    /// `online`.
     pub(super) fn service_start(&mut self, target: Located<&String>) -> Option<Step> {
         match self.service(target)? {
             ServiceRef::Resource(resource)
                 if self.survey.resources[resource].kind != ResourceType::AvailabilityGroup =>
             {
-                self.wrong(target.place, format!("the cluster starts `{}`", target.value))
+                self.report_invalid(target.place, format!("the cluster starts `{}`", target.value))
                     .help("use `online`");
                 None
             }

@@ -1,31 +1,36 @@
-//! `set`: which property of what gets which value.
+//! Parses and applies the script step `set`, which changes a property of the running cluster.
 
 use callboard_sim::model::effect::Consequence;
 
 use super::{LineReader, Step};
 use crate::document::keys::{Key, TableKind, UNKNOWN};
-use crate::document::spelling::respell_value;
+use crate::document::spelling::normalize_value;
 use crate::reader::names::unknown_name;
 use crate::source::Located;
 use crate::survey::{ResourceType, folded, same_name};
 use crate::syntax::tree::{Node, Tree};
 
-/// A property that gets another value.
+/// A `set` step, which assigns a new value to a property.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Setting {
-    /// Of what.
+pub struct PropertyAssignment {
+    /// The cluster, node, role or resource that has the property.
     pub of: Settable,
-    /// The property, a key of an estate.
+    /// The name of the property, as a key of an estate file.
     pub property: Located<String>,
-    /// Its new value.
+    /// The new value of the property.
     pub value: Tree,
     /// The value as the file writes it.
     pub text: String,
-    /// What the change does beside giving the key its value.
+    /// The side effects of the change on the running cluster.
     pub consequence: Consequence,
 }
 
-/// What has properties; things are named by their index in the survey.
+/// The former name of [`PropertyAssignment`].
+#[deprecated = "use `PropertyAssignment`"]
+#[doc(hidden)]
+pub use PropertyAssignment as Setting;
+
+/// An object whose properties `set` can change. The numbers are indexes into the survey.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
 pub enum Settable {
@@ -36,7 +41,7 @@ pub enum Settable {
 }
 
 impl Settable {
-    /// Its key of this name. The keys of `[quorum]` are set on the cluster.
+    /// Finds a key of this object by name. The keys of `[quorum]` belong to the cluster.
     fn key(self, name: &str) -> Option<Key> {
         match self {
             Settable::Cluster => TableKind::Cluster.key(name).or_else(|| TableKind::Quorum.key(name)),
@@ -47,24 +52,24 @@ impl Settable {
     }
 }
 
-/// Why `set` refuses a key, whichever thing it is set on.
-fn refusal_of(name: &str) -> Option<&'static str> {
+/// Returns the help text with which `set` rejects a key on any object, if it does.
+fn rejection_help(name: &str) -> Option<&'static str> {
     let mut keys = TableKind::ALL.iter().filter_map(|table| table.key(name));
     if name == UNKNOWN { Some("set the key itself") } else { keys.find_map(|key| key.row().not_for_set) }
 }
 
-impl Setting {
-    /// The key that it sets, if the thing has one of that name.
+impl PropertyAssignment {
+    /// Returns the key that is set, if the object has a key of that name.
     pub fn key(&self) -> Option<Key> {
         self.of.key(&self.property.value)
     }
 
-    /// Whether it gives a key of a resource the value that an estate has for it already.
+    /// Whether this step sets a resource property to the value that it already has in `estate`.
     pub(crate) fn keeps_value_of(&self, estate: &Tree) -> bool {
         let (Some(key), Settable::Resource(resource)) = (self.key(), self.of) else { return false };
         let stored = |value: &Tree| {
             let mut value = value.clone();
-            respell_value(key.row(), &mut value);
+            normalize_value(key.row(), &mut value);
             let text = match value.node {
                 Node::String(text) => folded(&text),
                 Node::Integer(number) => number.to_string(),
@@ -84,7 +89,7 @@ impl Setting {
         old.is_some() && old == stored(&self.value)
     }
 
-    /// Puts the value where an estate states it.
+    /// Writes the new value into the TOML tree of an estate.
     pub fn apply(&self, estate: &mut Tree) {
         let place = self.property.place;
         let list = |estate: &mut Tree, list: &str, index: usize, put: &dyn Fn(&mut Tree)| {
@@ -115,9 +120,9 @@ impl LineReader<'_, '_> {
         let of = self.settable(target);
         let property = *self.line.value.property.0.clone()?;
         let value = *self.line.value.value.0.clone()?;
-        if let Some(help) = refusal_of(&property.value) {
+        if let Some(help) = rejection_help(&property.value) {
             let message = format!("`set` cannot change `{}`", property.value);
-            self.wrong(property.place, message).help(help);
+            self.report_invalid(property.place, message).help(help);
             return None;
         }
         let source = &self.reader.sources.get(value.place.source).text;
@@ -125,7 +130,7 @@ impl LineReader<'_, '_> {
         let (of, value) = (of?, Tree::from(value));
         let key = of.key(&property.value);
         if let Some(why) = key.zip(value.text()).and_then(|(key, text)| key.row().form.malformed(text)) {
-            self.wrong(value.place, why).help("Windows would reject it");
+            self.report_invalid(value.place, why).help("Windows would reject it");
             return None;
         }
         let resource_type = match of {
@@ -133,7 +138,7 @@ impl LineReader<'_, '_> {
             _ => ResourceType::Other,
         };
         let consequence = key.map(|key| key.consequence(resource_type)).unwrap_or_default();
-        Some(Step::Set(Setting { of, property, value, text, consequence }))
+        Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
     }
 
     fn settable(&mut self, target: Located<&String>) -> Option<Settable> {
@@ -149,7 +154,7 @@ impl LineReader<'_, '_> {
         .into_iter()
         .flatten()
         .collect();
-        // Of several with one name: the one that has the property, the role first.
+        // If several objects share the name, prefer one that has the property, and the role among those.
         let property = self.line.value.property.text().unwrap_or_default();
         match found.iter().find(|one| one.key(property).is_some()).or(found.first()) {
             Some(one) => Some(*one),

@@ -1,4 +1,4 @@
-//! `patch` on an estate with replicas: the steps of a rolling upgrade as words of a command line.
+//! Expands `patch` into a rolling upgrade, for an estate with availability group replicas.
 
 use callboard_sim::decisions::availability::GroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
@@ -8,7 +8,8 @@ use callboard_sim::world::World;
 
 use crate::survey::Survey;
 
-/// The words of each step; `patch_node` gives those that patch one node. `None` when a name is not that of a node.
+/// Returns the command-line words of each upgrade step. `patch_node` gives the steps for one node. `None` if
+/// a name is not a node.
 pub(super) fn words(
     names: &[&String],
     survey: &Survey,

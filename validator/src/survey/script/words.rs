@@ -1,32 +1,32 @@
-//! One line of a script while it is read: its moment, its keys, the names it uses.
+//! Shared parsing helpers for one script step: its time, its keys and the names that it uses.
 
 use callboard_sim::model::verb::VerbInfo;
 
 use super::*;
 
-/// Where a line is written, which decides how its keys are spelt.
+/// The syntax in which a step was written, so that error messages can use the same syntax.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Spelling {
+pub(crate) enum StepSyntax {
     /// In a scenario: `to = "N2"`.
     File,
     /// On the command line: `to=N2`.
     CommandLine,
 }
 
-impl Spelling {
-    fn needs(self, verb: &str, key: &str) -> String {
+impl StepSyntax {
+    fn missing_key_message(self, verb: &str, key: &str) -> String {
         match self {
-            Spelling::File => format!("`{verb}` needs the key `{key}`"),
-            Spelling::CommandLine if key == "target" => format!("`{verb}` needs a target"),
-            Spelling::CommandLine => format!("`{verb}` needs `{key}=...`"),
+            StepSyntax::File => format!("`{verb}` needs the key `{key}`"),
+            StepSyntax::CommandLine if key == "target" => format!("`{verb}` needs a target"),
+            StepSyntax::CommandLine => format!("`{verb}` needs `{key}=...`"),
         }
     }
 
-    fn does_not_take(self, info: &VerbInfo, key: &str) -> (String, String) {
+    fn unexpected_key_message(self, info: &VerbInfo, key: &str) -> (String, String) {
         let known = info.required.iter().chain(info.optional);
         let (beside, list) = match self {
-            Spelling::File => ("`at` and `target`", known.copied().collect::<Vec<_>>().join(", ")),
-            Spelling::CommandLine => {
+            StepSyntax::File => ("`at` and `target`", known.copied().collect::<Vec<_>>().join(", ")),
+            StepSyntax::CommandLine => {
                 ("its target", known.map(|key| format!("`{key}=...`")).collect::<Vec<_>>().join(", "))
             }
         };
@@ -35,77 +35,77 @@ impl Spelling {
             false => format!("besides {beside} it takes: {list}"),
         };
         let message = match self {
-            Spelling::File => format!("`{}` does not take the key `{key}`", info.name),
-            Spelling::CommandLine => format!("`{}` does not take `{key}=...`", info.name),
+            StepSyntax::File => format!("`{}` does not take the key `{key}`", info.name),
+            StepSyntax::CommandLine => format!("`{}` does not take `{key}=...`", info.name),
         };
         (message, help)
     }
 
-    /// What to write for a key that a verb needs.
-    fn meaning(self, info: &'static VerbInfo) -> String {
+    /// Returns the help text for a missing required key.
+    fn missing_key_help(self, info: &'static VerbInfo) -> String {
         match self {
-            Spelling::File => info.meaning.to_owned(),
-            Spelling::CommandLine => {
+            StepSyntax::File => info.meaning.to_owned(),
+            StepSyntax::CommandLine => {
                 let needed: Vec<String> = info.required.iter().map(|key| format!("`{key}=...`")).collect();
                 format!("it needs {}; values with spaces go in quotes", needed.join(" and "))
             }
         }
     }
 
-    /// Two sides of a cut, for example.
-    pub(super) fn two_sides(self) -> &'static str {
+    /// Returns the help text with an example of `between`.
+    pub(super) fn two_sides_help(self) -> &'static str {
         match self {
-            Spelling::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
-            Spelling::CommandLine => "name two sides: `'between=N1,N2+N3'`",
+            StepSyntax::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
+            StepSyntax::CommandLine => "name two sides: `'between=N1,N2+N3'`",
         }
     }
 }
 
-/// One line while it is read.
+/// The parser for one script step.
 pub(super) struct LineReader<'a, 'r> {
     pub(super) line: &'a Located<ScriptDocument>,
     pub(super) survey: &'a Survey,
     pub(super) reader: &'a mut Reader<'r>,
-    pub(super) spelling: Spelling,
+    pub(super) spelling: StepSyntax,
 }
 
 impl LineReader<'_, '_> {
     pub(super) fn at(&mut self) -> Option<SimTime> {
         let Some(at) = self.line.value.at.located() else {
-            self.missing("at", "say when, for example `at = \"0s\"`");
+            self.report_missing("at", "say when, for example `at = \"0s\"`");
             return None;
         };
         let time = at.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.wrong(at.place, format!("`{}` is not a duration", at.value))
+            self.report_invalid(at.place, format!("`{}` is not a duration", at.value))
                 .help("for example \"60s\", \"1.5s\", \"15min\"");
         }
         time.map(|time| SimTime(time.0))
     }
 
-    pub(super) fn missing(&mut self, key: &str, help: &str) {
+    pub(super) fn report_missing(&mut self, key: &str, help: &str) {
         let (verb, message) = match self.line.value.verb.text() {
-            Some(verb) => (verb, self.spelling.needs(verb, key)),
+            Some(verb) => (verb, self.spelling.missing_key_message(verb, key)),
             None => ("a step", format!("a step needs the key `{key}`")),
         };
         self.reader.report("SYN005", verb, self.line.place, message).help(help);
     }
 
-    pub(super) fn wrong(&mut self, place: Place, message: String) -> &mut Finding {
+    pub(super) fn report_invalid(&mut self, place: Place, message: String) -> &mut Finding {
         let verb = self.line.value.verb.text().unwrap_or("a step").to_owned();
         self.reader.report("SYN003", verb, place, message)
     }
 
-    pub(super) fn length(&mut self, written: Located<&Quantity>) -> Option<Millis> {
+    pub(super) fn duration(&mut self, written: Located<&Quantity>) -> Option<Millis> {
         let time = written.value.time(Unit::Milliseconds);
         if time.is_none() {
-            self.wrong(written.place, format!("`{}` is not a duration", written.value))
+            self.report_invalid(written.place, format!("`{}` is not a duration", written.value))
                 .help("for example \"10min\"");
         }
         time
     }
 
-    /// Keys that this verb does not take, and keys that it needs.
+    /// Reports keys that this verb does not accept, and required keys that are missing.
     pub(super) fn check_keys(&mut self, verb: Verb) {
         let info = verb.info();
         let document = &self.line.value;
@@ -133,10 +133,12 @@ impl LineReader<'_, '_> {
             let takes = info.required.contains(&key) || info.optional.contains(&key);
             match place {
                 Some(place) if !takes => {
-                    let (message, help) = self.spelling.does_not_take(info, key);
+                    let (message, help) = self.spelling.unexpected_key_message(info, key);
                     self.reader.report("SYN002", info.name, place, message).help(help);
                 }
-                None if info.required.contains(&key) => self.missing(key, &self.spelling.meaning(info)),
+                None if info.required.contains(&key) => {
+                    self.report_missing(key, &self.spelling.missing_key_help(info))
+                }
                 _ => {}
             }
         }
@@ -164,7 +166,7 @@ impl LineReader<'_, '_> {
         known
     }
 
-    /// A group, or the group of a resource.
+    /// Finds a role by its own name or by the name of one of its resources.
     pub(super) fn group(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.group(name.value).or_else(|| {
             self.survey.resource(name.value).and_then(|resource| self.survey.resources[resource].group)
@@ -180,13 +182,13 @@ impl LineReader<'_, '_> {
         known
     }
 
-    /// A resource, or a service of the node given with `node`.
+    /// Resolves the target to a resource, or to a service on the node that `node` names.
     pub(super) fn service(&mut self, target: Located<&String>) -> Option<ServiceRef> {
         let Some(node) = self.line.value.node.located() else {
             return match self.survey.resource(target.value) {
                 Some(resource) => Some(ServiceRef::Resource(resource)),
                 None if self.is_service_somewhere(target.value) => {
-                    self.missing(
+                    self.report_missing(
                         "node",
                         "add the node that runs the service, or name its cluster resource instead",
                     );

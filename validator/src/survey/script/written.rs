@@ -1,4 +1,4 @@
-//! From the model back to text: a scenario of faults as a file that reads as it was meant.
+//! Writes a simulated sequence of faults back as a scenario file.
 
 use std::fmt::Write;
 
@@ -13,11 +13,12 @@ use callboard_sim::model::scenario::{Action, Fault, Scenario};
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::telling::object_name;
 
-/// A scenario of faults on an estate file, named as the scenario's file sees it. Lines of `about` stand above it.
+/// Renders a scenario of faults as TOML. `estate_file` is the path of its estate, and the lines of `about`
+/// become a leading comment.
 ///
 /// # Panics
 ///
-/// When the script holds anything but faults, or expects anything but promises.
+/// If the script has anything but faults, or the scenario expects anything but promises.
 pub fn scenario(scenario: &Scenario, estate_file: &str, about: &[String], expected: &[String]) -> String {
     let mut text = String::new();
     for line in about {
@@ -55,11 +56,11 @@ fn quoted(text: &str) -> String {
     toml_edit::Value::from(text).to_string()
 }
 
-/// A fault as the keys of a script's line.
+/// Returns the keys and values of the script step for a fault.
 ///
 /// # Panics
 ///
-/// When it is none.
+/// If `action` is not a fault.
 pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
     assert!(FaultClass::of(action).is_some(), "only faults are written");
     if let Action::Interruption { fault, lasts } = action {
@@ -87,7 +88,7 @@ pub fn words(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
     keys
 }
 
-/// A fault on one line, for people: `node-power-off N1`.
+/// Describes a fault on one line, such as `node-power-off N1`.
 pub fn line(estate: &Estate, action: &Action) -> String {
     let words = words(estate, action).into_iter().map(|(key, value)| match key {
         "node" | "on" | "lasts" => format!("{key} {value}"),

@@ -1,4 +1,4 @@
-//! Trees of small files, and the two ways to them compared.
+//! Tests of the TOML tree, including that the fast path and the general parser agree.
 
 use super::*;
 use crate::source::Sources;
@@ -29,25 +29,25 @@ fn a_syntax_error_has_a_place_and_the_rest_is_still_read() {
 }
 
 #[test]
-fn nesting_without_end_is_refused_quickly() {
+fn unbounded_nesting_is_rejected() {
     let (_, complaints) = read(&"[".repeat(2_000_000));
     assert!(!complaints.is_empty());
     let (_, complaints) = read(&format!("a = {}", "[".repeat(2_000_000)));
     assert!(!complaints.is_empty());
 }
 
-/// What both parsers make of a text; the first only of a regular one.
-fn both(text: &str) -> (Option<Table>, Option<Table>) {
+/// Parses a text with the fast path and with the general parser. Each gives `None` if it rejects the text.
+fn parse_with_both(text: &str) -> (Option<Table>, Option<Table>) {
     let source = Sources::default().add("x.toml", "");
-    let regular = regular::read(text, regular::PIECE, &mut Values::new(source));
-    for piece in [0, 5, 17] {
-        let in_pieces = regular::read(text, piece, &mut Values::new(source));
-        assert!(in_pieces.is_none() || in_pieces == regular, "in pieces of {piece}: {text}");
+    let fast_path = fast_path::read(text, fast_path::CHUNK_SIZE, &mut NodeFactory::new(source));
+    for chunk in [0, 5, 17] {
+        let in_chunks = fast_path::read(text, chunk, &mut NodeFactory::new(source));
+        assert!(in_chunks.is_none() || in_chunks == fast_path, "in pieces of {chunk}: {text}");
     }
-    let mut values = Values::new(source);
-    let any = read_any(text, &mut values);
+    let mut values = NodeFactory::new(source);
+    let any = parse_with_recovery(text, &mut values);
     let valid = values.complaints.into_list().iter().all(|complaint| complaint.code != "SYN001");
-    (regular, valid.then_some(any))
+    (fast_path, valid.then_some(any))
 }
 
 #[test]
@@ -58,18 +58,18 @@ fn the_two_parsers_agree_on_tables_and_their_headers() {
         "[x.y.z]\n[x]\na=1\n[x.y]\nb=0x10\n",
         "a=[\n1, # one\n'two',\n]\n\"b c\"=\"\"\"x\ny\"\"\"\nd=-inf\n",
     ] {
-        let (regular, any) = both(text);
-        assert!(regular.is_some(), "{text}");
-        assert_eq!(regular, any, "{text}");
+        let (fast_path, any) = parse_with_both(text);
+        assert!(fast_path.is_some(), "{text}");
+        assert_eq!(fast_path, any, "{text}");
         assert!(
-            regular::read(text, 0, &mut Values::new(Sources::default().add("x.toml", ""))).is_some(),
+            fast_path::read(text, 0, &mut NodeFactory::new(Sources::default().add("x.toml", ""))).is_some(),
             "{text}"
         );
     }
 }
 
 #[test]
-fn what_one_parser_refuses_the_other_does_not_take() {
+fn both_parsers_reject_the_same_texts() {
     for text in [
         "a=1\na=2\n",
         "[a]\n[a]\n",
@@ -93,8 +93,8 @@ fn what_one_parser_refuses_the_other_does_not_take() {
         "=1\n",
         "a=1979-13-41\n",
     ] {
-        let (regular, any) = both(text);
-        assert!(regular.is_none() && any.is_none(), "{text}");
+        let (fast_path, any) = parse_with_both(text);
+        assert!(fast_path.is_none() && any.is_none(), "{text}");
     }
 }
 
@@ -148,11 +148,11 @@ fn the_two_parsers_agree_on_anything() {
     let word = proptest::sample::select(WORDS.to_vec());
     proptest!(ProptestConfig { cases: 4000, failure_persistence: None, ..ProptestConfig::default() }, |(words in proptest::collection::vec(word, 0..14))| {
         let text = words.concat();
-        let (regular, any) = both(&text);
-        if regular.is_some() {
-            prop_assert_eq!(&regular, &any, "{}", text);
+        let (fast_path, any) = parse_with_both(&text);
+        if fast_path.is_some() {
+            prop_assert_eq!(&fast_path, &any, "{}", text);
         }
         let is_rare = ["a.b", "b.a", "1979"].iter().any(|rare| text.contains(rare));
-        prop_assert!(is_rare || regular.is_some() == any.is_some(), "{}", text);
+        prop_assert!(is_rare || fast_path.is_some() == any.is_some(), "{}", text);
     });
 }

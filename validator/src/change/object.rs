@@ -1,4 +1,4 @@
-//! One thing of a description: the keys that it states, addressed by [`Key`], and what is known of it beside them.
+//! One object of a cluster description: its estate keys, and metadata that no key holds.
 
 use std::collections::BTreeMap;
 use std::ops::{Index, IndexMut};
@@ -8,18 +8,18 @@ use serde_json::{Value as Json, json};
 use crate::document::keys::Key;
 use crate::words::names::same_name;
 
-/// A node, network, role or resource, or one of the single tables of an estate.
+/// A node, network, role or resource, or a singleton table such as `[cluster]`.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Thing {
-    /// Its table in the estate. Null is a key that is left out.
+pub(super) struct ClusterObject {
+    /// The object's table in the estate. A null value means that the key is omitted.
     pub(super) keys: Json,
     pub(super) notes: Notes,
 }
 
-/// Facts about a thing that no key holds. They are written to no file.
+/// In-memory metadata about an object, which is not written to the estate file.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Notes {
-    /// The value of a property while its key is left out, where the table of keys does not give it.
+    /// Object-specific defaults for omitted keys, where the key table does not give the value.
     pub(super) defaults: BTreeMap<Key, Json>,
     /// The NodeID of a node, whether or not it is stated.
     pub(super) node_id: Option<u64>,
@@ -27,9 +27,10 @@ pub(super) struct Notes {
     pub(super) networks: Option<Vec<String>>,
     /// Whether a node has been updated and restarted.
     pub(super) is_updated: bool,
-    /// Whether the configuration file of SSIS came onto a node with its service, and so goes with it.
+    /// Whether installing the SSIS service added the node's configuration file, so that uninstalling removes
+    /// it.
     pub(super) has_ssis_from_setup: bool,
-    /// Whether the owner node of a role was chosen for it, and not stated.
+    /// Whether callboard chose the owner node of a role, because the estate states none.
     pub(super) is_placed: bool,
     /// Whether a role is left out of the estate while it is empty.
     pub(super) is_implied: bool,
@@ -40,23 +41,23 @@ pub(super) struct Notes {
     pub(super) extras: Extras,
 }
 
-/// How a folder came to be listed.
+/// The reason why a folder was added to the description.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum FolderOrigin {
     /// A command created it.
     Created,
-    /// Its last file was deleted.
+    /// Its last file was deleted, so it must be listed explicitly.
     Emptied,
 }
 
 /// State of Windows that a command can set and read back, and that has no effect on the simulation.
 #[derive(Debug, Clone, Default)]
 pub struct Extras {
-    /// The Id of the thing, where it does not follow from its name.
+    /// The Id of the object, if it is not derived from its name.
     pub id: Option<String>,
-    /// Common properties that have no key, by their names in Windows.
+    /// Common properties that have no estate key, by their names in Windows.
     pub common: BTreeMap<String, Json>,
-    /// Private properties that have no key.
+    /// Private properties that have no estate key, by their names in Windows.
     pub private: BTreeMap<String, Json>,
     /// The updates that are installed on a node, if a command has named any.
     pub updates: Option<Vec<String>>,
@@ -66,13 +67,13 @@ pub struct Extras {
     pub is_restart_pending: bool,
 }
 
-impl Thing {
-    pub(super) fn new(keys: Json) -> Thing {
-        Thing { keys, notes: Notes::default() }
+impl ClusterObject {
+    pub(super) fn new(keys: Json) -> ClusterObject {
+        ClusterObject { keys, notes: Notes::default() }
     }
 }
 
-/// The value of a key in a table of an estate; null if it is left out.
+/// Looks up a key in a table of an estate. Gives null if the key is omitted.
 impl Index<Key> for Json {
     type Output = Json;
 
@@ -87,7 +88,7 @@ impl IndexMut<Key> for Json {
     }
 }
 
-/// A table with these keys.
+/// Builds a JSON table from keys and values.
 pub(super) fn table<const N: usize>(entries: [(Key, Json); N]) -> Json {
     Json::Object(entries.into_iter().map(|(key, value)| (key.name().to_owned(), value)).collect())
 }
@@ -96,7 +97,7 @@ pub(super) fn text(json: &Json) -> &str {
     json.as_str().unwrap_or_default()
 }
 
-/// An estate may state a list of one text without its brackets.
+/// Returns the items of a list. A single string counts as a list of one.
 pub(super) fn items(json: &Json) -> &[Json] {
     match json {
         Json::Array(items) => items,
@@ -116,7 +117,7 @@ pub(super) fn texts(json: &Json) -> Vec<String> {
     items(json).iter().map(|item| text(item).to_owned()).collect()
 }
 
-/// The table of a list in which a key has this value. It is added if it is missing.
+/// Finds the table in a list whose `key` equals `name`, and adds it if it is missing.
 pub(super) fn entry<'a>(list: &'a mut Json, key: Key, name: &str) -> &'a mut Json {
     let list = items_mut(list);
     let at = list.iter().position(|table| same_name(text(&table[key]), name)).unwrap_or(list.len());

@@ -1,22 +1,22 @@
-//! Whether and where a resource runs after each order of a script, found without a simulation.
+//! Tracks, without a simulation, whether and where a resource is online after each script step.
 
 use super::Step;
 use crate::survey::{Survey, same_name};
 
-pub(crate) struct Whereabouts {
+pub(crate) struct ResourceTracker {
     resource: usize,
     pub(crate) is_online: bool,
-    /// Nothing where the estate or the script leaves it open.
+    /// The owner node. `None` if the estate and script do not determine it.
     pub(crate) owner: Option<usize>,
-    /// The dependency that took it offline, and that it comes back with.
+    /// The dependency that took the resource offline. The resource comes back online with it.
     waits_for: Option<usize>,
 }
 
-impl Whereabouts {
-    /// Before the first step.
-    pub(crate) fn of(survey: &Survey, resource: usize) -> Whereabouts {
+impl ResourceTracker {
+    /// Returns the state of a resource before the first step.
+    pub(crate) fn of(survey: &Survey, resource: usize) -> ResourceTracker {
         let state = survey.document.resource[resource].value.state.text();
-        Whereabouts {
+        ResourceTracker {
             resource,
             is_online: !state.is_some_and(|state| same_name(state, "Offline") || same_name(state, "Failed")),
             owner: survey.resources[resource].group.and_then(|group| survey.groups[group].owner),
@@ -24,7 +24,7 @@ impl Whereabouts {
         }
     }
 
-    /// Follows a step. Tells whether that starts the resource.
+    /// Applies a step, and returns whether it starts the resource.
     pub(crate) fn follow(&mut self, survey: &Survey, step: &Step) -> bool {
         let group = survey.resources[self.resource].group;
         let is_online = match *step {

@@ -1,4 +1,5 @@
-//! A value that a resource reads only when it starts. A what-if that ends with one also restarts the resource, as a plan does.
+//! Handles properties that a resource reads only when it starts. A what-if that ends by setting one also
+//! restarts the resource, as a change plan does.
 
 use callboard_sim::chain::{self, Chain};
 use callboard_sim::choices::Nominal;
@@ -12,9 +13,9 @@ use crate::survey::script::setting::Settable;
 use crate::survey::script::{Script, Step};
 use crate::syntax::tree::Tree;
 
-/// The resources that get such a value after the last step of another kind, by their index in the survey. Whoever lists
-/// further steps decides when the resource starts again.
-pub(super) fn at_end(script: &Script, estate: &Tree) -> Vec<usize> {
+/// Returns the resources that need a restart because of the `set` steps at the end of the script. Earlier
+/// `set` steps are ignored, because the user's later steps decide when to restart.
+pub(super) fn resources_needing_restart(script: &Script, estate: &Tree) -> Vec<usize> {
     let last = script.lines.iter().rev().map_while(|line| match &line.step {
         Step::Set(setting) => Some(setting),
         _ => None,
@@ -29,7 +30,7 @@ pub(super) fn at_end(script: &Script, estate: &Tree) -> Vec<usize> {
     resources
 }
 
-/// The step that restarts those of the resources that are online at the end of the chain.
+/// Returns an action that restarts those `resources` that are online at the end of the chain.
 pub(super) fn restart(chain: &Chain, resources: &[ResourceId]) -> Option<RequestedAction> {
     if resources.is_empty() {
         return None;

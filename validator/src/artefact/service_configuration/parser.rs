@@ -1,13 +1,13 @@
-//! Turns the events of the document into a configuration.
+//! Builds an SSIS configuration from XML events.
 
 use std::fmt::Arguments;
 use std::ops::Range;
 
-use super::folder::{Misspelt, OpenFolder};
+use super::folder::{MisspelledElement, OpenFolder};
 use super::nearest::nearest;
 use super::{Folder, FolderKind, ServiceConfiguration};
-use crate::artefact::problems::{Excerpt, MOST_PROBLEMS, Problems};
-use crate::artefact::xml::{ESCAPED_BRACKETS, Element, Event, Namespace, XmlError};
+use crate::artefact::problems::{Excerpt, MAX_PROBLEMS, Problems};
+use crate::artefact::xml::{ESCAPED_BRACKETS, Element, Event, Namespace, WHITESPACE, XmlError};
 use crate::artefact::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
@@ -16,40 +16,41 @@ const SHUTDOWN: &str = "StopExecutingPackagesOnShutdown";
 const FOLDERS: &str = "TopLevelFolders";
 const FOLDER: &str = "Folder";
 
-/// What was read so far.
+/// The state of the parser for an SSIS configuration file.
 pub(super) struct ConfigurationParser {
     pub(super) problems: Problems,
-    /// What the open elements mean, from outside in.
-    open: Vec<Context>,
+    /// The stack of open elements, outermost first.
+    open: Vec<ElementContext>,
     configuration: Option<ServiceConfiguration>,
     shutdown_seen: bool,
     folders_seen: bool,
     pub(super) folder: Option<OpenFolder>,
     value: OpenValue,
-    /// Whether the text around the last tag was reported already; references cut text into pieces.
+    /// Whether stray text was already reported since the last tag. Entity references split one text into
+    /// several events.
     stray_reported: bool,
 }
 
-/// What an element means.
+/// The role of an open element in the configuration file.
 #[derive(Clone, Copy)]
-pub(super) enum Context {
+pub(super) enum ElementContext {
     Configuration,
     Folders,
     Folder,
-    Value(Field),
-    /// Skipped, with everything inside.
+    Value(ValueTarget),
+    /// An element that is ignored, with all its content.
     Skipped,
 }
 
-/// What a value is for.
+/// The setting that an element's text is read into.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Field {
+pub(super) enum ValueTarget {
     Shutdown,
     Name,
     Location,
 }
 
-/// The value that is being read.
+/// The text collected so far for the current value element.
 #[derive(Default)]
 struct OpenValue {
     tag: Range<usize>,
@@ -75,7 +76,7 @@ impl ConfigurationParser {
             Event::Start(element) => {
                 self.stray_reported = false;
                 let context = self.start(&element);
-                if let Context::Value(_) = context {
+                if let ElementContext::Value(_) = context {
                     self.value = OpenValue { tag: element.at, text: String::new() };
                 }
                 self.open.push(context);
@@ -88,8 +89,8 @@ impl ConfigurationParser {
         }
     }
 
-    pub(super) fn fault(&mut self, fault: XmlError) {
-        let XmlError { at, message, help, .. } = fault;
+    pub(super) fn error(&mut self, error: XmlError) {
+        let XmlError { at, message, help, .. } = error;
         self.problems.report(ProblemClass::Malformed, at, format_args!("{message}"), format_args!("{help}"));
     }
 
@@ -98,38 +99,40 @@ impl ConfigurationParser {
         (configuration, self.problems.into_found())
     }
 
-    fn start(&mut self, element: &Element<'_>) -> Context {
+    fn start(&mut self, element: &Element<'_>) -> ElementContext {
         match self.open.last() {
             None => self.root(element),
-            Some(Context::Configuration) => self.setting(element),
-            Some(Context::Folders) if plain_name(element) == Some(FOLDER) => {
+            Some(ElementContext::Configuration) => self.setting(element),
+            Some(ElementContext::Folders) if plain_name(element) == Some(FOLDER) => {
                 let kind = self.folder_kind(element);
                 self.folder = Some(OpenFolder::new(element.at.clone(), kind));
-                Context::Folder
+                ElementContext::Folder
             }
-            Some(Context::Folders) => self.unknown(element, &[FOLDER]),
-            Some(Context::Folder) => self.folder_field(element),
-            Some(Context::Value(_)) => {
+            Some(ElementContext::Folders) => self.report_unknown(element, &[FOLDER]),
+            Some(ElementContext::Folder) => self.folder_field(element),
+            Some(ElementContext::Value(_)) => {
                 let message = format_args!("unexpected `<{}>` inside a value", Excerpt(element.name));
-                self.invalid(&element.at, message, format_args!("write the value as plain text"));
-                Context::Skipped
+                self.report_invalid(&element.at, message, format_args!("write the value as plain text"));
+                ElementContext::Skipped
             }
-            Some(Context::Skipped) => Context::Skipped,
+            Some(ElementContext::Skipped) => ElementContext::Skipped,
         }
     }
 
     fn text(&mut self, content: &str, at: Range<usize>) {
         match self.open.last() {
-            Some(Context::Value(_)) => self.value.text.push_str(content),
-            Some(Context::Configuration | Context::Folders | Context::Folder) => self.stray(content, at),
-            Some(Context::Skipped) | None => {}
+            Some(ElementContext::Value(_)) => self.value.text.push_str(content),
+            Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Folder) => {
+                self.report_stray_text(content, at)
+            }
+            Some(ElementContext::Skipped) | None => {}
         }
     }
 
     fn end(&mut self, at: &Range<usize>) {
         match self.open.pop() {
-            Some(Context::Value(field)) => self.value_end(field, at),
-            Some(Context::Folder) => {
+            Some(ElementContext::Value(field)) => self.value_end(field, at),
+            Some(ElementContext::Folder) => {
                 if let (Some(folder), Some(configuration)) = (self.folder.take(), &mut self.configuration)
                     && let Some((kind, folder)) = folder.close(&mut self.problems)
                 {
@@ -138,39 +141,44 @@ impl ConfigurationParser {
                     configuration.folders.push(Folder { place, kind, name, location });
                 }
             }
-            Some(Context::Configuration | Context::Folders | Context::Skipped) | None => {}
+            Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Skipped)
+            | None => {}
         }
     }
 
-    fn root(&mut self, element: &Element<'_>) -> Context {
+    fn root(&mut self, element: &Element<'_>) -> ElementContext {
         if plain_name(element) == Some(ROOT) {
             self.configuration = Some(ServiceConfiguration {
                 root: self.problems.place(element.at.clone()),
                 stop_executing_packages_on_shutdown: None,
                 folders: Vec::new(),
             });
-            return Context::Configuration;
+            return ElementContext::Configuration;
         }
         let message = format_args!("the root element is `<{}>`", Excerpt(element.name));
         if element.namespace == Namespace::NONE {
-            self.invalid(&element.at, message, format_args!("it must be `<{ROOT}>`, in exactly this case"));
+            self.report_invalid(
+                &element.at,
+                message,
+                format_args!("it must be `<{ROOT}>`, in exactly this case"),
+            );
         } else {
             let message = format_args!("{message} in a namespace");
-            self.invalid(
+            self.report_invalid(
                 &element.at,
                 message,
                 format_args!("it must be `<{ROOT}>` without prefix and `xmlns=`"),
             );
         }
-        Context::Skipped
+        ElementContext::Skipped
     }
 
-    fn setting(&mut self, element: &Element<'_>) -> Context {
+    fn setting(&mut self, element: &Element<'_>) -> ElementContext {
         match plain_name(element) {
-            Some(SHUTDOWN) if self.shutdown_seen => self.repeated(element),
+            Some(SHUTDOWN) if self.shutdown_seen => self.report_repeated(element),
             Some(SHUTDOWN) => {
                 self.shutdown_seen = true;
-                Context::Value(Field::Shutdown)
+                ElementContext::Value(ValueTarget::Shutdown)
             }
             Some(FOLDERS) => {
                 if self.folders_seen {
@@ -178,25 +186,25 @@ impl ConfigurationParser {
                     let help = format_args!(
                         "put all folders in one; Microsoft does not document which of the two the service uses"
                     );
-                    self.suspicious(&element.at, message, help);
+                    self.report_suspicious(&element.at, message, help);
                 }
                 self.folders_seen = true;
-                Context::Folders
+                ElementContext::Folders
             }
-            _ => self.unknown(element, &[SHUTDOWN, FOLDERS]),
+            _ => self.report_unknown(element, &[SHUTDOWN, FOLDERS]),
         }
     }
 
-    fn value_end(&mut self, field: Field, end: &Range<usize>) {
+    fn value_end(&mut self, field: ValueTarget, end: &Range<usize>) {
         let OpenValue { tag, text } = std::mem::take(&mut self.value);
-        // Nothing stands between the tags of an empty element, so its tags are the place.
+        // An empty element has no content to point at, so its tags are the location.
         let span = if tag.end < end.start { tag.end..end.start } else { tag.start..end.end };
-        // The serializer's reader drops text that is nothing but blanks.
-        let text = if text.trim_matches(BLANKS).is_empty() { String::new() } else { text };
+        // The .NET serializer drops text that is only whitespace.
+        let text = if text.trim_matches(WHITESPACE).is_empty() { String::new() } else { text };
         match field {
-            Field::Shutdown => self.shutdown(&text, span),
-            Field::Name => self.folder_name(text, span),
-            Field::Location => {
+            ValueTarget::Shutdown => self.shutdown(&text, span),
+            ValueTarget::Name => self.folder_name(text, span),
+            ValueTarget::Location => {
                 self.check_one_line(&text, &span);
                 let location = Located::new(text, self.problems.place(span));
                 if let Some(folder) = &mut self.folder {
@@ -206,7 +214,8 @@ impl ConfigurationParser {
         }
     }
 
-    /// .NET keeps the line breaks with which an editor lays a value out, and no path has any.
+    /// Reports a line break or tab in a location. .NET keeps those that an editor adds for layout, which
+    /// makes the path invalid.
     fn check_one_line(&mut self, location: &str, span: &Range<usize>) {
         if let Some(kind) = self.folder.as_ref().and_then(|folder| folder.kind)
             && location.contains(char::is_control)
@@ -229,13 +238,13 @@ impl ConfigurationParser {
     }
 
     fn shutdown(&mut self, text: &str, span: Range<usize>) {
-        let value = match text.trim_matches(BLANKS) {
+        let value = match text.trim_matches(WHITESPACE) {
             "true" | "1" => true,
             "false" | "0" => false,
             other => {
                 let message = format_args!("`{}` is not a boolean", Excerpt(other));
                 let help = format_args!("write `true` or `false`, in lower case");
-                return self.invalid(&span, message, help);
+                return self.report_invalid(&span, message, help);
             }
         };
         let located = Located::new(value, self.problems.place(span));
@@ -244,69 +253,87 @@ impl ConfigurationParser {
         }
     }
 
-    fn stray(&mut self, content: &str, at: Range<usize>) {
-        let trimmed = content.trim_matches(BLANKS);
+    fn report_stray_text(&mut self, content: &str, at: Range<usize>) {
+        let trimmed = content.trim_matches(WHITESPACE);
         if trimmed.is_empty() || self.stray_reported {
             return;
         }
         self.stray_reported = true;
         let message = format_args!("the service ignores the text `{}`", Excerpt(trimmed));
-        // A reference may be shorter in `content` than in the file; then the place is the whole of it.
-        let lead = content.len() - content.trim_start_matches(BLANKS).len();
+        // An entity reference has different lengths in `content` and in the file, so the whole span is used
+        // then.
+        let lead = content.len() - content.trim_start_matches(WHITESPACE).len();
         let exact = content.len() == at.len();
         let span = if exact { at.start + lead..at.start + lead + trimmed.len() } else { at };
         if trimmed.ends_with('\\') {
-            self.suspicious(&span, message, format_args!("{ESCAPED_BRACKETS}"));
+            self.report_suspicious(&span, message, format_args!("{ESCAPED_BRACKETS}"));
         } else {
-            self.suspicious(&span, message, format_args!("only elements belong here: delete the text"));
+            self.report_suspicious(
+                &span,
+                message,
+                format_args!("only elements belong here: delete the text"),
+            );
         }
     }
 
-    /// An element that the serializer does not look for at this place.
-    pub(super) fn unknown(&mut self, element: &Element<'_>, known: &[&'static str]) -> Context {
+    /// Reports an element that the .NET serializer does not expect here and so ignores.
+    pub(super) fn report_unknown(&mut self, element: &Element<'_>, known: &[&'static str]) -> ElementContext {
         let message = format_args!("the service ignores the unknown element `<{}>`", Excerpt(element.name));
         match nearest(element.local, known) {
             Some(near) if near == element.local => {
-                self.suspicious(&element.at, message, format_args!("write `<{near}>` without a namespace"));
+                self.report_suspicious(
+                    &element.at,
+                    message,
+                    format_args!("write `<{near}>` without a namespace"),
+                );
             }
             Some(near) => {
-                let within = self.folder.as_mut().filter(|folder| folder.misspelt.len() < MOST_PROBLEMS);
+                let within = self.folder.as_mut().filter(|folder| folder.misspelt.len() < MAX_PROBLEMS);
                 match within {
                     Some(folder) => {
                         let (at, name) = (element.at.clone(), element.name.to_owned());
-                        folder.misspelt.push(Misspelt { at, name, near });
+                        folder.misspelt.push(MisspelledElement { at, name, near });
                     }
-                    None => self.suspicious(&element.at, message, format_args!("did you mean `<{near}>`?")),
+                    None => {
+                        self.report_suspicious(&element.at, message, format_args!("did you mean `<{near}>`?"))
+                    }
                 }
             }
             None => {
                 let help = format_args!("allowed here: `<{}>`", known.join(">`, `<"));
-                self.suspicious(&element.at, message, help);
+                self.report_suspicious(&element.at, message, help);
             }
         }
-        Context::Skipped
+        ElementContext::Skipped
     }
 
-    /// An element that the serializer has read already.
-    pub(super) fn repeated(&mut self, element: &Element<'_>) -> Context {
+    /// Reports a repeated element, which the .NET serializer ignores.
+    pub(super) fn report_repeated(&mut self, element: &Element<'_>) -> ElementContext {
         let message = format_args!("the service ignores a second `<{}>`", Excerpt(element.name));
-        self.suspicious(&element.at, message, format_args!("delete one of them"));
-        Context::Skipped
+        self.report_suspicious(&element.at, message, format_args!("delete one of them"));
+        ElementContext::Skipped
     }
 
-    pub(super) fn invalid(&mut self, span: &Range<usize>, message: Arguments<'_>, help: Arguments<'_>) {
+    pub(super) fn report_invalid(
+        &mut self,
+        span: &Range<usize>,
+        message: Arguments<'_>,
+        help: Arguments<'_>,
+    ) {
         self.problems.report(ProblemClass::Invalid, span.clone(), message, help);
     }
 
-    pub(super) fn suspicious(&mut self, span: &Range<usize>, message: Arguments<'_>, help: Arguments<'_>) {
+    pub(super) fn report_suspicious(
+        &mut self,
+        span: &Range<usize>,
+        message: Arguments<'_>,
+        help: Arguments<'_>,
+    ) {
         self.problems.report(ProblemClass::Suspicious, span.clone(), message, help);
     }
 }
 
-/// What XML takes for white space.
-const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
-
-/// The name of an element in no namespace.
+/// Returns the name of an element, unless it is in a namespace.
 pub(super) fn plain_name<'a>(element: &Element<'a>) -> Option<&'a str> {
     (element.namespace == Namespace::NONE).then_some(element.local)
 }

@@ -1,7 +1,13 @@
-//! Reads TOML straight into a tree, if nothing in it is wrong or rare: without errors, dotted keys before `=`, or
-//! dates. Everything else is left to the parser that can say what is wrong; both give the same tree.
+//! The fast path of the TOML parser: builds a [`Tree`] directly from the events of `toml_parser`.
+//!
+//! It gives up on syntax errors, dotted keys before `=`, and dates. The `toml` crate then parses the file and
+//! explains the errors. Tests check that both give the same tree.
+//!
+//! The fast path exists for large files. The `toml` crate builds a tree of its own, which must then be
+//! copied. With it, validating an estate of 2 MB takes about half as much time again and a quarter more
+//! memory, and a file of tiny tables comes close to the memory limit of `tests/tests/limits.rs`.
 
-mod building;
+mod builder;
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -14,20 +20,20 @@ use toml_parser::parser::{
 };
 use toml_parser::{ErrorSink, ParseError, Source, Span};
 
-use super::tree::{Node, Table, Tree, Values};
+use super::tree::{Node, NodeFactory, Table, Tree};
 use crate::source::{Located, Place};
-use building::{Building, Keyed, Part};
+use builder::{KeyedList, Subtable, TableBuilder};
 
-/// As deep as the other parser goes.
-const DEEPEST: u32 = 80;
+/// The maximum nesting depth, equal to that of the `toml` crate.
+const MAX_DEPTH: u32 = 80;
 
-/// The tokens of a piece stay in a processor's cache.
-pub(super) const PIECE: usize = 32 * 1024;
+/// The target size of a chunk in bytes, chosen so that its tokens stay in the CPU cache.
+pub(super) const CHUNK_SIZE: usize = 32 * 1024;
 
-/// The table of a whole file, which is read in pieces of about that many bytes.
-pub(super) fn read(text: &str, piece: usize, values: &mut Values) -> Option<Table> {
-    let root = Building::new(values.place(0..0), false);
-    let mut reading = PieceParser {
+/// Parses a file in chunks of about `chunk` bytes. Returns `None` if the file needs the general parser.
+pub(super) fn read(text: &str, chunk: usize, values: &mut NodeFactory) -> Option<Table> {
+    let root = TableBuilder::new(values.place(0..0), false);
+    let mut reading = ChunkParser {
         source: Source::new(""),
         begin: 0,
         values,
@@ -36,60 +42,61 @@ pub(super) fn read(text: &str, piece: usize, values: &mut Values) -> Option<Tabl
         header: None,
         key: None,
         open: Vec::new(),
-        irregular: false,
+        needs_fallback: false,
     };
     let mut tokens = Vec::new();
-    for piece in pieces(text, piece) {
-        reading.read_piece(piece, text, &mut tokens)?;
+    for chunk in chunks(text, chunk) {
+        reading.read_chunk(chunk, text, &mut tokens)?;
     }
     Some(reading.root.into_table())
 }
 
-/// Whether a text goes on without a header for longer than any estate does.
-pub(super) fn has_huge_piece(text: &str) -> bool {
-    pieces(text, PIECE).any(|piece| piece.len() > 32 * PIECE)
+/// Whether the text has a stretch without table headers that is longer than in any real estate file.
+pub(super) fn has_huge_chunk(text: &str) -> bool {
+    chunks(text, CHUNK_SIZE).any(|chunk| chunk.len() > 32 * CHUNK_SIZE)
 }
 
-/// A text in pieces that begin with headers. What looks like a header within an array or a text leaves a piece that
-/// does not end well, which is irregular.
-fn pieces(text: &str, piece: usize) -> impl Iterator<Item = Range<usize>> {
+/// Splits a text into chunks at table headers. A split at a false header inside an array or string causes a
+/// syntax error, so the general parser takes over.
+fn chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usize>> {
     let mut begin = 0;
     std::iter::from_fn(move || {
         let rest = text.as_bytes().get(begin..).filter(|rest| !rest.is_empty())?;
-        let header = rest.get(piece..).and_then(|later| memmem::find(later, b"\n["));
-        let end = header.map_or(text.len(), |at| begin + piece + at + 1);
+        let header = rest.get(chunk..).and_then(|later| memmem::find(later, b"\n["));
+        let end = header.map_or(text.len(), |at| begin + chunk + at + 1);
         Some(std::mem::replace(&mut begin, end)..end)
     })
 }
 
-/// An array or an inline table whose end has not come yet.
-enum Open {
+/// An array or inline table that is not closed yet.
+enum OpenValue {
     Array { start: usize, items: Vec<Tree> },
-    Inline { start: usize, key: Option<Located<String>>, entries: Keyed<Tree> },
+    Inline { start: usize, key: Option<Located<String>>, entries: KeyedList<Tree> },
 }
 
 struct Header {
-    doubled: bool,
+    is_array_of_tables: bool,
     start: usize,
     path: Vec<Located<String>>,
 }
 
-struct PieceParser<'t, 'v> {
-    /// The piece that is read.
+struct ChunkParser<'t, 'v> {
+    /// The chunk that is being parsed.
     source: Source<'t>,
-    /// Where it begins.
+    /// The offset of that chunk in the file.
     begin: usize,
-    values: &'v mut Values,
-    root: Building,
-    /// Where the table that takes keys is: positions from the root, of lists of tables the last.
+    values: &'v mut NodeFactory,
+    root: TableBuilder,
+    /// The path from the root to the current table, as child indexes. An array of tables means its last
+    /// table.
     current: Vec<usize>,
     header: Option<Header>,
     key: Option<Located<String>>,
-    open: Vec<Open>,
-    irregular: bool,
+    open: Vec<OpenValue>,
+    needs_fallback: bool,
 }
 
-/// What stands in quotes on one line, if it stands for itself.
+/// Returns the content of a single-line ASCII string that needs no unescaping.
 fn plain_string(raw: &str, encoding: Option<Encoding>) -> Option<&str> {
     let (quote, escape) = match encoding? {
         Encoding::BasicString => ('"', b'\\'),
@@ -105,11 +112,11 @@ fn is_bare_key(raw: &str) -> bool {
     !raw.is_empty() && raw.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
 }
 
-impl<'t> PieceParser<'t, '_> {
-    /// Every step of reading is `None` when this is not a regular file.
-    fn read_piece(&mut self, piece: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
-        self.begin = piece.start;
-        self.source = Source::new(&text[piece]);
+impl<'t> ChunkParser<'t, '_> {
+    /// Parses one chunk. This and the following methods return `None` if the file needs the general parser.
+    fn read_chunk(&mut self, chunk: Range<usize>, text: &'t str, tokens: &mut Vec<Token>) -> Option<()> {
+        self.begin = chunk.start;
+        self.source = Source::new(&text[chunk]);
         tokens.clear();
         tokens.extend(self.source.lex());
         let mut failed = false;
@@ -117,10 +124,10 @@ impl<'t> PieceParser<'t, '_> {
         {
             let source = self.source;
             let mut checked = ValidateWhitespace::new(self, source);
-            let mut guarded = RecursionGuard::new(&mut checked, DEEPEST);
+            let mut guarded = RecursionGuard::new(&mut checked, MAX_DEPTH);
             parse_document(tokens, &mut guarded, &mut errors);
         }
-        (!self.irregular && !failed).then_some(())
+        (!self.needs_fallback && !failed).then_some(())
     }
 
     fn place(&self, span: Range<usize>) -> Place {
@@ -130,30 +137,30 @@ impl<'t> PieceParser<'t, '_> {
     fn enter(&mut self, header: Header, end: usize) -> Option<()> {
         let place = self.place(header.start..end);
         let mut path = header.path;
-        let key = path.pop().filter(|_| path.len() < DEEPEST as usize)?;
+        let key = path.pop().filter(|_| path.len() < MAX_DEPTH as usize)?;
         let mut table = &mut self.root;
         self.current.clear();
         for part in path {
-            let known = table.below.position(&part.value);
+            let known = table.subtables.position(&part.value);
             let at = match known {
                 Some(at) => at,
                 None => {
-                    let made = Building::new(part.place, true);
-                    table.add(part, Part::Table(made))?
+                    let made = TableBuilder::new(part.place, true);
+                    table.add(part, Subtable::Table(made))?
                 }
             };
             self.current.push(at);
-            table = table.step(at);
+            table = table.subtable_mut(at);
         }
-        let made = Building::new(place, false);
-        let at = match (table.below.position(&key.value), header.doubled) {
-            (None, true) => table.add(key, Part::Tables(place, vec![made]))?,
-            (None, false) => table.add(key, Part::Table(made))?,
-            (Some(at), doubled) => {
-                let (known, part) = &mut table.below.list[at];
+        let made = TableBuilder::new(place, false);
+        let at = match (table.subtables.position(&key.value), header.is_array_of_tables) {
+            (None, true) => table.add(key, Subtable::Tables(place, vec![made]))?,
+            (None, false) => table.add(key, Subtable::Table(made))?,
+            (Some(at), is_array_of_tables) => {
+                let (known, part) = &mut table.subtables.list[at];
                 match part {
-                    Part::Tables(_, tables) if doubled => tables.push(made),
-                    Part::Table(table) if !doubled && table.implicit => {
+                    Subtable::Tables(_, tables) if is_array_of_tables => tables.push(made),
+                    Subtable::Table(table) if !is_array_of_tables && table.implicit => {
                         (table.implicit, table.place, known.place) = (false, place, key.place);
                     }
                     _ => return None,
@@ -171,8 +178,8 @@ impl<'t> PieceParser<'t, '_> {
                 header.path.push(key);
                 return Some(());
             }
-            (None, Some(Open::Inline { key, .. })) => key,
-            (None, Some(Open::Array { .. })) => return None,
+            (None, Some(OpenValue::Inline { key, .. })) => key,
+            (None, Some(OpenValue::Array { .. })) => return None,
             (None, None) => &mut self.key,
         };
         pending.replace(key).is_none().then_some(())
@@ -180,15 +187,15 @@ impl<'t> PieceParser<'t, '_> {
 
     fn take_value(&mut self, value: Tree) -> Option<()> {
         match self.open.last_mut() {
-            Some(Open::Array { items, .. }) => items.push(value),
-            Some(Open::Inline { key, entries, .. }) => {
+            Some(OpenValue::Array { items, .. }) => items.push(value),
+            Some(OpenValue::Inline { key, entries, .. }) => {
                 let key = key.take().filter(|key| entries.position(&key.value).is_none())?;
                 entries.push(key, value);
             }
             None => {
                 let mut table = &mut self.root;
                 for at in &self.current {
-                    table = table.step(*at);
+                    table = table.subtable_mut(*at);
                 }
                 let key = self.key.take().filter(|key| table.is_free(&key.value))?;
                 table.values.push(key, value);
@@ -199,8 +206,8 @@ impl<'t> PieceParser<'t, '_> {
 
     fn close(&mut self, end: usize) -> Option<()> {
         let (start, node) = match self.open.pop()? {
-            Open::Array { start, items } => (start, Node::Array(items)),
-            Open::Inline { start, entries, .. } => (start, Node::Table(entries.list)),
+            OpenValue::Array { start, items } => (start, Node::Array(items)),
+            OpenValue::Inline { start, entries, .. } => (start, Node::Table(entries.list)),
         };
         let place = self.place(start..end);
         self.take_value(Tree { place, node })
@@ -223,7 +230,7 @@ impl<'t> PieceParser<'t, '_> {
         let node = match kind {
             ScalarKind::String => Node::String(self.values.text(text.into_owned(), place)),
             ScalarKind::Boolean(value) => Node::Boolean(value),
-            ScalarKind::Float => Values::float(&text),
+            ScalarKind::Float => NodeFactory::float(&text),
             ScalarKind::Integer(radix) => self.values.integer(&text, radix.value(), place),
             ScalarKind::DateTime => return None,
         };
@@ -241,22 +248,22 @@ impl<'t> PieceParser<'t, '_> {
         self.take_key(Located::new(text.into_owned(), place))
     }
 
-    fn begin_header(&mut self, doubled: bool, span: Span) {
-        self.header = Some(Header { doubled, start: span.start(), path: Vec::new() });
+    fn begin_header(&mut self, is_array_of_tables: bool, span: Span) {
+        self.header = Some(Header { is_array_of_tables, start: span.start(), path: Vec::new() });
     }
 
     fn end_header(&mut self, span: Span) {
         let header = self.header.take();
         let entered = header.and_then(|header| self.enter(header, span.end()));
-        self.go_on_if(entered);
+        self.fall_back_unless(entered);
     }
 
-    fn go_on_if(&mut self, done: Option<()>) {
-        self.irregular |= done.is_none();
+    fn fall_back_unless(&mut self, done: Option<()>) {
+        self.needs_fallback |= done.is_none();
     }
 }
 
-impl EventReceiver for PieceParser<'_, '_> {
+impl EventReceiver for ChunkParser<'_, '_> {
     fn std_table_open(&mut self, span: Span, _: &mut dyn ErrorSink) {
         self.begin_header(false, span);
     }
@@ -274,36 +281,36 @@ impl EventReceiver for PieceParser<'_, '_> {
     }
 
     fn inline_table_open(&mut self, span: Span, _: &mut dyn ErrorSink) -> bool {
-        self.open.push(Open::Inline { start: span.start(), key: None, entries: Keyed::default() });
+        self.open.push(OpenValue::Inline { start: span.start(), key: None, entries: KeyedList::default() });
         true
     }
 
     fn inline_table_close(&mut self, span: Span, _: &mut dyn ErrorSink) {
         let closed = self.close(span.end());
-        self.go_on_if(closed);
+        self.fall_back_unless(closed);
     }
 
     fn array_open(&mut self, span: Span, _: &mut dyn ErrorSink) -> bool {
-        self.open.push(Open::Array { start: span.start(), items: Vec::new() });
+        self.open.push(OpenValue::Array { start: span.start(), items: Vec::new() });
         true
     }
 
     fn array_close(&mut self, span: Span, _: &mut dyn ErrorSink) {
         let closed = self.close(span.end());
-        self.go_on_if(closed);
+        self.fall_back_unless(closed);
     }
 
     fn simple_key(&mut self, span: Span, encoding: Option<Encoding>, error: &mut dyn ErrorSink) {
         let read = self.read_key(span, encoding, error);
-        self.go_on_if(read);
+        self.fall_back_unless(read);
     }
 
     fn scalar(&mut self, span: Span, encoding: Option<Encoding>, error: &mut dyn ErrorSink) {
         let read = self.read_scalar(span, encoding, error);
-        self.go_on_if(read);
+        self.fall_back_unless(read);
     }
 
     fn error(&mut self, _: Span, _: &mut dyn ErrorSink) {
-        self.irregular = true;
+        self.needs_fallback = true;
     }
 }

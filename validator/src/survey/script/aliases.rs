@@ -1,15 +1,15 @@
-//! Everyday words as verbs of a command line: `patch N2`, `reboot N2`, `failover SQLG`.
+//! Expands command-line shorthands such as `patch N2`, `reboot N2` and `failover SQLG` to script verbs.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::world::World;
 
-use super::asked::{RequestedAction, plainly};
+use super::asked::{RequestedAction, normalize_words};
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{one_of, same_word};
 
-/// Words that mean another verb: for a node, and for anything else.
-const VERBS: [(&[&str], &[&str], Option<&str>); 7] = [
+/// Each verb alias as (spellings, replacement if the target is a node, replacement for other targets).
+const ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["reboot"], &["node-reboot"], Some("node-reboot")),
     (&["restart"], &["node-reboot"], None),
     (&["lose", "crash", "fail"], &["node-power-off"], Some("fail")),
@@ -19,10 +19,10 @@ const VERBS: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["failover"], &["drain"], Some("move")),
 ];
 
-/// Simulates some verbs, and gives the estate in force and its state after them.
+/// A callback that simulates some actions, and returns the resulting configuration and state.
 pub(crate) type StateAfter<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
 
-/// The verbs of a script that are meant. `then` between two of them works as `--then` does.
+/// Expands aliases and `patch` to script verbs. The word `then` separates two actions, like `--then`.
 pub(crate) fn expand(
     asked: &[RequestedAction],
     survey: &Survey,
@@ -36,7 +36,7 @@ pub(crate) fn expand(
         let mut at = one.at.clone();
         for words in one.words.split(|word| word == "then" && !is_name(word)) {
             let one = RequestedAction { words: words.to_vec(), at: at.take() };
-            let plain = plainly(&one, survey);
+            let plain = normalize_words(&one, survey);
             match plain.words.split_first() {
                 Some((verb, rest)) if same_word(verb, "patch") => {
                     // The order of a rolling upgrade depends on where the primaries are by then.
@@ -63,7 +63,7 @@ fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) 
     if same_word(verb, "failover") && rest.iter().any(is_for_sql_server) {
         return plain;
     }
-    let meant = VERBS
+    let meant = ALIASES
         .iter()
         .find(|(words, ..)| one_of(verb, words).is_some())
         .map_or(&[][..], |(_, of_node, other)| if is_node { of_node } else { other.as_slice() });
@@ -83,8 +83,9 @@ fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) 
     }
 }
 
-/// Each node in turn is drained, restarted and resumed; without a name, all of them. Before Windows Server 2012 there is no
-/// drain: the shutdown moves the roles. With replicas the steps are those of a rolling upgrade, from `state`.
+/// Expands `patch`: drains, restarts and resumes each named node in turn, or all nodes. Before Windows Server
+/// 2012 there is no drain, so the shutdown moves the roles. With replicas, it plans a rolling upgrade from
+/// `state`.
 fn patch(
     words: &[String],
     mut at: Option<String>,

@@ -1,0 +1,123 @@
+//! Builders for TOML tables that later lines can still add to.
+
+use std::collections::HashMap;
+
+use super::super::tree::{Node, Table, Tree};
+use crate::source::{Located, Place};
+
+type Positions = HashMap<String, usize>;
+
+/// An ordered list of entries with lookup by key.
+pub(super) struct KeyedList<T> {
+    pub(super) list: Vec<(Located<String>, T)>,
+    /// A hash index into `list`, built only when there are many entries.
+    positions: Option<Box<Positions>>,
+}
+
+impl<T> Default for KeyedList<T> {
+    fn default() -> Self {
+        KeyedList { list: Vec::new(), positions: None }
+    }
+}
+
+impl<T> KeyedList<T> {
+    const INDEX_THRESHOLD: usize = 24;
+
+    pub(super) fn position(&self, key: &str) -> Option<usize> {
+        match &self.positions {
+            Some(positions) => positions.get(key).copied(),
+            None => self.list.iter().position(|(known, _)| known.value == key),
+        }
+    }
+
+    pub(super) fn push(&mut self, key: Located<String>, value: T) -> usize {
+        self.list.push((key, value));
+        let count = self.list.len();
+        if count > Self::INDEX_THRESHOLD {
+            let new = if count == Self::INDEX_THRESHOLD + 1 { 0 } else { count - 1 };
+            let new = self.list[new..].iter().enumerate().map(|(at, (key, _))| (key.value.clone(), new + at));
+            self.positions.get_or_insert_default().extend(new);
+        }
+        count - 1
+    }
+}
+
+/// A TOML table that later lines can still add to.
+pub(super) struct TableBuilder {
+    pub(super) place: Place,
+    /// Whether the table was only created as a parent, as `a` is by the header `[a.b]`.
+    pub(super) implicit: bool,
+    pub(super) values: KeyedList<Tree>,
+    /// The subtables that headers have created.
+    pub(super) subtables: KeyedList<Subtable>,
+}
+
+pub(super) enum Subtable {
+    Table(TableBuilder),
+    /// An array of tables, created by `[[...]]` headers.
+    Tables(Place, Vec<TableBuilder>),
+}
+
+impl TableBuilder {
+    pub(super) fn new(place: Place, implicit: bool) -> Self {
+        TableBuilder { place, implicit, values: KeyedList::default(), subtables: KeyedList::default() }
+    }
+
+    pub(super) fn is_free(&self, key: &str) -> bool {
+        self.values.position(key).is_none() && self.subtables.position(key).is_none()
+    }
+
+    /// Adds a subtable and returns its index. Returns `None` if the key is already in use.
+    pub(super) fn add(&mut self, key: Located<String>, part: Subtable) -> Option<usize> {
+        self.is_free(&key.value).then(|| self.subtables.push(key, part))
+    }
+
+    /// Returns the subtable at an index. For an array of tables, returns the last one.
+    pub(super) fn subtable_mut(&mut self, at: usize) -> &mut TableBuilder {
+        match &mut self.subtables.list[at].1 {
+            Subtable::Table(table) => table,
+            Subtable::Tables(_, tables) => tables.last_mut().expect("a header makes the first"),
+        }
+    }
+
+    pub(super) fn into_table(self) -> Table {
+        let mut table = self.values.list;
+        if !self.subtables.list.is_empty() {
+            table.extend(self.subtables.list.into_iter().map(|(key, part)| (key, part.into_tree())));
+            table.sort_by_key(|(key, _)| key.place);
+        }
+        table
+    }
+
+    fn into_tree(self) -> Tree {
+        Tree { place: self.place, node: Node::Table(self.into_table()) }
+    }
+}
+
+impl Subtable {
+    fn into_tree(self) -> Tree {
+        match self {
+            Subtable::Table(table) => table.into_tree(),
+            Subtable::Tables(place, tables) => {
+                Tree { place, node: Node::Array(tables.into_iter().map(TableBuilder::into_tree).collect()) }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// No key is lost when lookup switches from linear search to the hash index.
+    #[test]
+    fn every_key_is_found_however_many_there_are() {
+        let place = Place::from_parts(0, 0, 0);
+        let mut keyed = KeyedList::default();
+        for count in 0..3 * KeyedList::<()>::INDEX_THRESHOLD {
+            keyed.push(Located::new(count.to_string(), place), ());
+            let found: Vec<_> = (0..=count).map(|key| keyed.position(&key.to_string())).collect();
+            assert_eq!(found, (0..=count).map(Some).collect::<Vec<_>>());
+        }
+    }
+}
