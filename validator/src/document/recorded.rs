@@ -29,12 +29,26 @@ pub struct CaseDocument {
     pub group: Field<AnyValue>,
     /// The accounts whose settings differ from the test domain's defaults.
     pub accounts: Entries<AccountDocument>,
+    /// The settings of the KDC, if they are not the defaults.
+    pub kdc: Field<KdcDocument>,
     /// What the actors try.
     pub hop: Field<HopDocument>,
     /// The observed results, by the name of the KDC.
     pub observed: Entries<ObservedDocument>,
     /// The result that Microsoft's specifications give for Windows.
     pub windows: Field<WindowsDocument>,
+}
+
+/// The settings of the KDC in a case.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+pub struct KdcDocument {
+    /// The update that a Windows KDC has, as year and month.
+    pub windows_update: Field<String>,
+    /// The encryption types of accounts that have none of their own.
+    pub default_enctypes: Field<u32>,
+    /// The encryption types that the KDC allows.
+    pub supported_enctypes: Field<u32>,
 }
 
 /// The state of an account.
@@ -53,6 +67,10 @@ pub struct AccountDocument {
     pub allowed_to_act: Vec<Located<String>>,
     /// Membership in Protected Users.
     pub protected: Field<bool>,
+    /// msDS-SupportedEncryptionTypes; 0 removes the attribute.
+    pub enctypes: Field<u32>,
+    /// Whether the account has AES keys.
+    pub aes_keys: Field<bool>,
 }
 
 /// An attempted double hop: a user connects to a front service, which connects to a back service.
@@ -156,6 +174,8 @@ pub struct TicketDocument {
     pub client: Field<AnyValue>,
     /// The ticket flags, such as forwardable.
     pub flags: Vec<Located<String>>,
+    /// The encryption type of a service ticket.
+    pub enctype: Field<String>,
 }
 
 /// The result that Microsoft's specifications give for Windows.
@@ -176,6 +196,8 @@ pub struct WindowsDocument {
     pub sql_sees: Field<String>,
     /// Whether the ticket from S4U2Self is forwardable.
     pub s4u2self_forwardable: Field<bool>,
+    /// The encryption type of the last ticket.
+    pub enctype: Field<String>,
     /// Where it comes from. Not read.
     pub basis: Field<AnyValue>,
     /// The reason why the result is unknown. Ignored.

@@ -2,6 +2,7 @@
 
 use callboard_sim::delegation::account::{Account, AccountKind, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;
+use callboard_sim::delegation::encryption::EncTypes;
 
 const NAMES: [&str; 12] = [
     "alice",
@@ -27,6 +28,7 @@ pub(super) fn directory() -> Directory {
 
 fn account(name: &str) -> Account {
     let mut account = bare(name);
+    account.enc_types = Some(EncTypes::AES);
     account.protected = PROTECTED.contains(&name);
     if SENSITIVE.contains(&name) {
         account.flags = account.flags.with(UserAccountControl::NOT_DELEGATED);

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::delegation::encryption::Cipher;
+use callboard_sim::delegation::kdc::Kdc;
 use callboard_sim::delegation::mode::Mode;
 use callboard_sim::delegation::play::play;
 use callboard_sim::delegation::played::{Arrival, Played};
@@ -109,20 +111,21 @@ enum Comparison {
 
 fn compare(case: &Case, mode: Mode, recorded: &Recorded) -> Comparison {
     let played = play(&case.directory, mode, &case.hop);
+    let kdc = Kdc { directory: &case.directory, mode, policy: case.hop.policy };
     let (expected, differences) = match recorded {
         Recorded::Unknown => return Comparison::Unknown,
         Recorded::Observed(observed) => {
             let error = observed.error.as_deref();
             (
                 line(observed.ok, observed.failed_step, error, observed.sql_sees.as_deref()),
-                with_observed(&played, observed),
+                with_observed(kdc, &played, observed),
             )
         }
         Recorded::Published(published) => {
             let error = published.error.as_deref();
             (
                 line(published.ok, published.failed_step, error, published.sql_sees.as_deref()),
-                with_published(&played, published),
+                with_published(kdc, &played, published),
             )
         }
     };
@@ -174,6 +177,12 @@ fn sees(played: &Played) -> Option<&str> {
     }
 }
 
+/// The encryption type of the service ticket that a step obtained.
+fn cipher(kdc: Kdc<'_>, step: &HopStep) -> Option<&'static str> {
+    let service = kdc.service(&step.ticket()?.service).ok()?;
+    kdc.ticket_cipher(service).ok().map(Cipher::name)
+}
+
 #[derive(Default)]
 struct Differences(Vec<Difference>);
 
@@ -190,7 +199,7 @@ fn outcome(ok: bool) -> Option<&'static str> {
     Some(if ok { "ok" } else { "fail" })
 }
 
-fn with_observed(played: &Played, observed: &Observed) -> Vec<Difference> {
+fn with_observed(kdc: Kdc<'_>, played: &Played, observed: &Observed) -> Vec<Difference> {
     let mut differences = Differences::default();
     differences.between("outcome", outcome(observed.ok), outcome(played.is_ok()));
     let name = |step: Option<StepKind>| step.map(StepKind::name);
@@ -199,11 +208,11 @@ fn with_observed(played: &Played, observed: &Observed) -> Vec<Difference> {
     differences.between("failed step", name(observed.failed_step), name(failed_step(played)));
     differences.between("error", observed.error.as_deref(), error(played).as_deref());
     differences.between("sql_sees", observed.sql_sees.as_deref(), sees(played));
-    with_steps(played, observed, &mut differences);
+    with_steps(kdc, played, observed, &mut differences);
     differences.0
 }
 
-fn with_steps(played: &Played, observed: &Observed, differences: &mut Differences) {
+fn with_steps(kdc: Kdc<'_>, played: &Played, observed: &Observed, differences: &mut Differences) {
     let names = |kinds: Vec<StepKind>| kinds.into_iter().map(StepKind::name).collect::<Vec<_>>().join(", ");
     let expected = names(observed.steps.iter().map(|step| step.kind).collect());
     let came = names(played.steps.iter().map(|step| step.kind).collect());
@@ -211,13 +220,16 @@ fn with_steps(played: &Played, observed: &Observed, differences: &mut Difference
     for (expected, came) in observed.steps.iter().zip(&played.steps).filter(|(e, c)| e.kind == c.kind) {
         let what = |part: &str| format!("{} {part}", came.kind.name());
         differences.between(&what("result"), outcome(expected.ok), outcome(came.is_allowed()));
+        if let Some(expected) = &expected.cipher {
+            differences.between(&what("encryption type"), Some(expected), cipher(kdc, came));
+        }
         let expected = expected.flags.as_ref().map(|flags| flags.join(" "));
         let came = came.ticket().map(|ticket| ticket.flags.names().join(" "));
         differences.between(&what("flags"), expected.as_deref(), came.as_deref());
     }
 }
 
-fn with_published(played: &Played, published: &Published) -> Vec<Difference> {
+fn with_published(kdc: Kdc<'_>, played: &Played, published: &Published) -> Vec<Difference> {
     let mut differences = Differences::default();
     differences.between("outcome", outcome(published.ok), outcome(played.is_ok()));
     let name = |step: Option<StepKind>| step.map(StepKind::name);
@@ -230,6 +242,10 @@ fn with_published(played: &Played, published: &Published) -> Vec<Difference> {
         let refusal = played.failed().and_then(HopStep::refusal);
         let status = refusal.and_then(|refusal| refusal.ntstatus).map(|status| status.name());
         differences.between("ntstatus", Some(expected), status);
+    }
+    if let Some(expected) = &published.cipher {
+        let came = played.steps.iter().rev().find_map(|step| cipher(kdc, step));
+        differences.between("encryption type", Some(expected), came);
     }
     if let Some(expected) = published.s4u2self_forwardable {
         let word = |forwardable: bool| if forwardable { "forwardable" } else { "not forwardable" };

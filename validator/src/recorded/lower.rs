@@ -2,8 +2,10 @@
 
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;
+use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::hop::{Client, FirstHop, Hop, Mechanism, MiddleService, TargetService};
 use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::delegation::step::StepKind;
 
 use super::{Case, Observed, ObservedStep, Published, Recorded, base};
@@ -27,13 +29,14 @@ pub(super) fn lower(
         Some(hop) => lowering.hop(hop),
         None => lowering.missing("hop"),
     };
+    let policy = document.kdc.value().map(|kdc| lowering.policy(kdc)).unwrap_or_default();
     let mut recorded = lowering.observed(&document.observed, notes);
     if let Some(windows) = document.windows.located() {
         recorded.extend(
             lowering.at(windows.place).windows(windows.value).map(|windows| (Mode::Windows, windows)),
         );
     }
-    Some(Case { id: id?.to_owned(), place: case.place, directory, hop: hop?, recorded })
+    Some(Case { id: id?.to_owned(), place: case.place, directory, hop: Hop { policy, ..hop? }, recorded })
 }
 
 struct CaseReader<'a> {
@@ -78,6 +81,19 @@ impl CaseReader<'_> {
         self.word(said.map(String::as_str), known)
     }
 
+    fn policy(&mut self, kdc: &KdcDocument) -> DomainPolicy {
+        let kdc_update = kdc.windows_update.located().and_then(|written| {
+            let message = format!("`{}` is not an update", written.value);
+            written.value.parse().map_err(|help| self.complain(written.place, message, Some(help))).ok()
+        });
+        DomainPolicy {
+            kdc_update,
+            default_enc_types: kdc.default_enctypes.value().copied().map(EncTypes::from_bits),
+            allowed_enc_types: kdc.supported_enctypes.value().copied().map(EncTypes::from_bits),
+            ..DomainPolicy::default()
+        }
+    }
+
     fn directory(&mut self, accounts: &Entries<AccountDocument>) -> Directory {
         let mut directory = base::directory();
         for (name, state) in &accounts.0 {
@@ -103,6 +119,8 @@ impl CaseReader<'_> {
             }
         }
         account.protected = state.protected.value().copied().unwrap_or(account.protected);
+        account.enc_types = state.enctypes.value().copied().map(EncTypes::from_bits).or(account.enc_types);
+        account.has_aes_keys = state.aes_keys.value().copied().unwrap_or(true);
         account.spns = values(&state.spns);
         account.spns.extend(values(&state.duplicate_spns));
         account.allowed_to_delegate_to = values(&state.allowed_to_delegate_to);
@@ -204,7 +222,8 @@ impl CaseReader<'_> {
         let kind = self.step(&step.step)?;
         let ok = self.word_in(&step.result, &[("ok", true), ("error", false)])?;
         let flags = |ticket: &TicketDocument| ticket.flags.iter().map(|flag| flag.value.clone()).collect();
-        Some(ObservedStep { kind, ok, flags: step.ticket.value().map(flags) })
+        let cipher = step.ticket.value().and_then(|ticket| ticket.enctype.text()).map(str::to_owned);
+        Some(ObservedStep { kind, ok, flags: step.ticket.value().map(flags), cipher })
     }
 
     fn windows(&mut self, windows: &WindowsDocument) -> Option<Recorded> {
@@ -219,6 +238,7 @@ impl CaseReader<'_> {
             ntstatus: text(&windows.ntstatus),
             sql_sees: text(&windows.sql_sees),
             s4u2self_forwardable: windows.s4u2self_forwardable.value().copied(),
+            cipher: text(&windows.enctype),
         }))
     }
 }

@@ -87,6 +87,8 @@ pub struct ObservedStep {
     pub ok: bool,
     /// The flags of the ticket it gave.
     pub flags: Option<Vec<String>>,
+    /// The encryption type of that ticket, if it was recorded.
+    pub cipher: Option<String>,
 }
 
 /// What the published rules say.
@@ -104,4 +106,6 @@ pub struct Published {
     pub sql_sees: Option<String>,
     /// Whether the ticket from S4U2Self is forwardable, where they say.
     pub s4u2self_forwardable: Option<bool>,
+    /// The encryption type of the last ticket, if they state it.
+    pub cipher: Option<String>,
 }

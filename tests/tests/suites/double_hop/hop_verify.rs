@@ -53,6 +53,15 @@ fn cases_drawn_at_random_are_what_the_program_plays() {
 }
 
 #[test]
+fn the_encryption_type_of_each_recorded_ticket_is_simulated() {
+    let recorded = std::fs::read_to_string(workspace().join("tests/kdc-lab/encryption.json")).unwrap();
+    let said = verify_bytes(recorded.as_str(), &[]);
+    assert!(said.out.ends_with("\n109 passed, 0 failed\n"), "{}", said.out);
+    let misrecorded = verify_bytes(recorded.replace("\"AES128\"", "\"RC4\""), &[]);
+    assert!(misrecorded.out.ends_with("\n100 passed, 9 failed\n"), "{}", misrecorded.out);
+}
+
+#[test]
 fn a_mode_can_be_asked_for_alone() {
     let said = callboard(&["hop", "verify", TABLE, "--mode", "windows"]);
     assert_eq!(
