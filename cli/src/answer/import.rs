@@ -19,6 +19,9 @@ pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
     let cluster =
         imported.cluster.as_ref().map_or("a cluster".to_owned(), |name| format!("cluster {}", host(name)));
     let mut answer = AnswerV1::new(match &result.estate {
+        Some(estate) if imported.has_only_accounts => {
+            format!("Imported {} into {estate}.", found.unwrap_or_default())
+        }
         Some(estate) => format!(
             "Imported {cluster}{} into {estate}.",
             found.map_or(String::new(), |found| format!(" with {found}"))
@@ -62,6 +65,12 @@ fn add_next_steps(answer: &mut AnswerV1, imported: &Imported, result: &ImportV1)
     let Some(estate) = &result.estate else {
         return answer.to_do.push(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECT}"));
     };
+    if imported.has_only_accounts {
+        answer.to_do.push(format!("Check the SPNs: callboard validate {}", argument(estate)));
+        return answer
+            .to_do
+            .push(format!("Follow the calls that it describes: callboard hop {}", argument(estate)));
+    }
     if imported.counts[0] == 0 {
         answer.to_do.push("No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *".to_owned());
     }

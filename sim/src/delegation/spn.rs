@@ -57,6 +57,41 @@ pub const ALIASES_OF_HOST: [&str; 53] = [
     "msdtc",
 ];
 
+/// An SPN taken apart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Parts<'a> {
+    /// The service class, such as `HTTP`.
+    pub class: &'a str,
+    /// The short or full host name.
+    pub host: &'a str,
+    /// The port or the instance name.
+    pub endpoint: Option<&'a str>,
+}
+
+impl<'a> Parts<'a> {
+    /// Splits `class/host:endpoint`. A third part after another slash is ignored.
+    pub fn of(spn: &'a str) -> Option<Self> {
+        let mut parts = spn.split('/');
+        let (class, target) = (parts.next()?, parts.next()?);
+        let (host, endpoint) =
+            target.split_once(':').map_or((target, None), |(host, rest)| (host, Some(rest)));
+        Some(Parts { class, host, endpoint })
+    }
+
+    /// The host name without its domain.
+    pub fn short_host(self) -> &'a str {
+        self.host.split('.').next().unwrap_or(self.host)
+    }
+
+    /// Whether the host may be in this DNS domain. It may if either has no domain name.
+    pub fn is_in_domain(self, domain: Option<&str>) -> bool {
+        let suffix = self.host.split_once('.').map(|(_, suffix)| suffix);
+        suffix
+            .zip(domain)
+            .is_none_or(|(suffix, domain)| suffix.eq_ignore_ascii_case(domain.trim().trim_matches('.')))
+    }
+}
+
 /// Whether two SPNs are one: whole strings, ignoring letter case (`delegation:D-27`).
 pub fn same(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other)

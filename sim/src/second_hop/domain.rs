@@ -1,7 +1,7 @@
 //! The accounts of an estate's domain: those it states, and those that every domain has of its nodes, names and users.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::names;
 use crate::delegation::account::{Account, AccountKind};
@@ -24,7 +24,8 @@ pub fn directory(estate: &Estate) -> &Directory {
 }
 
 fn make(estate: &Estate) -> Known {
-    let expected = expected(estate);
+    let mut expected = expected(estate);
+    expected.drop_stated_spns(&estate.domain.stated);
     let mut accounts: Vec<Account> = estate
         .domain
         .stated
@@ -82,6 +83,17 @@ struct AllExpected {
 impl AllExpected {
     fn get(&self, name: &str) -> Option<&Expected> {
         self.positions.get(&folded(name)).map(|at| &self.list[*at])
+    }
+
+    /// Stops assuming the SPNs that another account lists: an SPN belongs to one account unless the estate says otherwise.
+    fn drop_stated_spns(&mut self, stated: &[StatedAccount]) {
+        let listed: BTreeSet<String> =
+            stated.iter().flat_map(|account| account.spns.iter().flatten()).map(|spn| folded(spn)).collect();
+        for account in &mut self.list {
+            let count = account.spns.len();
+            account.spns.retain(|spn| !listed.contains(&folded(spn)));
+            account.assumed.take_if(|_| account.spns.len() < count);
+        }
     }
 
     /// One more, or more of one that is there.

@@ -150,6 +150,15 @@ impl Inventory {
             .collect()
     }
 
+    /// Whether it has accounts, and nothing of a cluster but perhaps its release.
+    pub(super) fn has_only_accounts(&self) -> bool {
+        let is_release =
+            |thing: &Thing| thing.kind == Kind::Cluster && thing.facts.keys().all(|key| key == "Release");
+        let is_account = |thing: &Thing| thing.kind == Kind::Account;
+        self.things.values().any(is_account)
+            && self.things.values().all(|thing| is_account(thing) || is_release(thing))
+    }
+
     pub(super) fn things(&self) -> Vec<Thing> {
         self.things.values().cloned().collect()
     }
@@ -236,5 +245,7 @@ pub(super) const COLLECTED: &str = "Collected";
 pub(super) const ALL_SERVICES: &str = "AllServices";
 /// Of a node: its registry entries for SSIS are all known.
 pub(super) const ALL_ENTRIES: &str = "AllEntries";
+/// The fact of an account that lists the SPNs which `setspn -X` found on another account too.
+pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
 /// Of anything: a property that no file has is at its default.
 pub(super) const DEFAULTS: &str = "Defaults";

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use super::inventory::Setting;
+use super::inventory::{DUPLICATE_SPNS, Setting};
 use super::record::{Kind, Value, plain};
 use crate::document::keys::{self, DefaultValue, Key, Listing, Meaning, NOT_SET, Row, TableKind};
 use crate::words::{keywords, names, resource_types};
@@ -81,7 +81,8 @@ const FACTS: &[(Kind, Form, &str)] = &[
         Number,
         "unconstraineddelegation=TrustedForDelegation trustedtoauth=TrustedToAuthForDelegation sensitive=AccountNotDelegated",
     ),
-    (Kind::Account, Text, "Sid DistinguishedName"),
+    (Kind::Account, Text, "Sid DistinguishedName SamAccountName"),
+    (Kind::Account, Set, DUPLICATE_SPNS),
 ];
 
 /// The kind of record that has a key. The keys of the quorum are put together from facts.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::inventory::{ALL_ENTRIES, ALL_SERVICES, COLLECTED, Coverage, DEFAULTS, Fact, Inventory, Setting};
 use super::names::Names;
 use super::notes::Notes;
+use super::read::directory::is_account;
 use super::record::{Export, Kind, Property, Record, Value, column};
 use super::{keys, replicas};
 use crate::words::names::computer;
@@ -275,6 +276,7 @@ impl Merging<'_> {
                     text("path").unwrap_or_else(|| self.export.name.replace('\\', "/")),
                 ],
             ),
+            Kind::Account if !is_account(record) => return None,
             Kind::Account => (kind, vec![text("samaccountname").or_else(|| self.names.account(record))?]),
             _ => (kind, vec![text("name")?]),
         })

@@ -29,6 +29,7 @@ pub use notes::{Note, Notes};
 pub use report::as_report;
 
 use crate::source::files::{Files, MemoryFiles, Origin};
+use crate::source::text::decode;
 use crate::words::names::same_name;
 use folder::LastImport;
 use inventory::{Fact, Setting};
@@ -79,6 +80,8 @@ pub struct Imported {
     pub notes: Notes,
     /// Whether any file is of a known format.
     pub is_recognized: bool,
+    /// Whether the files have accounts and no cluster, so that only `[directory]` was written.
+    pub has_only_accounts: bool,
 }
 
 /// Why nothing was imported.
@@ -144,7 +147,14 @@ pub fn import(
     let counts = [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| {
         inventory.all(kind).iter().filter(|one| kind != Kind::Resource || one.has("group")).count()
     });
-    let (mut files, unknown) = estate::write(&inventory, &mut notes);
+    let has_only_accounts = inventory.has_only_accounts();
+    let (mut files, unknown) = if has_only_accounts {
+        let estate = present(ESTATE).map_err(ImportError::Refused)?.and_then(|bytes| decode(bytes).ok());
+        let text = estate.map(|estate| estate.text).unwrap_or_default();
+        (estate::write_directory(&inventory, &text, &mut notes), BTreeSet::new())
+    } else {
+        estate::write(&inventory, &mut notes)
+    };
     let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
     let describes_cluster = [Kind::Group, Kind::Resource].iter().any(|kind| !inventory.all(*kind).is_empty())
         || inventory
@@ -152,7 +162,7 @@ pub fn import(
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
         || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind))
         || counts[0] > 0 && exports.iter().any(|export| !export.lost_rows.is_empty());
-    if describes_cluster || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
+    if describes_cluster || has_only_accounts || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
         last.update(&mut files, &inventory, known, present, &mut notes).map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
@@ -160,5 +170,16 @@ pub fn import(
     let is_recognized = exports.iter().any(|export| export.is_recognized);
     let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
     let nodes = inventory.all(Kind::Node).iter().map(|node| node.name().to_owned()).collect();
-    Ok(Imported { files, scenarios, cluster, nodes, counts, formats, unknown, notes, is_recognized })
+    Ok(Imported {
+        files,
+        scenarios,
+        cluster,
+        nodes,
+        counts,
+        formats,
+        unknown,
+        notes,
+        is_recognized,
+        has_only_accounts,
+    })
 }

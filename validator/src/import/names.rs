@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::inventory::Inventory;
-use super::record::{Export, Kind, Record, Value};
-use crate::words::names::{after, computer, folded, same_name};
+use super::read::directory::{common_name, has_dollar, is_account};
+use super::record::{Export, Kind, Record};
+use crate::words::names::{computer, folded, same_name};
 
 /// The name of each thing, by its folded name or id.
 #[derive(Default)]
@@ -81,22 +82,14 @@ impl Names {
         }
     }
 
-    /// The account of a record that has only its distinguished name. A computer has the SPN `HOST/` of its own name.
+    /// The account of a record that has only its distinguished name.
     pub(super) fn account(&self, record: &Record) -> Option<String> {
         let written = record.text("distinguishedname")?;
-        let name = &common_name(written)?;
-        let has = |column, item: &str| {
-            record
-                .get(column)
-                .and_then(Value::items)
-                .is_some_and(|items| items.iter().any(|one| same_name(one, item)))
-        };
-        let is_computer =
-            has("objectclass", "computer") || has("serviceprincipalname", &format!("HOST/{name}"));
-        let is_account = is_computer || has("objectclass", "user") || record.get("objectclass").is_none();
+        let name = common_name(written)?;
+        let dollar = if has_dollar(record, &name) { "$" } else { "" };
         self.known(Kind::Account, written)
             .map(str::to_owned)
-            .or_else(|| is_account.then(|| format!("{name}{}", if is_computer { "$" } else { "" })))
+            .or_else(|| is_account(record).then(|| name + dollar))
     }
 
     /// The node that a file or its folder is named after: `N1.reg`, `N1_ssis.reg`, `N1/ssis.reg`.
@@ -106,17 +99,6 @@ impl Names {
             .flat_map(|part| part.split(['.', '_', ' ']))
             .find_map(|word| self.known(Kind::Node, word).filter(|node| same_name(node, word)))
     }
-}
-
-fn common_name(distinguished: &str) -> Option<String> {
-    let rest = after(distinguished, "CN=")?;
-    Some(
-        rest.match_indices(',')
-            .map(|(end, _)| &rest[..end])
-            .find(|name| !name.ends_with('\\'))
-            .unwrap_or(rest)
-            .replace("\\,", ","),
-    )
 }
 
 /// Leaves the records of one cluster. The error has the names of all, where there are several or not the wanted one.

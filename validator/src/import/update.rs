@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 
+use crate::survey::directory::without_domain;
 use crate::words::names::folded;
 
 /// The keys by which the entries of a list are told apart.
@@ -62,6 +63,9 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
                 key.leaf_decor_mut().clear();
             }
             item = if merged.is_empty() { empty } else { Item::ArrayOfTables(merged) };
+        } else if key == "name" && of.starts_with("account ") && !item.is_none() {
+            // The tables were matched by it, so both spellings mean one account.
+            continue;
         } else if key == "unknown" {
             // What people took out of the list is known to them; so is all of a table that they wrote themselves.
             let [was, mut open, will] = [was, Some(&item), will].map(|item| -> BTreeSet<String> {
@@ -112,8 +116,11 @@ fn merge_list(
     kind: &str,
     disagreements: &mut Vec<Disagreement>,
 ) -> ArrayOfTables {
+    let exported: BTreeSet<String> =
+        new.iter().filter_map(|table| table.get("name")?.as_str()).map(folded).collect();
     let name = |table: &Table| {
-        IDENTITY.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ")
+        let name = IDENTITY.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ");
+        if kind == "account" { account_name(&name, &exported) } else { name }
     };
     let [last, mut unseen] = [last, new]
         .map(|list| list.iter().map(|table| (folded(&name(table)), table)).collect::<BTreeMap<_, _>>());
@@ -145,6 +152,13 @@ fn merge_list(
         }
     }
     merged
+}
+
+/// The name under which an export has an account that people wrote with its domain, or without its `$`.
+fn account_name(written: &str, exported: &BTreeSet<String>) -> String {
+    let name = without_domain(written);
+    let has = |name: &str| exported.contains(&folded(name));
+    if name.ends_with('$') || has(&name) || !has(&format!("{name}$")) { name } else { name + "$" }
 }
 
 /// With its comments and the tables below it.

@@ -6,12 +6,14 @@ use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
+use callboard_sim::delegation::spn::Parts;
 use callboard_sim::model::domain::{Domain, StatedAccount};
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::Lowering;
-use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument, ResourceDocument};
+use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument};
 use crate::source::Located;
+use crate::survey::directory::{AccountNames, without_domain};
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
@@ -46,35 +48,22 @@ impl Lowering<'_, '_> {
             asks_forwardable: self.flag(&document.forwardable, true),
             level: self.word(&document.impersonation_level, &LEVELS, ImpersonationLevel::Delegate),
             credential_guard: self.flag(&document.credential_guard, false),
-            ..hop::Client::new(account_name(user))
+            ..hop::Client::new(without_domain(user))
         }
     }
 
-    /// As whom a SQL Server resource runs.
-    pub(super) fn sql_identity(
-        &self,
-        index: usize,
-        document: &ResourceDocument,
-        instance: &str,
-    ) -> NetworkIdentity {
-        if let Some(account) = document.service_account.text() {
+    /// The account of a failover cluster instance. If the estate does not state it, it is the one that has its SPN.
+    pub(super) fn sql_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
+        if let Some(account) = self.survey.clustered_sql_account(index, instance) {
             return NetworkIdentity::of(account);
         }
-        let service = match same_name(instance, "MSSQLSERVER") {
-            true => instance.to_owned(),
-            false => format!("MSSQL${instance}"),
-        };
-        let owners = &self.survey.resources[index].owners;
-        let stated = self.survey.installed(&service).iter().filter(|(node, _)| owners.contains(node));
-        let mut stated = stated.filter_map(|(node, service)| {
-            self.survey.document.node[*node].value.service[*service].value.account.text()
-        });
-        match stated.next() {
-            Some(account) => NetworkIdentity::of(account),
-            None => {
-                NetworkIdentity::Account(format!("account of {}", self.survey.resources[index].name.value))
-            }
-        }
+        let is_own =
+            |parts: Parts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
+        let mut stated = self.survey.stated_spns().into_iter();
+        let owner = stated.find(|one| Parts::of(one.spn.value).is_some_and(is_own)).map(|one| one.owner);
+        NetworkIdentity::Account(
+            owner.unwrap_or_else(|| format!("account of {}", self.survey.resources[index].name.value)),
+        )
     }
 
     /// The domain.
@@ -83,16 +72,17 @@ impl Lowering<'_, '_> {
         let dns_name = document.domain.text().map(|name| name.trim().trim_matches('.').to_owned());
         let mut stated: Vec<StatedAccount> = Vec::new();
         let mut names = HashSet::new();
-        for account in &document.account {
-            if let Some(account) = self.account(account, &mut names) {
-                stated.push(account);
-            }
+        if !document.account.is_empty() {
+            let known = self.survey.account_names();
+            stated.extend(
+                document.account.iter().filter_map(|account| self.account(account, &known, &mut names)),
+            );
         }
-        let is_protected = |group: &String| same_name(&account_name(group), PROTECTED_USERS);
+        let is_protected = |group: &String| same_name(&without_domain(group), PROTECTED_USERS);
         let protected =
             self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
         let mut users = HashSet::new();
-        for name in protected.map(|client| account_name(&client.user)) {
+        for name in protected.map(|client| without_domain(&client.user)) {
             users.insert(folded(&name));
             if names.insert(folded(&name)) {
                 stated.push(StatedAccount { name, ..StatedAccount::default() });
@@ -130,16 +120,16 @@ impl Lowering<'_, '_> {
     fn account(
         &mut self,
         document: &Located<AccountDocument>,
+        known: &AccountNames,
         names: &mut HashSet<String>,
     ) -> Option<StatedAccount> {
-        let Some(name) = document.value.name.located().filter(|name| !name.value.trim().is_empty()) else {
+        let Some((name, wanted)) = document.value.name.located().zip(known.of(&document.value)) else {
             let help = "set `name` to its sAMAccountName";
             self.reader
                 .report("SYN005", "account", document.place, "an account of the directory has no `name`")
                 .help(help);
             return None;
         };
-        let wanted = account_name(name.value);
         if !names.insert(folded(&wanted)) {
             let message = format!("the account `{wanted}` is listed twice");
             self.reader.report("SYN003", wanted, name.place, message).help("list each account once");
@@ -150,14 +140,14 @@ impl Lowering<'_, '_> {
         let may_act = list(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
         let is_protected = |group: &String| same_name(group, PROTECTED_USERS);
         let (protected, groups): (Vec<_>, Vec<_>) =
-            list(&document.member_of).iter().map(|group| account_name(group)).partition(is_protected);
+            list(&document.member_of).iter().map(|group| without_domain(group)).partition(is_protected);
         Some(StatedAccount {
             name: wanted,
             kind,
             flags: self.flags(&document.user_account_control),
             spns: document.service_principal_name.value().map(|stated| texts(stated)),
             allowed_to_delegate_to: list(&document.ms_ds_allowed_to_delegate_to),
-            allowed_to_act: may_act.iter().map(|name| account_name(name)).collect(),
+            allowed_to_act: may_act.iter().map(|name| known.resolve(name)).collect(),
             protected: !protected.is_empty(),
             groups,
             enc_types: enc_types(&document.ms_ds_supported_encryption_types),
@@ -184,14 +174,6 @@ impl Lowering<'_, '_> {
             }
         }
         flags
-    }
-}
-
-/// The `sAMAccountName` of an account that may be written with its domain.
-fn account_name(written: &str) -> String {
-    match NetworkIdentity::of(written) {
-        NetworkIdentity::Account(account) => account,
-        NetworkIdentity::Machine => written.trim().to_owned(),
     }
 }
 

@@ -184,7 +184,7 @@ impl Lowering<'_, '_> {
                 let (_, name, instance) = &servers[server.expect("it is a SQL Server resource")];
                 ResourceKind::SqlServer {
                     virtual_server_name: name.clone(),
-                    identity: self.sql_identity(index, document, instance),
+                    identity: self.sql_identity(index, name, instance),
                     instance_name: instance.clone(),
                     health: self.sql_health(document),
                     tcp_port: document.tcp_port.value().copied(),

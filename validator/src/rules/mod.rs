@@ -17,6 +17,7 @@ mod double_hop;
 mod duplicate_address;
 mod duplicate_dns_name;
 mod duplicate_drive_letter;
+mod duplicate_spn;
 mod failback_without_sense;
 mod failed_expectation;
 mod failover_budget_below_drill;
@@ -78,6 +79,7 @@ mod service_accounts_differ;
 mod service_not_installed;
 mod service_starts_by_itself;
 mod side_service_fails_the_role_over;
+mod spn_on_wrong_account;
 mod sql_server_not_required;
 mod sql_server_rather_than_agent;
 mod sql_server_without_disk;
@@ -146,6 +148,8 @@ pub static RULES: &[&Rule] = &[
     &double_hop::RULE,
     &another_second_hop::RULE,
     &client_on_server::RULE,
+    &duplicate_spn::RULE,
+    &spn_on_wrong_account::RULE,
     &impossible_dependency::RULE,
     &group_without_host::RULE,
     &group_with_one_host::RULE,

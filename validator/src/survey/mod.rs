@@ -6,6 +6,7 @@ pub mod after;
 pub mod build;
 pub mod capacity;
 pub mod dependencies;
+pub(crate) mod directory;
 mod disks;
 pub mod files;
 mod heartbeats;

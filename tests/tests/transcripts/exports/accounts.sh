@@ -22,6 +22,7 @@ import nodes.csv accounts.ldf
 #> not understood
 #>   accounts.ldf:12: a line that is no attribute
 #> [[node]]  name = "N1"  node-weight = 1
+#> [directory]  domain = "contoso.example"
 #> [[directory.account]]  name = "svc-büro"
 #> [[directory.account]]  name = "svc-sql"  service-principal-name = ["MSSQLSvc/sales.contoso.example", "MSSQLSvc/sales.contoso.example:1433"]
 
@@ -47,6 +48,7 @@ import nodes.csv change.ldf
 #>   change.ldf:1: a change to the directory, which may not have been made
 #>   change.ldf:7: an object of the directory that is no account
 #> [[node]]  name = "N1"  node-weight = 1
+#> [directory]  domain = "contoso.example"
 #> [[directory.account]]  name = "svc-web"
 
 ## Each account of setspn -L has the SPNs below it, or none
@@ -63,6 +65,7 @@ import nodes.csv setspn.txt
 #> not understood
 #>   setspn.txt:3: a line outside any table or list
 #> [[node]]  name = "N1"  node-weight = 1
+#> [directory]  domain = "contoso.example"
 #> [[directory.account]]  name = "svc-sql"  service-principal-name = ["MSSQLSvc/sales.contoso.example:1433"]
 #> [[directory.account]]  name = "svc-ssis"  service-principal-name = []
 
@@ -89,6 +92,7 @@ import nodes.csv setspn.txt
 #>   setspn.txt:10: a line outside any table or list
 #>   setspn.txt:11: a line outside any table or list
 #> [[node]]  name = "N1"  node-weight = 1
+#> [directory]  domain = "contoso.example"
 #> [[directory.account]]  name = "N1$"  service-principal-name = ["HOST/N1", "MSSQLSvc/n1.contoso.example:1433"]
 #> [[directory.account]]  name = "svc-sql"  service-principal-name = ["MSSQLSvc/sales.contoso.example:1433"]
 

@@ -1,13 +1,5 @@
 # What `import` writes of the accounts of the domain.
 
-## Accounts alone are counted, but make no estate
-printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sql.corp.example:1433\n' > accounts.csv
-callboard import accounts.csv | head -2
-#> No estate was written: the files have 1 account, but describe no cluster.
-#> To do: Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: callboard import --collector -o collect.ps1
-ls
-#> accounts.csv
-
 ## The directory is known only if every account has its SPNs and both kinds of delegation
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 cat > whole.csv <<'END'
@@ -117,6 +109,8 @@ Registered ServicePrincipalNames for CN=Doe\, Max,OU=Staff,DC=corp,DC=example:
 END
 callboard import nodes.csv setspn.txt | sed '/^To do/,$d'
 #> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
+#> Assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
+#> Assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
 
 ## Of more than 500 accounts, those of the cluster and of SQL Server stay, and those that delegate
 cat > n1.json <<'END'
@@ -141,7 +135,7 @@ grep -c '^\[\[directory.account' all/estate.toml
 echo 'svc-mail,SMTP/mail,' >> accounts.csv
 callboard import n1.json accounts.csv -o some --show not-understood | grep -e 'items in' -e 'csv:502'
 #> 496 items in the files are not in the estate (--show not-understood).
-#>   accounts.csv:502: an account that has nothing to do with the cluster
+#>   accounts.csv:502: an account that has nothing to do with the estate
 sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 #> name = "N1$"
 #> name = "SALES$"

@@ -156,7 +156,7 @@ mkdir prod
 printf 'windows-server = "2019"\n\n[[node]]\nname = "N1"\n' > prod/estate.toml
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
 callboard import accounts.csv -o prod --windows-server 2019 | head -1
-#> Imported a cluster with 1 account into prod/estate.toml.
+#> Imported 1 account into prod/estate.toml.
 grep -A2 '^\[\[directory' prod/estate.toml
 #> [[directory.account]]
 #> name = "svc-sql"

@@ -76,6 +76,16 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
     (files, sections.into_iter().flat_map(|section| section.unknown).collect())
 }
 
+/// An estate with only `[directory]`, to be merged into `present`, the text of the folder's estate.
+pub(super) fn write_directory(inventory: &Inventory, present: &str, notes: &mut Notes) -> MemoryFiles {
+    let mut draft =
+        Draft { inventory, notes, replicas: Vec::new(), sections: Vec::new(), files: BTreeMap::new() };
+    draft.add_accounts_for(present);
+    let lines = draft.sections.iter().flat_map(Section::lines);
+    let text = lines.fold(format!("{HEADER}\n"), |text, (_, line)| text + &line + "\n");
+    MemoryFiles(BTreeMap::from([(ESTATE.to_owned(), text.into_bytes())]))
+}
+
 /// The keys whose values the format refuses, by their section. Windows has values outside the documented ranges, and a part of
 /// a cluster names things that are not in it. Neither is a mistake in the cluster.
 fn refused(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {

@@ -37,6 +37,7 @@ pub(super) fn read(text: &str, export: &mut Export) {
             rest = &rest[taken.unwrap_or(1)..];
         }
         if let Some(typed) = typed {
+            directory::name_from_command(typed, &mut export.records[first..]);
             let hint = hint(typed);
             for record in &mut export.records[first..] {
                 record.hint = hint;

@@ -5,7 +5,7 @@ mod cluster_exe;
 mod collected;
 mod console;
 mod delimited;
-mod directory;
+pub(super) mod directory;
 mod json;
 pub(super) mod log;
 mod objects;
@@ -116,6 +116,7 @@ pub(super) fn file(
             console::read(&json::take_out(source, &text, &mut export)?, &mut export);
         }
     }
+    directory::normalize(&mut export);
     if export.reports.is_empty() && !export.records.iter().any(|record| record.recognized().is_some()) {
         export.is_recognized = false;
         let other = OTHER_FILES.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);

@@ -1,0 +1,162 @@
+# `import` of accounts without a cluster, and the rules for SPNs.
+
+## Accounts alone make an estate with only a directory
+printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sql.corp.example:1433\n' > accounts.csv
+callboard import accounts.csv | head -1
+sed 1d imported/estate.toml
+
+#> Imported 1 account into imported/estate.toml.
+#>
+#> [[directory.account]]
+#> name = "svc-sql"
+#> service-principal-name = ["MSSQLSvc/sql.corp.example:1433"]
+## A hand-written estate keeps its comments and spellings, and a second import updates the accounts
+mkdir shop
+cat > shop/estate.toml <<'END'
+# The shop, as Anna describes it.
+directory.domain = "corp.example" # our only domain
+
+[[directory.account]]
+name = 'CORP\svc-sql' # runs both instances
+has-aes-keys = false
+
+[[directory.account]]
+name = "WEB1"
+
+[[client]]
+name = "Anna" # tests from her desk
+END
+cat > setspn.txt <<'END'
+C:\> setspn -L CORP\svc-sql
+Registered ServicePrincipalNames for CN=SQL Service,OU=Services,DC=corp,DC=example:
+        MSSQLSvc/db1.corp.example:1433
+setspn -L web1
+Registered ServicePrincipalNames for CN=WEB1,OU=Servers,DC=corp,DC=example:
+        HOST/WEB1
+PS C:\> setspn.exe -l gmsa-etl
+Registered ServicePrincipalNames for CN=gmsa-etl,CN=Managed Service Accounts,DC=corp,DC=example:
+END
+callboard import setspn.txt -o shop | sed '/^$/,$d'
+cat shop/estate.toml
+sed -i 's/:1433/:1500/' setspn.txt
+callboard import setspn.txt -o shop | grep -c Finding; grep MSSQLSvc shop/estate.toml
+
+#> Imported 3 accounts into shop/estate.toml.
+#> Assumed: no account may delegate, unless the estate says so. The files do not show it; the output of `Get-ADUser NAME -Properties *` or `Get-ADComputer NAME -Properties *` does.
+#> To do: Check the SPNs: callboard validate shop/estate.toml
+#>        Follow the calls that it describes: callboard hop shop/estate.toml
+#> # The shop, as Anna describes it.
+#> directory.domain = "corp.example" # our only domain
+#>
+#> [[directory.account]]
+#> name = 'CORP\svc-sql' # runs both instances
+#> has-aes-keys = false
+#> service-principal-name = ["MSSQLSvc/db1.corp.example:1433"]
+#>
+#> [[directory.account]]
+#> name = "WEB1"
+#> service-principal-name = ["HOST/WEB1"]
+#>
+#> [[directory.account]]
+#> name = "gmsa-etl$"
+#> kind = "managed-service-account"
+#> service-principal-name = []
+#>
+#> [[client]]
+#> name = "Anna" # tests from her desk
+#> 0
+#> service-principal-name = ["MSSQLSvc/db1.corp.example:1500"]
+## Without its command, `setspn` gives only a common name
+printf 'Registered ServicePrincipalNames for CN=SQL Service,DC=corp,DC=example:\n\tMSSQLSvc/db1:1433\n' > setspn.txt
+callboard import setspn.txt | grep CN
+
+#> Assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
+## The duplicates of `setspn -X` are on both accounts
+cat > x.txt <<'END'
+Checking domain DC=corp,DC=example
+Processing entry 0
+MSSQLSvc/db1.corp.example:1433 is registered on these accounts:
+        CN=svc-sql,OU=Services,DC=corp,DC=example
+        CN=DB1,OU=Servers,DC=corp,DC=example
+
+MSSQLSvc/db1.corp.example is registered on these accounts:
+        CN=svc-sql,OU=Services,DC=corp,DC=example
+        CN=DB1,OU=Servers,DC=corp,DC=example
+
+found 2 groups of duplicate SPNs.
+END
+callboard import x.txt | head -1
+grep -e ^name -e ^service imported/estate.toml
+callboard validate imported/estate.toml --format json | grep -c '"DEL004"'
+
+#> Imported 2 accounts into imported/estate.toml.
+#> name = "DB1$"
+#> service-principal-name = ["HOST/DB1", "HOST/DB1.corp.example", "MSSQLSvc/db1.corp.example", "MSSQLSvc/db1.corp.example:1433"]
+#> name = "svc-sql"
+#> service-principal-name = ["MSSQLSvc/db1.corp.example", "MSSQLSvc/db1.corp.example:1433"]
+#> 2
+## Encryption types are read as a number or as words, and an empty attribute is not set
+cat > ad.txt <<'END'
+PS C:\> Get-ADUser svc-old -Properties KerberosEncryptionType | Format-List KerberosEncryptionType
+
+KerberosEncryptionType : {RC4, AES128}
+
+PS C:\> Get-ADComputer -Identity 'SALES' -Properties * | Format-List Enabled, msDS-SupportedEncryptionTypes
+
+Enabled                       : True
+msDS-SupportedEncryptionTypes :
+
+PS C:\> Get-ADServiceAccount gmsa-web -Properties * | select msDS-AllowedToDelegateTo
+
+msDS-AllowedToDelegateTo
+------------------------
+{MSSQLSvc/db1.corp.example:1433}
+
+PS C:\> Get-ADUser $name | Format-List Enabled
+
+Enabled : True
+END
+printf 'version:1\ndn:CN=Lee\\2C Kim,DC=corp,DC=example\nchangetype: Add\nobjectClass:user\nsAMAccountName;lang-en:klee\nmsDS-SupportedEncryptionTypes:24\n' > ad.ldf
+callboard import ad.txt ad.ldf | head -1
+sed -n '/^\[directory/,$p' imported/estate.toml | grep .
+
+#> Imported 4 accounts into imported/estate.toml.
+#> [directory]
+#> domain = "corp.example"
+#> [[directory.account]]
+#> name = "gmsa-web$"
+#> kind = "managed-service-account"
+#> ms-ds-allowed-to-delegate-to = ["MSSQLSvc/db1.corp.example:1433"]
+#> [[directory.account]]
+#> name = "klee"
+#> ms-ds-supported-encryption-types = 24
+#> [[directory.account]]
+#> name = "SALES$"
+#> ms-ds-supported-encryption-types = 0
+#> [[directory.account]]
+#> name = "svc-old"
+#> ms-ds-supported-encryption-types = 12
+## A type name in place of a value says nothing
+cat > ad.txt <<'END'
+SamAccountName                           : svc-sql
+msDS-AllowedToActOnBehalfOfOtherIdentity : System.DirectoryServices.ActiveDirectorySecurity
+PrincipalsAllowedToDelegateToAccount     : {CN=svc-ssis,OU=Services,DC=corp,DC=example}
+
+SamAccountName                           : svc-web
+msDS-AllowedToActOnBehalfOfOtherIdentity : {System.Security.AccessControl.RawSecurityDescriptor}
+END
+callboard import ad.txt | grep -c Finding
+grep -e ^name -e ^ms-ds imported/estate.toml
+
+#> 0
+#> name = "svc-sql"
+#> ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-ssis"]
+#> name = "svc-web"
+## Of a whole domain, the accounts stay that the estate uses or whose SPNs name its computers
+mkdir shop
+printf '[[client]]\nname = "Anna"\nuser = "user7@corp.example"\ncomputer = "WS1"\n' > shop/estate.toml
+{ echo 'SamAccountName,ServicePrincipalName'; seq -f 'user%g,' 600; echo 'svc-web,HTTP/ws1.corp.example'; } > all.csv
+callboard import all.csv -o shop > /dev/null; grep ^name shop/estate.toml
+#> name = "Anna"
+#> name = "svc-web"
+#> name = "user7"

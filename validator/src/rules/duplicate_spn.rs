@@ -1,0 +1,39 @@
+//! DEL004: an SPN must be registered on only one account.
+
+use std::collections::BTreeMap;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, Harm, Rule};
+use crate::survey::directory::StatedSpn;
+use crate::survey::{Survey, folded, same_name};
+
+pub(super) static RULE: Rule = Rule {
+    code: "DEL004",
+    name: "duplicate-spn",
+    severity: Severity::Warning,
+    summary: "an SPN must be registered on only one account",
+    grade: Grade::Documented,
+    sources: &["delegation:D-33"],
+    page: include_str!("duplicate_spn.md"),
+    harm: Harm::None("`callboard hop` shows the connections that fall back to NTLM"),
+    checks: &[Check::Estate(check)],
+};
+
+fn check(survey: &Survey, findings: &mut Findings<'_>) {
+    let stated = survey.stated_spns();
+    let mut first_by_spn: BTreeMap<String, &StatedSpn<'_>> = BTreeMap::new();
+    for entry in &stated {
+        let first = *first_by_spn.entry(folded(entry.spn.value)).or_insert(entry);
+        if same_name(&first.owner, &entry.owner) {
+            continue;
+        }
+        let message = format!(
+            "the SPN `{}` is registered on both `{}` and `{}`, so clients get no Kerberos ticket for it and fall back to NTLM",
+            entry.spn.value, first.owner, entry.owner
+        );
+        findings
+            .report(entry.spn.value, entry.spn.place, message)
+            .also(first.spn.place, "the other registration")
+            .help("keep it on the account that runs the service, and delete the other with `setspn -D`");
+    }
+}
