@@ -21,6 +21,9 @@ pub mod commands;
 // The simulated cluster that answers PowerShell.
 mod server;
 
+// HTML pages, and the data that they show.
+mod report;
+
 // Text from data: for other programs, and for people.
 pub mod formats;
 pub mod render;
@@ -95,6 +98,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    Report(commands::report::Args),
     Import(commands::import::Args),
     Validate(commands::validate::Args),
     Run(commands::run::Args),
@@ -121,7 +125,8 @@ enum Command {
 impl Command {
     /// Whether `--output` names a folder that the command fills itself.
     fn writes_folder(&self) -> bool {
-        matches!(self, Command::Redact(args) if args.writes_folder())
+        matches!(self, Command::Report(_))
+            || matches!(self, Command::Redact(args) if args.writes_folder())
             || matches!(self, Command::Import(args) if args.writes_folder())
             || matches!(self, Command::Apply(args) if args.writes_folder())
             || matches!(self, Command::Plan(args) if args.plan_file().is_some())
@@ -129,6 +134,7 @@ impl Command {
 
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
+            Command::Report(args) => commands::report::run(args, io),
             Command::Import(args) => commands::import::run(args, io),
             Command::Validate(args) => commands::validate::run(args, io),
             Command::Run(args) => commands::run::run(args, io),

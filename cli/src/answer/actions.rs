@@ -11,7 +11,7 @@ use super::wording::{self, nodes};
 use crate::text::phrases::{host, list, name};
 
 /// One action.
-pub(super) fn phrase(estate: &Estate, action: &Action) -> String {
+pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
     let node = |node: &_| wording::node(estate, *node);
     let role = |role: &_| wording::role(estate, *role);
     let resource = |resource: &_| wording::resource(estate, *resource);

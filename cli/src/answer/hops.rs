@@ -103,11 +103,11 @@ pub(crate) fn of(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
 }
 
 /// Microsoft's rule allows it, and the last exchange succeeds.
-fn works(hop: &HopV1) -> bool {
+pub(crate) fn works(hop: &HopV1) -> bool {
     hop.verdict == "allowed" && hop.steps.last().is_none_or(|step| step.allowed)
 }
 
-fn reason(hop: &HopV1) -> &str {
+pub(crate) fn reason(hop: &HopV1) -> &str {
     if hop.verdict == "allowed" { "Kerberos refuses it" } else { refusal(hop.verdict) }
 }
 

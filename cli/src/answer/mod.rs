@@ -1,6 +1,6 @@
 //! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
 
-mod actions;
+pub(crate) mod actions;
 pub(crate) mod availability;
 
 pub(crate) mod compare;
@@ -21,9 +21,9 @@ pub(crate) mod runs;
 pub(crate) mod sample;
 mod standing;
 pub(crate) mod sweep;
-mod timeline;
-mod unknown;
+pub(crate) mod timeline;
+pub(crate) mod unknown;
 pub(crate) mod what_if;
 pub(crate) mod wording;
 
-pub(crate) use standing::{add_problems_of_estate, add_problems_with, caveats};
+pub(crate) use standing::{add_problems_of_estate, add_problems_with, caveats, existing_problems};

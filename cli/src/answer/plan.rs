@@ -12,7 +12,7 @@ use crate::json::plan::{PlanV1, StepV1};
 use crate::json::reasons::{ReasonKind, ReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
-use crate::text::phrases::{agree, cut, duration, list, name};
+use crate::text::phrases::{agree, argument, cut, duration, list, name};
 use crate::text::plural;
 
 /// More reasons or warnings than these are counted.
@@ -100,6 +100,21 @@ pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
         "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
     );
     answer
+}
+
+/// The advice for a plan in a file whose gate is open.
+pub(crate) fn hand_over(file: &str) -> String {
+    format!("Write the script and the check list: callboard apply {} --backend script", argument(file))
+}
+
+/// Sentences for the failures that would cost a role during the plan's moves, and would not before.
+pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
+    let of_moves = plan
+        .moves
+        .iter()
+        .flat_map(|one| risks::sentences(&one.estate, &one.assessment.effects.aftermath.risks, "Afterwards"));
+    let mut seen = BTreeSet::new();
+    of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
 }
 
 fn first_of(mut lines: Vec<String>) -> Vec<String> {

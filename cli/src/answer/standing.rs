@@ -14,6 +14,17 @@ use super::{flaws, unknown};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list};
 
+const NO_QUORUM: &str =
+    "The cluster is down before anything fails: the nodes that the estate states as running have no quorum.";
+
+/// Sentences for everything that does not work before anything fails.
+pub(crate) fn existing_problems(estate: &Estate, start: &World) -> Vec<String> {
+    let mut answer = AnswerV1::default();
+    answer.sentences.extend(lacks_quorum(estate).then(|| NO_QUORUM.to_owned()));
+    add_problems(&mut answer, estate, start, &|_| true);
+    answer.sentences
+}
+
 /// Adds the errors of an estate, and what doesn't work in it as it stands.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
     add_problems_with(answer, path, estate, report, &unread_facts(estate));
@@ -28,8 +39,7 @@ pub(crate) fn add_problems_with(
     unread: &[Unread],
 ) {
     if lacks_quorum(estate) {
-        let lead = "The cluster is down before anything fails: the nodes that the estate states as running have no quorum.";
-        answer.sentences.insert(0, lead.to_owned());
+        answer.sentences.insert(0, NO_QUORUM.to_owned());
     }
     let world = World::new(&Scenario::of_nothing(estate.clone()));
     add_problems(answer, estate, &world, &|_| true);

@@ -2,6 +2,7 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
 
 use callboard_validator::written;
@@ -53,23 +54,21 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
         MOST_ROWS,
     );
     if let Some(worst) = hits.first_lasting() {
-        answer.to_do.push(format!(
-            "Start with the first fault that needs a person: callboard what-if {} {}",
-            argument(&swept.path),
-            written::words(estate, worst)
-                .into_iter()
-                .map(|(key, value)| argument(&if ["do", "target"].contains(&key) {
-                    value
-                } else {
-                    format!("{key}={value}")
-                }))
-                .collect::<Vec<_>>()
-                .join(" ")
-        ));
+        let command = what_if_command(swept, worst);
+        answer.to_do.push(format!("Start with the first fault that needs a person: {command}"));
     }
     answer.assumed = swept.found.knobs.iter().map(|one| wording::assumption(estate, one)).collect();
     answer.basis = wording::simulated_from(&swept.path);
     answer
+}
+
+/// The command line that simulates one fault of a sweep.
+pub(crate) fn what_if_command(swept: &SweepResult, fault: &Action) -> String {
+    let word = |(key, value): (&str, String)| {
+        argument(&if ["do", "target"].contains(&key) { value } else { format!("{key}={value}") })
+    };
+    let words: Vec<String> = written::words(&swept.vocabulary.estate, fault).into_iter().map(word).collect();
+    format!("callboard what-if {} {}", argument(&swept.path), words.join(" "))
 }
 
 fn headline(swept: &SweepResult, hits: &SingleFaults<'_>) -> String {
@@ -136,19 +135,21 @@ fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {
         ),
         broken => format!("{broken} of {all} {} broken{open}:", agree(broken, "is", "are")),
     });
-    for (broken, example) in swept.found.broken.iter().zip(&swept.examples) {
-        let stated = &estate.promises[broken.breach.promise];
-        let when =
-            match promise::holds(estate, &swept.found.starts[usize::from(broken.path.start)].world, stated) {
-                true => format!(
-                    "not if {}",
-                    sequence(
-                        estate,
-                        &example.scenario.script.iter().map(|step| &step.action).collect::<Vec<_>>()
-                    )
-                ),
-                false => "not even without a fault".to_owned(),
-            };
-        answer.sentences.push(format!("- {}: {when}.", wording::promise(estate, stated)));
+    for (promise, when) in breaches(swept) {
+        answer.sentences.push(format!("- {}: {when}.", wording::promise(estate, &estate.promises[promise])));
     }
+}
+
+/// The position of each broken promise in the estate, and a clause with the faults that break it.
+pub(crate) fn breaches(swept: &SweepResult) -> impl Iterator<Item = (usize, String)> {
+    let estate = &swept.vocabulary.estate;
+    swept.found.broken.iter().zip(&swept.examples).map(move |(broken, example)| {
+        let start = &swept.found.starts[usize::from(broken.path.start)].world;
+        let faults: Vec<&Action> = example.scenario.script.iter().map(|step| &step.action).collect();
+        let when = match promise::holds(estate, start, &estate.promises[broken.breach.promise]) {
+            true => format!("not if {}", sequence(estate, &faults)),
+            false => "not even without a fault".to_owned(),
+        };
+        (broken.breach.promise, when)
+    })
 }

@@ -1,6 +1,7 @@
 //! The few moments of a run that people ask about.
 
 use callboard_sim::impact::RoleImpact;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
@@ -15,15 +16,15 @@ use crate::text::phrases::duration;
 pub(super) fn rows(of: &Simulated<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
     let done = of.steps.iter().map(|(at, action)| (*at, phrase(of.estate(), action)));
     let mut moments: Vec<(SimTime, String)> = done
-        .chain(of.run.trace.iter().filter_map(|record| Some((record.at, text(of, roles, record)?))))
+        .chain(of.run.trace.iter().filter_map(|record| Some((record.at, event(of.estate(), roles, record)?))))
         .collect();
     moments.sort_by_key(|(at, _)| *at);
     moments.dedup_by(|later, earlier| later.1 == earlier.1);
     moments.into_iter().map(|(at, text)| vec![duration(Millis(at.0)), text]).collect()
 }
 
-fn text(of: &Simulated<'_>, roles: &[RoleImpact], record: &Record) -> Option<String> {
-    let estate = of.estate();
+/// Words a record for the timeline of some roles; `None` if it is of no interest there.
+pub(crate) fn event(estate: &Estate, roles: &[RoleImpact], record: &Record) -> Option<String> {
     let is_hit = |group| roles.iter().any(|hit| hit.role == group);
     let is_missed = |one| roles.iter().any(|hit| hit.resources.contains(&one));
     Some(match record.what {

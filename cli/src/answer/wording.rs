@@ -140,7 +140,7 @@ pub(crate) fn assumption(estate: &Estate, assumption: Assumption) -> String {
 }
 
 /// The last line: nobody may take an answer for live status.
-pub(super) fn simulated_from(files: &str) -> String {
+pub(crate) fn simulated_from(files: &str) -> String {
     format!("Simulated from {files}; your cluster was not touched.")
 }
 

@@ -11,6 +11,7 @@ pub(crate) mod manual;
 pub mod merge;
 pub mod options;
 pub(crate) mod redact;
+pub(crate) mod report;
 pub mod rules;
 pub mod run;
 pub mod sample;

@@ -30,11 +30,12 @@ use crate::json::sweep::SweepV1;
 use crate::json::verify::VerifyV1;
 use crate::json::what_if::WhatIfV1;
 use crate::json::write_json;
+use crate::report::ReportV1;
 
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, import, redact, lesson, sample, rare, `life`, shard or sweep
+    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, import, redact, report, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 
@@ -71,6 +72,7 @@ const FURTHER_SCHEMAS: &[NamedSchema] = &[
     ("plan", schema_of::<Answered<'static, PlanV1>>),
     ("import", schema_of::<Answered<'static, ImportV1>>),
     ("redact", schema_of::<Answered<'static, RedactV1>>),
+    ("report", schema_of::<Answered<'static, ReportV1>>),
 ];
 
 /// Prints one.

@@ -9,6 +9,7 @@ use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MOST_FAULTS, TooMany};
 use callboard_sim::sweep::{Mode, Settings, explore};
 use callboard_sim::verdict::SweepEvidence;
+use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::playable;
@@ -22,10 +23,14 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
+use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
 use crate::progress::Progress;
 use crate::render;
+use crate::report::estate::Examined;
 use callboard_sim::verdict::availability::GroupSweep;
+
+const DEFAULT_MAX_STATES: usize = 1_000_000;
 
 // Earlier name.
 #[deprecated(note = "renamed to `SweepResult`")]
@@ -35,7 +40,7 @@ pub use crate::analysis::sweep::SweepResult as Swept;
 ///
 /// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A broken
 /// promise comes with the shortest sequence that breaks it.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Default, clap::Args)]
 #[command(mut_arg("show", sections(render::sweep::SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
@@ -63,7 +68,7 @@ pub struct Args {
     force: bool,
     /// Maximum number of states to check; the result says what was skipped. A higher value also raises the
     /// limits on memory and work
-    #[arg(long, value_name = "N", default_value_t = 1_000_000)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_MAX_STATES)]
     max_states: usize,
     /// Also end with exit code 1 in this case
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
@@ -143,60 +148,22 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         inputs::clean(files.iter().map(PathBuf::as_path), io)?;
         write::can_write(file, args.force).map_err(|why| Error::Unwritable { name: name_of(file), why })?;
     }
-    let classes = classes(args, &estate);
-    let settings = settings(args, &estate);
-    let (vocabulary, idle_paths) = vocabulary(&estate, &classes, &settings, &path)?;
-    io.stop_when_interrupted();
-    let progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
-    let found = explore(&vocabulary, &settings, &io.stop);
-    let varied = match args.assumptions {
-        true if path == STANDARD_INPUT => {
-            let why = "it is read once for each combination of assumptions: name a file".to_owned();
-            return Err(Error::Unreadable { name: path, why });
-        }
-        true => {
-            let files = io.files.as_ref();
-            Some(under_assumptions(files, &path, &classes, &settings, (&vocabulary, &found), &io.stop))
-        }
-        false => None,
-    };
-    let suspects = suspect_roles(&estate, &report.findings);
-    let evidence = SweepEvidence::of(&vocabulary, &settings, &found, &suspects, &io.stop);
-    let of = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
-    let examples: Vec<CounterExample> = found.broken.iter().map(of).collect();
-    let (files, scenarios) = scenarios(args, &path, &examples, io);
+    let swept = search(args, path, &estate, &report, io)?;
     let saved = match &args.counterexample {
-        Some(_) => counter_example::save_all(&files, &scenarios, args.force),
+        Some(first) => {
+            let files: Vec<PathBuf> =
+                (0..swept.examples.len()).map(|number| counter_example::numbered(first, number)).collect();
+            counter_example::save_all(&files, &swept.scenarios, args.force)
+        }
         None => Ok(()),
     };
-    let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
-    let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
-    let swept = SweepResult {
-        path,
-        classes,
-        settings,
-        vocabulary,
-        idle_paths,
-        share_site,
-        found,
-        evidence,
-        groups,
-        examples,
-        scenarios,
-        varied,
-    };
-    drop(progress);
-    let mut result = SweepV1::of(&swept);
-    answer::availability::sweep::add_advice(&mut result.availability_groups, &estate, &swept.groups);
+    let result = result(&swept);
     match args.format.of_answer() {
         None => render::sweep::lines(&swept, io.out)?,
         Some(format) => {
-            let mut answer = answer::sweep::of(&swept, &result);
-            answer::doubts::qualify_sweep(&mut answer, &estate, &swept.evidence);
-            answer::add_problems_with(&mut answer, &swept.path, &estate, &report, &swept.evidence.unread);
             args.view.write(
                 format,
-                &answer,
+                &qualified_answer(&swept, &result, &report),
                 || &result,
                 (render::sweep::sections_of(&swept), &|name, out| {
                     render::sweep::section(&swept, &result, name, out)
@@ -210,6 +177,86 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_incomplete = !result.complete || result.promises.iter().any(|promise| promise.held.is_none());
     let fails = !swept.found.broken.is_empty() || is_incomplete && args.fail_on.contains(&FailOn::Incomplete);
     Ok(if fails { Exit::Failed } else { Exit::Ok })
+}
+
+/// Sweeps an estate as the command does without options, or with `--faults` alone.
+pub(super) fn examine(
+    path: String,
+    estate: &Estate,
+    report: Report,
+    faults: Option<u8>,
+    io: &mut Io<'_>,
+) -> Result<Examined, Error> {
+    let args = Args { faults, max_states: DEFAULT_MAX_STATES, ..Args::default() };
+    let swept = search(&args, path, estate, &report, io)?;
+    let result = result(&swept);
+    Ok(Examined { answer: qualified_answer(&swept, &result, &report), report, swept, result })
+}
+
+fn search(
+    args: &Args,
+    path: String,
+    estate: &Estate,
+    report: &Report,
+    io: &mut Io<'_>,
+) -> Result<SweepResult, Error> {
+    let classes = classes(args, estate);
+    let settings = settings(args, estate);
+    let (vocabulary, idle_paths) = vocabulary(estate, &classes, &settings, &path)?;
+    io.stop_when_interrupted();
+    let _progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
+    let found = explore(&vocabulary, &settings, &io.stop);
+    let varied = match args.assumptions {
+        true if path == STANDARD_INPUT => {
+            let why = "it is read once for each combination of assumptions: name a file".to_owned();
+            return Err(Error::Unreadable { name: path, why });
+        }
+        true => {
+            let files = io.files.as_ref();
+            Some(under_assumptions(files, &path, &classes, &settings, (&vocabulary, &found), &io.stop))
+        }
+        false => None,
+    };
+    let suspects = suspect_roles(estate, &report.findings);
+    let evidence = SweepEvidence::of(&vocabulary, &settings, &found, &suspects, &io.stop);
+    let of = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
+    let examples: Vec<CounterExample> = found.broken.iter().map(of).collect();
+    let scenarios = scenarios(args, &path, &examples, io);
+    let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
+    let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
+    Ok(SweepResult {
+        path,
+        classes,
+        settings,
+        vocabulary,
+        idle_paths,
+        share_site,
+        found,
+        evidence,
+        groups,
+        examples,
+        scenarios,
+        varied,
+    })
+}
+
+fn result(swept: &SweepResult) -> SweepV1 {
+    let mut result = SweepV1::of(swept);
+    answer::availability::sweep::add_advice(
+        &mut result.availability_groups,
+        &swept.vocabulary.estate,
+        &swept.groups,
+    );
+    result
+}
+
+/// The answer, with the unread facts and the problems of the estate that limit it.
+fn qualified_answer(swept: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
+    let estate = &swept.vocabulary.estate;
+    let mut answer = answer::sweep::of(swept, result);
+    answer::doubts::qualify_sweep(&mut answer, estate, &swept.evidence);
+    answer::add_problems_with(&mut answer, &swept.path, estate, report, &swept.evidence.unread);
+    answer
 }
 
 fn classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
@@ -258,18 +305,12 @@ fn vocabulary(
     Ok((scenario, left_out))
 }
 
-/// The counter-examples as scenarios: where each is to be written, and its text.
-fn scenarios(
-    args: &Args,
-    estate: &str,
-    examples: &[CounterExample],
-    io: &Io<'_>,
-) -> (Vec<PathBuf>, Vec<String>) {
+/// The text of each counter-example as a scenario file.
+fn scenarios(args: &Args, estate: &str, examples: &[CounterExample], io: &Io<'_>) -> Vec<String> {
     let path = args.counterexample.as_deref().unwrap_or(Path::new("counter-example.toml"));
     let scenario = |(number, example)| {
         let path = counter_example::numbered(path, number);
-        let text = counter_example::text(io.files.as_ref(), example, estate, &path);
-        (path, text)
+        counter_example::text(io.files.as_ref(), example, estate, &path)
     };
-    examples.iter().enumerate().map(scenario).unzip()
+    examples.iter().enumerate().map(scenario).collect()
 }

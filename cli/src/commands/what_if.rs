@@ -18,7 +18,7 @@ use super::options::verbs::Verbs;
 use super::{cannot_simulate, warn_of_misreadings};
 use crate::analysis::difference::lasting_changes;
 use crate::answer;
-use crate::commands::options::view::{LinesFormat, View, sections};
+use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
@@ -56,9 +56,35 @@ pub struct Args {
     fail_on: Vec<Concern>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: LinesFormat,
+    format: WhatIfFormat,
     #[command(flatten)]
     view: View,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+enum WhatIfFormat {
+    /// For people.
+    #[default]
+    Text,
+    /// The full result, for programs.
+    Json,
+    /// The answer alone, in at most 30 lines.
+    Brief,
+    /// One line of key=value for each fact, for `grep`.
+    Lines,
+    /// A page that replays it.
+    Html,
+}
+
+impl WhatIfFormat {
+    fn of_answer(self) -> Option<AnswerFormat> {
+        match self {
+            WhatIfFormat::Text => Some(AnswerFormat::Text),
+            WhatIfFormat::Json => Some(AnswerFormat::Json),
+            WhatIfFormat::Brief => Some(AnswerFormat::Brief),
+            WhatIfFormat::Lines | WhatIfFormat::Html => None,
+        }
+    }
 }
 
 /// What can fail a what-if.
@@ -99,7 +125,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
     let played = play(&chain, &verbs, args.seed)?;
-    let is_needed = args.format != LinesFormat::Lines || !args.fail_on.is_empty();
+    let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
     let mut assessment = is_needed.then(|| assess(&mut chain, &played, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::forbids_change))
@@ -108,8 +134,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     drop(progress);
     let requested = asked(&verbs, &chain, &played);
+    let answer_of =
+        |assessment| answer::what_if::of(&name, &chain, &played, assessment, &report, &new_findings);
     if let Some((format, assessment)) = args.format.of_answer().zip(assessment.as_ref()) {
-        let answer = answer::what_if::of(&name, &chain, &played, assessment, &report, &new_findings);
+        let answer = answer_of(assessment);
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::section((&chain, &requested, &played), &answer.risks, name, out)
         };
@@ -124,11 +152,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     // A terminal's writer passes every line on; there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);
     match (args.format, args.diff) {
-        (LinesFormat::Lines, true) => {
+        (WhatIfFormat::Lines, true) => {
             lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?;
         }
-        (LinesFormat::Lines, false) => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
-        (LinesFormat::Text, true) => render::what_if::differences(&chain, &requested, &played, &mut out)?,
+        (WhatIfFormat::Lines, false) => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
+        (WhatIfFormat::Text, true) => render::what_if::differences(&chain, &requested, &played, &mut out)?,
+        (WhatIfFormat::Html, _) => {
+            let assessment = assessment.as_ref().expect("only `lines` needs no assessment");
+            let page =
+                crate::report::what_if_page(&chain, &played, assessment, args.seed, answer_of(assessment));
+            out.write_all(page.as_bytes())?;
+        }
         _ => {}
     }
     out.flush()?;

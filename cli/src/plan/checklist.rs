@@ -59,7 +59,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     }
     section("Outage", bullets("", plan.interruption_lines()));
     section("Risks", bullets("", risks(plan)));
-    section("The way back", bullets("", way_back(plan)));
+    section("The way back", bullets("", way_back(plan)) + " The commands are at the end of this list.");
     section(
         "Approval",
         format!(
@@ -106,7 +106,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     blocks.join("\n\n") + "\n"
 }
 
-fn risks(plan: &PlanV1) -> Vec<String> {
+pub(crate) fn risks(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
     let older = plan.older_errors.iter().map(|one| format!("Older error {}", one.line()));
     let warnings = plan.warnings.iter().map(WarningV1::line).chain(older).map(|line| line.replace('`', "\""));
@@ -123,7 +123,7 @@ fn risks(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn way_back(plan: &PlanV1) -> Vec<String> {
+pub(crate) fn way_back(plan: &PlanV1) -> Vec<String> {
     let mut by_cause: BTreeMap<&String, Vec<String>> = BTreeMap::new();
     for step in &plan.steps {
         if let Some(why) = &step.no_way_back {
@@ -141,9 +141,7 @@ fn way_back(plan: &PlanV1) -> Vec<String> {
         })
         .collect();
     let which = if lines.is_empty() { "Every step" } else { "Every other step" };
-    lines.push(format!(
-        r"{which} can be undone: .\apply.ps1 -Undo. The commands are at the end of this list."
-    ));
+    lines.push(format!(r"{which} can be undone: .\apply.ps1 -Undo."));
     lines
 }
 

@@ -52,6 +52,7 @@ const CLI: &[&str] = &[
     "commands",
     "commands/options",
     "server",
+    "report",
     "formats",
     "render",
     "answer",

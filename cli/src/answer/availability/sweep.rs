@@ -120,7 +120,7 @@ fn reason_and_to_do(estate: &Estate, downtime: &Downtime) -> (String, String) {
 }
 
 /// The first sequence, and the number of the others.
-fn faults(estate: &Estate, downtime: &Downtime) -> String {
+pub(crate) fn faults(estate: &Estate, downtime: &Downtime) -> String {
     let first = &downtime.sequences[0];
     let phrases: Vec<String> = first.faults.iter().map(|fault| phrase(estate, fault)).collect();
     let text = match (phrases.as_slice(), first.at_once) {
@@ -142,7 +142,7 @@ fn length(downtime: &Downtime) -> String {
     }
 }
 
-fn data(estate: &Estate, downtime: &Downtime) -> String {
+pub(crate) fn data(estate: &Estate, downtime: &Downtime) -> String {
     let with = downtime.failover.map_or("another replica".to_owned(), |failover| node(estate, failover.to));
     match downtime.loss {
         DataLoss::None => "no data is at risk".to_owned(),

@@ -4,4 +4,4 @@ pub(crate) mod apply;
 pub(crate) mod gate;
 pub(crate) mod plan;
 mod powershell;
-mod stored;
+pub(super) mod stored;

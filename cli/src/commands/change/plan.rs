@@ -23,7 +23,6 @@ use crate::plan::checklist::checklist;
 use crate::plan::planner::other_cluster;
 use crate::plan::stored::Defect;
 use crate::progress::Progress;
-use crate::text::phrases::argument;
 use crate::text::printable;
 use crate::{answer, inputs, render};
 
@@ -138,10 +137,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut made = PlanV1::of(&plan, origin);
     drop(progress);
     let next = match args.plan_file() {
-        Some(path) => format!(
-            "Write the script and the check list: callboard apply {} --backend script",
-            argument(&name_of(path))
-        ),
+        Some(path) => answer::plan::hand_over(&name_of(path)),
         None => {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }

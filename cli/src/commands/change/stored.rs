@@ -21,12 +21,12 @@ use crate::{cluster_exports, inputs};
 const HIDDEN: &str = "not shown";
 
 /// A plan from a file, rehearsed again.
-pub(super) struct Stored {
-    pub(super) name: String,
+pub(crate) struct Stored {
+    pub(crate) name: String,
     file: StoredPlan,
-    plan: Plan,
+    pub(crate) plan: Plan,
     /// The new rehearsal, with the hash of the file.
-    pub(super) made: PlanV1,
+    pub(crate) made: PlanV1,
 }
 
 /// Reads a plan, and gives the name of its file too.
@@ -48,7 +48,7 @@ pub(super) fn unreadable(name: &str, defect: Defect) -> Error {
 }
 
 impl Stored {
-    pub(super) fn read(path: &Path, io: &mut Io<'_>) -> Result<Stored, Error> {
+    pub(crate) fn read(path: &Path, io: &mut Io<'_>) -> Result<Stored, Error> {
         io.keep_input();
         let (name, file) = open(path, io)?;
         let file = file.map_err(|defect| unreadable(&name, defect))?;
@@ -59,6 +59,16 @@ impl Stored {
 
     pub(super) fn is_of_another_version(&self) -> bool {
         self.file.version.as_deref() != Some(self.made.version)
+    }
+
+    /// Refuses a plan that this version would not run as the file states it, so that nobody approves its hash.
+    pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
+        if self.file.deviation(&self.made).is_none() && (self.file.gate.open || !self.made.gate.open) {
+            return Ok(());
+        }
+        let why =
+            format!("this version of callboard plans the change differently. {}", self.how_to_plan_again());
+        Err(Error::Refused { why })
     }
 
     /// How many steps are done by an export, or why the plan must not run.

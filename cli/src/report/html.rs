@@ -1,0 +1,122 @@
+//! Renders a template as one self-contained HTML file.
+//!
+//! Text from users' files can't become markup or code: the template library escapes every value, hidden characters are
+//! replaced before that, and the page's content security policy allows only its own style and script, and no request.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use callboard_sim::model::time::Millis;
+use minijinja::syntax::SyntaxConfig;
+use minijinja::value::Serde;
+use minijinja::{Environment, UndefinedBehavior, Value};
+use serde::Serialize;
+use serde_json::Value as Json;
+
+use crate::text::phrases::{duration, list};
+use crate::text::{plural, printable_lines};
+
+/// The tag in `base.html` by which callboard recognizes its own pages.
+const GENERATOR_TAG: &[u8] = br#"<meta name="generator" content="callboard "#;
+/// Maximum offset of that tag in a page, in bytes.
+const MAX_TAG_OFFSET: usize = 512;
+
+const BASE_STYLE: &str = include_str!("assets/base.css");
+
+/// Templates that every page can extend, import or include.
+const SHARED_TEMPLATES: &[(&str, &str)] = &[
+    ("base.html", include_str!("templates/base.html")),
+    ("parts.html", include_str!("templates/parts.html")),
+    ("cluster.html", include_str!("templates/cluster.html")),
+    ("survival.html", include_str!("templates/survival.html")),
+    ("findings.html", include_str!("templates/findings.html")),
+    ("failures.html", include_str!("templates/failures.html")),
+    ("connections.html", include_str!("templates/connections.html")),
+    ("basis.html", include_str!("templates/basis.html")),
+    ("plan.html", include_str!("templates/plan.html")),
+];
+
+/// The sources of one kind of page.
+pub(crate) struct Page {
+    /// A template that extends `base.html`.
+    pub(crate) template: &'static str,
+    /// Style sheets that follow `base.css`.
+    pub(crate) styles: &'static [&'static str],
+    /// JavaScript modules, joined into one in this order. Each imports only from those before it, on one line.
+    pub(crate) scripts: &'static [&'static str],
+}
+
+impl Page {
+    /// Renders the page. The fields of `data` are the variables of the template.
+    pub(crate) fn render(&self, data: &impl Serialize) -> String {
+        let mut data = serde_json::to_value(data).expect("the data of a page is JSON");
+        replace_hidden_characters(&mut data);
+        let style = concatenate(&[&[BASE_STYLE], self.styles].concat());
+        let script = bundle(self.scripts);
+        let policy = format!(
+            "default-src 'none'; style-src '{}'; script-src '{}'; base-uri 'none'; form-action 'none'",
+            source_hash(&style),
+            source_hash(&script)
+        );
+        let mut environment = environment();
+        environment.add_global("version", env!("CARGO_PKG_VERSION"));
+        for (name, trusted) in [("policy", policy), ("style", style), ("script", script)] {
+            environment.add_global(name, Value::from_safe_string(trusted));
+        }
+        match environment.render_named_str("page.html", self.template, Serde(&data)) {
+            Ok(page) => page + "\n",
+            Err(error) => panic!("a built-in template is wrong: {error:#}"),
+        }
+    }
+}
+
+/// Whether callboard wrote this page.
+pub(crate) fn is_own_page(bytes: &[u8]) -> bool {
+    bytes.windows(GENERATOR_TAG.len()).take(MAX_TAG_OFFSET).any(|window| window == GENERATOR_TAG)
+}
+
+fn environment() -> Environment<'static> {
+    let mut environment = Environment::new();
+    let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build();
+    environment.set_syntax(syntax.expect("the delimiters are the default ones"));
+    environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
+    environment.add_filter("duration", |ms: u64| duration(Millis(ms)));
+    environment.add_filter("plural", |count: usize, noun: &str| plural(count, noun));
+    environment.add_filter("listed", |items: Vec<String>, glue: &str| list(items, glue));
+    environment.add_filter("json", script_json);
+    for (name, source) in SHARED_TEMPLATES {
+        environment.add_template(name, source).expect("the built-in templates are well-formed");
+    }
+    environment
+}
+
+/// Serializes a value for a `<script type="application/json">`, so that no string can end the element.
+fn script_json(value: &Value) -> Value {
+    let json = serde_json::to_string(value).expect("the data of a page is JSON");
+    Value::from_safe_string(json.replace('<', r"\u003c").replace('>', r"\u003e").replace('&', r"\u0026"))
+}
+
+/// Replaces control, zero-width and direction characters in every string by their codes.
+fn replace_hidden_characters(value: &mut Json) {
+    match value {
+        Json::String(text) => *text = printable_lines(text),
+        Json::Array(items) => items.iter_mut().for_each(replace_hidden_characters),
+        Json::Object(fields) => fields.values_mut().for_each(replace_hidden_characters),
+        Json::Null | Json::Bool(_) | Json::Number(_) => {}
+    }
+}
+
+/// Joins source files with LF line ends, because a browser converts CRLF before it checks a hash.
+fn concatenate(sources: &[&str]) -> String {
+    sources.join("\n").replace("\r\n", "\n")
+}
+
+/// Joins modules into one. They then share one scope, so the lines that import and export are dropped.
+fn bundle(modules: &[&str]) -> String {
+    let joined = concatenate(modules);
+    let is_linkage = |line: &str| line.starts_with("import {") || line.starts_with("export {");
+    joined.split_inclusive('\n').filter(|line| !is_linkage(line)).collect()
+}
+
+fn source_hash(source: &str) -> String {
+    format!("sha256-{}", STANDARD.encode(hmac_sha256::Hash::hash(source.as_bytes())))
+}

@@ -1,0 +1,140 @@
+//! The report of a plan, for a change board.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::drawing::DrawingV1;
+use super::estate::EstateReportV1;
+use super::statements::StatementV1;
+use crate::answer;
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::plan::{ChangeV1, PlanV1, StepV1};
+use crate::plan::checklist;
+use crate::plan::planner::Plan;
+
+/// A rehearsed change.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct PlanReportV1 {
+    /// The plan's file.
+    path: String,
+    title: String,
+    cluster: String,
+    /// The answer of `plan`.
+    answer: AnswerV1,
+    /// The hash to approve; null if the gate is closed or nothing changes.
+    hash: Option<String>,
+    /// The reasons why the gate is closed; empty if it is open.
+    closed_because: Vec<String>,
+    /// Each interruption as a sentence.
+    outage: Vec<String>,
+    /// Warnings, and the failures that would cost more during the change than before it.
+    risks: Vec<String>,
+    way_back: Vec<String>,
+    /// Work for a person before the first step.
+    preparations: Vec<String>,
+    /// Work that no step does.
+    not_included: Vec<String>,
+    steps: Vec<PlanStepV1>,
+    before: ClusterStateV1,
+    after: ClusterStateV1,
+}
+
+#[derive(Serialize, JsonSchema)]
+struct PlanStepV1 {
+    id: usize,
+    title: String,
+    /// `script` or `person`.
+    who: &'static str,
+    /// Whether its effect is known.
+    simulated: bool,
+    /// The resources that are offline during the step, with their times; null if none is.
+    interruption: Option<String>,
+    undo: String,
+    /// The reason why the undo does not lead back, if it doesn't.
+    no_way_back: Option<String>,
+    /// The result of each failure that was simulated, and of the undo.
+    failures: Vec<String>,
+    changes: Vec<SettingChangeV1>,
+}
+
+/// One setting. Values that may hold a password are left out.
+#[derive(Serialize, JsonSchema)]
+struct SettingChangeV1 {
+    what: String,
+    from: Option<String>,
+    to: Option<String>,
+}
+
+#[derive(Serialize, JsonSchema)]
+struct ClusterStateV1 {
+    drawing: DrawingV1,
+    /// The answer to "Would we survive?"; empty if the plan changes no setting.
+    verdict: Vec<StatementV1>,
+}
+
+impl PlanReportV1 {
+    /// Builds the report from a stored plan and its new rehearsal. `estates` are the reports of the cluster before and after it.
+    pub(crate) fn of(
+        path: &str,
+        plan: &Plan,
+        made: &PlanV1,
+        estates: [Option<EstateReportV1>; 2],
+    ) -> PlanReportV1 {
+        let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
+        let is_open = made.gate.open;
+        let mut risks = answer::plan::risk_sentences(plan);
+        risks.extend(checklist::risks(made));
+        PlanReportV1 {
+            path: path.to_owned(),
+            title: made.title.clone(),
+            cluster: made.lineage.cluster.clone(),
+            answer: answer::plan::of(plan, made, &answer::plan::hand_over(path)),
+            hash: (is_open && !made.steps.is_empty()).then(|| made.hash.clone()),
+            closed_because: made.gate.texts().filter(|_| !is_open).cloned().collect(),
+            outage: made.interruption_lines(),
+            risks,
+            way_back: checklist::way_back(made),
+            preparations: made.preparations.clone(),
+            not_included: made.not_included.clone(),
+            steps: made.steps.iter().map(PlanStepV1::of).collect(),
+            before: ClusterStateV1 {
+                drawing: DrawingV1::of(plan.start.estate(), plan.start.simulation().world()),
+                verdict: before,
+            },
+            after: ClusterStateV1 {
+                drawing: DrawingV1::of(plan.end.estate(), plan.end.simulation().world()),
+                verdict: after,
+            },
+        }
+    }
+
+    /// The answer of `plan` without its table of steps.
+    pub(super) fn answer(&self) -> AnswerV1 {
+        AnswerV1 { table: TableV1::default(), ..self.answer.clone() }
+    }
+}
+
+impl PlanStepV1 {
+    fn of(step: &StepV1) -> PlanStepV1 {
+        let change = |change: &ChangeV1| {
+            let value =
+                |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };
+            SettingChangeV1 {
+                what: change.what.clone(),
+                from: change.from.as_ref().map(value),
+                to: change.to.as_ref().map(value),
+            }
+        };
+        PlanStepV1 {
+            id: step.id,
+            title: step.title.clone(),
+            who: step.who,
+            simulated: step.simulated,
+            interruption: (!step.interrupts.is_empty()).then(|| step.interruption.clone()),
+            undo: step.undo.clone(),
+            no_way_back: step.no_way_back.clone(),
+            failures: step.failures.clone(),
+            changes: step.changes.iter().map(change).collect(),
+        }
+    }
+}
