@@ -19,9 +19,9 @@ use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::record::{Detail, Step};
 use callboard_sim::step::step_into;
-use callboard_sim::sweep::course::{Course, FaultTiming};
 use callboard_sim::sweep::exhaustive::Exhaustive;
 use callboard_sim::sweep::path::starts;
+use callboard_sim::sweep::sweep_run::{FaultTiming, SweepRun};
 use callboard_sim::sweep::{Mode, Settings, explore, vocabulary};
 use callboard_sim::world::{Machine, World};
 use callboard_tests::peers::{Layout, Problem, estate, problem};
@@ -173,12 +173,12 @@ impl Losses {
         State { world: canonical(&self.scenario.estate, world), strikes }
     }
 
-    fn at_moment(&self, course: &Course<'_>) -> State {
+    fn at_moment(&self, course: &SweepRun<'_>) -> State {
         let strikes = if course.is_at_rest() { FaultTiming::AtRest } else { FaultTiming::Next };
         self.state(&course.world, strikes)
     }
 
-    fn struck(&self, course: &mut Course<'_>) -> State {
+    fn struck(&self, course: &mut SweepRun<'_>) -> State {
         if self.mode == Mode::Settled || self.lost(&course.world) >= self.faults {
             course.come_to_rest().expect("it comes to rest");
             return self.state(&course.world, FaultTiming::AtRest);
@@ -206,10 +206,10 @@ impl Model for Losses {
     }
 
     fn next_state(&self, last: &State, action: Next) -> Option<State> {
-        let mut course = Course::new(&self.scenario, last.world.clone(), Exhaustive::given(true, &[]));
+        let mut course = SweepRun::new(&self.scenario, last.world.clone(), Exhaustive::given(true, &[]));
         match (action, last.strikes) {
             (Next::Loss(line), strikes) => {
-                course.strike(line, strikes).ok()?;
+                course.inject(line, strikes).ok()?;
                 return Some(self.struck(&mut course));
             }
             (Next::Moment, FaultTiming::AtOnce) => course.finish_moment().expect("it comes to rest"),
@@ -256,7 +256,7 @@ impl Steps {
     }
 
     /// Losses strike at rest, and in a storm wherever a moment is over.
-    fn stepped(&self, course: &Course<'_>) -> Between {
+    fn stepped(&self, course: &SweepRun<'_>) -> Between {
         let is_over = course.world.queue.next_due() != Some(course.world.now);
         let strikes = match is_over && course.is_at_rest() {
             true => Some(FaultTiming::AtRest),
@@ -288,10 +288,10 @@ impl Model for Steps {
 
     fn next_state(&self, last: &Between, action: Next) -> Option<Between> {
         let losses = &self.losses;
-        let mut course = Course::new(&losses.scenario, last.world.clone(), Exhaustive::given(true, &[]));
+        let mut course = SweepRun::new(&losses.scenario, last.world.clone(), Exhaustive::given(true, &[]));
         match (action, last.strikes) {
             (Next::Loss(line), Some(strikes)) => {
-                course.strike(line, strikes).ok()?;
+                course.inject(line, strikes).ok()?;
                 let at_once = (losses.mode != Mode::Settled).then_some(FaultTiming::AtOnce);
                 Some(self.between(&course.world, at_once))
             }
@@ -303,7 +303,7 @@ impl Model for Steps {
                 Some(self.stepped(&course))
             }
             (Next::Moment, _) => {
-                let mut told = Step::telling(Detail::Nothing);
+                let mut told = Step::with_detail(Detail::Nothing);
                 step_into(&losses.scenario, &mut course.world, &mut course.choices, &mut told);
                 Some(self.stepped(&course))
             }

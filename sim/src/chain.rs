@@ -1,28 +1,31 @@
-//! A what-if: orders and faults that follow each other, each at a moment of its own or once the cluster has settled
-//! after the one before. One more driver of [`crate::engine::step::step`]: a scenario with the same lines at the same moments
-//! has the same history.
+//! Simulates a what-if: a sequence of commands and faults, each at a fixed time or once the cluster has
+//! settled after the previous one.
+//!
+//! It drives [`crate::engine::step::step`], so a scenario with the same steps at the same times gives the
+//! same result.
 
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
-use crate::run::{Playing, Run};
+use crate::run::{Run, RunInProgress};
 use crate::world::World;
 use crate::world::choices::Choices;
 use crate::world::event::Event;
 
-/// What is asked for, turn by turn.
+/// The input of a what-if: script steps, grouped into turns that run one after another.
 #[derive(Debug, Clone)]
 pub struct Chain {
-    /// The estate and every line. The moment of a line counts from its turn where the turn waits for rest.
+    /// The estate and all script steps. In a turn that waits for the cluster to settle, step times are
+    /// relative to the start of the turn.
     pub scenario: Scenario,
-    /// The turns, in their order.
+    /// The turns, in execution order.
     pub turns: Vec<Turn>,
-    /// Where it ends.
+    /// When the simulation stops.
     pub ends: Ends,
 }
 
 impl Chain {
-    /// The lines of the turns that began at these moments, each with its own moment, in the order of time.
+    /// Returns the script with absolute times, sorted by time, given the start time of each turn.
     pub fn script(&self, starts: &[SimTime]) -> Vec<ScriptStep> {
         let mut lines = Vec::new();
         for (turn, start) in self.turns.iter().zip(starts) {
@@ -42,85 +45,86 @@ impl Chain {
     }
 }
 
-/// Lines that belong together.
+/// Script steps that start together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Turn {
-    /// When it begins.
+    /// When the turn starts.
     pub start: Start,
-    /// Its lines in the script, and the ends of the faults among them.
+    /// Indexes into the script: the turn's steps, including those that end its faults.
     pub lines: Vec<u16>,
 }
 
-/// When a turn begins.
+/// The start time of a [`Turn`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Start {
-    /// At this moment.
+    /// At this fixed time.
     At(SimTime),
-    /// At the first whole second after everything before it is over and the cluster has settled.
+    /// At the first whole second after all earlier turns have finished and the cluster has settled.
     Settled,
 }
 
-/// Where the history ends.
+/// When the simulation of a [`Chain`] stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ends {
-    /// When the cluster is at rest after the last turn, or at the horizon.
+    /// When the cluster has settled after the last turn, or at the scenario's time limit.
     AtRest,
-    /// At the horizon, at rest or not.
+    /// At the scenario's time limit, whether or not the cluster has settled.
     AtHorizon,
 }
 
-/// The result.
+/// The result of simulating a [`Chain`].
 #[derive(Debug, Clone)]
 pub struct ChainOutcome {
-    /// The state just before the first line.
+    /// The state just before the first script step.
     pub before: World,
-    /// When each turn began; those that the history did not reach are missing.
+    /// The start time of each turn that the simulation reached.
     pub starts: Vec<SimTime>,
-    /// The history.
+    /// The trace, outages and final state.
     pub run: Run,
-    /// How far from rest it ended.
+    /// Whether the cluster had settled when the simulation stopped.
     pub rest: Quiescence,
 }
 
-/// A turn whose moment has passed before the turn in front of it could begin.
+/// Error: the fixed start time of a turn passed before the previous turn could start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Overtaken {
-    /// Which turn.
+    /// The index of the turn.
     pub turn: usize,
-    /// Its moment.
+    /// The turn's fixed start time.
     pub at: SimTime,
 }
 
-/// Simulates a chain.
-pub fn play(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
+/// Simulates the turns of a chain in order.
+pub fn simulate(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
     let mut world = World::new(&chain.scenario);
     let waits =
         |line: u16| chain.turns.iter().any(|turn| turn.start == Start::Settled && turn.lines.contains(&line));
     world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if waits(line)));
-    let mut playing = Playing::new(world, &chain.scenario);
+    let mut simulation = RunInProgress::new(world, &chain.scenario);
     let (mut before, mut starts) = (None, Vec::new());
     loop {
-        begin_turns(chain, &mut playing.world, &mut starts)?;
-        if before.is_none() && is_a_line_next(&playing.world) {
-            before = Some(playing.world.clone());
+        begin_turns(chain, &mut simulation.world, &mut starts)?;
+        if before.is_none() && is_script_step_next(&simulation.world) {
+            before = Some(simulation.world.clone());
         }
-        let is_over = starts.len() == chain.turns.len() && is_settled(&playing.world);
-        if (is_over && chain.ends == Ends::AtRest) || !playing.play(choices) {
+        let is_over = starts.len() == chain.turns.len() && is_settled(&simulation.world);
+        if (is_over && chain.ends == Ends::AtRest) || !simulation.step(choices) {
             break;
         }
     }
-    let rest = quiescence::of(&playing.world);
-    let run = playing.conclude();
+    let rest = quiescence::of(&simulation.world);
+    let run = simulation.conclude();
     Ok(ChainOutcome { before: before.unwrap_or_else(|| run.last.clone()), starts, run, rest })
 }
 
-/// Notes the turns whose moment is known, and schedules one that has waited for rest.
+/// Records the start of each turn whose time is now known, and schedules a turn that was waiting for the
+/// cluster to settle.
 fn begin_turns(chain: &Chain, world: &mut World, starts: &mut Vec<SimTime>) -> Result<(), Overtaken> {
     while let Some(turn) = chain.turns.get(starts.len()) {
         let at = match turn.start {
             Start::At(at) => at,
             Start::Settled if is_settled_up_to(chain, world, starts.len()) => schedule(chain, turn, world),
-            Start::Settled => return not_overtaken(chain, world, starts.len()),
+            Start::Settled => return check_not_overtaken(chain, world, starts.len()),
         };
         if starts.last().is_some_and(|last| *last > at) {
             return Err(Overtaken { turn: starts.len(), at });
@@ -130,8 +134,8 @@ fn begin_turns(chain: &Chain, world: &mut World, starts: &mut Vec<SimTime>) -> R
     Ok(())
 }
 
-/// A turn that waits for rest may not be overtaken by a later one that has a moment.
-fn not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(), Overtaken> {
+/// Fails if a later turn with a fixed time would start before the turn that is still waiting.
+fn check_not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(), Overtaken> {
     let stated = chain.turns.iter().enumerate().skip(waiting).find_map(|(turn, later)| match later.start {
         Start::At(at) => Some(Overtaken { turn, at }),
         Start::Settled => None,
@@ -142,8 +146,8 @@ fn not_overtaken(chain: &Chain, world: &World, waiting: usize) -> Result<(), Ove
     }
 }
 
-/// Puts the lines of a turn into the queue. The moment is one at which nothing else is due, so that the history is
-/// that of a script in which these lines have always stood.
+/// Schedules the steps of a turn and returns its start time. It picks a time at which no other event is due,
+/// so that the result equals that of a script with these steps in it from the start.
 fn schedule(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
     let after = |line: &u16| Millis(chain.scenario.script[usize::from(*line)].at.0);
     let others = world.queue.find(|_| true);
@@ -159,23 +163,29 @@ fn schedule(chain: &Chain, turn: &Turn, world: &mut World) -> SimTime {
     start
 }
 
-/// Whether the cluster has settled and no line is due any more.
+/// Whether the cluster has settled and no script step is pending.
 fn is_settled(world: &World) -> bool {
     quiescence::of(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(_)))
 }
 
-/// The same before a turn; lines of later turns may be due.
+/// Whether the cluster has settled and no step of a turn before `turn` is pending.
 fn is_settled_up_to(chain: &Chain, world: &World, turn: usize) -> bool {
     let earlier = |line: u16| chain.turns[..turn].iter().any(|turn| turn.lines.contains(&line));
     quiescence::of(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(line) if earlier(line)))
 }
 
-fn is_a_line_next(world: &World) -> bool {
+fn is_script_step_next(world: &World) -> bool {
     matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
 }
 
-/// [`ChainOutcome`].
+/// Former name of [`ChainOutcome`].
 #[deprecated(note = "renamed: `ChainOutcome`")]
+#[doc(hidden)]
 pub type Played = ChainOutcome;
+
+/// Former name of [`simulate`].
+#[deprecated(note = "renamed: `simulate`")]
+#[doc(hidden)]
+pub use self::simulate as play;

@@ -1,17 +1,22 @@
-//! The domain of callboard: what an estate is ([`model`]), and how it behaves.
+//! The simulator of callboard: the [`model`] of a Windows failover cluster, and the engine that simulates it.
 //!
-//! Begin with
+//! An *estate* is the description of one cluster with its roles, services and clients. A *scenario* adds a
+//! script of faults and commands, and expectations. A *world* is the simulation state at one moment. A
+//! *group* is Windows' API name for a clustered role. Ids such as `wsfc:W-HB-01` name the rules listed in
+//! `docs/fidelity.md`.
 //!
-//! * [`run::run`]: simulates a scenario; [`run::Run::verdict`] says whether everything that it expects held.
-//! * [`chain::play`]: simulates a what-if.
-//! * [`verdict::Assessment`]: says what a run means, for every outcome of its random choices.
-//! * [`live::Simulation`]: takes one order after the other, and goes on when the estate changes.
-//! * [`sweep::explore`]: looks for faults that break what an estate promises.
-//! * [`sample::simulated_run::RunSimulator`]: draws failures and repairs over years.
+//! Entry points:
 //!
-//! Estates and scenarios are read from files by `callboard_validator`. `docs/library.md` in the project has complete
-//! programs. There is one transition function, [`step::step`]; all of these drive it. Nothing here reads a file, a clock or
-//! the environment, and nothing prints.
+//! * [`run::run`] simulates a scenario; [`run::Run::verdict`] says whether its expectations were met.
+//! * [`chain::simulate`] simulates a what-if.
+//! * [`verdict::Assessment`] evaluates a run for every outcome of its random choices.
+//! * [`live::Simulation`] takes one command at a time, and continues when the estate changes.
+//! * [`sweep::explore`] searches for fault sequences that break the estate's promises.
+//! * [`sample::simulated_run::RunSimulator`] estimates downtime from random failures over years.
+//!
+//! `callboard_validator` reads estates and scenarios from files. `docs/library.md` has complete programs. All
+//! entry points drive one transition function, [`step::step`]. Nothing here reads a file, a clock or the
+//! environment, and nothing prints.
 
 pub mod chain;
 pub mod containers;
@@ -31,16 +36,21 @@ pub mod trade_off;
 pub mod verdict;
 pub mod world;
 
-// Paths that programs use.
+// Short paths for library users.
 pub use containers::{shared, sparse};
 pub use decisions::{
     affinity, clients, eligibility, placement, polls, properties, quiescence, quorum, ssis, status,
     transitions, why,
 };
 pub use engine::{canonical, due, step};
-pub use history::{record, telling, windows_events};
+pub use history::{record, record_text, windows_events};
 pub use judge::promise;
 pub use model::states;
 pub use world::{
     choices, connectivity, diagnostics, event, failovers, faults, links, partition, queue, reason, restarts,
 };
+
+/// Former name of [`record_text`].
+#[deprecated(note = "renamed: `record_text`")]
+#[doc(hidden)]
+pub use self::record_text as telling;

@@ -1,4 +1,5 @@
-//! One history of a scenario: the driver of [`crate::engine::step::step`], and what it observes between steps.
+//! Simulates one scenario by driving [`crate::engine::step::step`], and collects outages and judgements
+//! between steps.
 
 use std::collections::BTreeSet;
 
@@ -18,72 +19,74 @@ use crate::model::time::SimTime;
 use crate::world::choices::{Choices, Stated};
 use crate::world::{GroupWorld, NetworkWorld, NodeWorld, ResourceWorld, RunningService, World};
 
-/// The most steps of any run.
+/// Maximum engine steps in one run.
 const STEP_LIMIT: usize = 250_000;
-/// The most looks at a resource of any run: each step looks at every one.
-const LOOK_LIMIT: usize = 1_000_000_000;
+/// Maximum of steps times resources in one run, because each step visits every resource.
+const RESOURCE_VISIT_LIMIT: usize = 1_000_000_000;
 
-/// Steps after which a run of an estate of so many resources is given up: far beyond any scenario that settles.
+/// The number of steps after which a run with this many resources is aborted. It is far above what any
+/// scenario needs to settle.
 pub fn step_limit(resources: usize) -> usize {
-    (LOOK_LIMIT / resources.max(1)).min(STEP_LIMIT)
+    (RESOURCE_VISIT_LIMIT / resources.max(1)).min(STEP_LIMIT)
 }
 
-/// What a run produced.
+/// The result of simulating a scenario.
 #[derive(Debug, Clone)]
 pub struct Run {
-    /// Every fact, in order.
+    /// Everything that happened, in order.
     pub trace: Vec<Record>,
-    /// Every expectation, judged.
+    /// The result of each expectation of the scenario.
     pub judgements: Vec<Judgement>,
-    /// Interruptions of resources, by start.
+    /// The outages of resources, sorted by start time.
     pub outages: Vec<Outage>,
-    /// The assumptions that decided something.
+    /// The assumptions that affected the run.
     pub assumptions: BTreeSet<Assumption>,
     /// The state at the end.
     pub last: World,
-    /// Whether the run was given up at [`step_limit`]; its verdict is then unknown.
+    /// Whether the run was aborted at [`step_limit`]. Its verdict is then unknown.
     pub given_up: bool,
-    /// When both sides of a split had a role, by start.
+    /// The periods in which both sides of a network split ran the same role, sorted by start time.
     pub overlaps: Vec<Overlap>,
-    /// The failovers of availability groups in order, and then those that groups wait for at the end.
+    /// The failovers of availability groups in order, followed by those still needed at the end.
     pub failovers: Vec<Failover>,
-    /// The listeners of availability groups.
+    /// The DNS registration of each availability group listener at the start and at the end.
     pub listeners: Vec<ListenerChange>,
 }
 
-/// An interruption of a resource that had been serving.
+/// A period in which a resource that had been working was unavailable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Outage {
-    /// When it began.
+    /// The start of the outage.
     pub from: SimTime,
-    /// Of what.
+    /// The unavailable resource.
     pub resource: ResourceId,
-    /// When it ended; `None` when it had not at the end of the run.
+    /// The end of the outage; `None` if it lasts to the end of the run.
     pub to: Option<SimTime>,
 }
 
-/// The verdict of a run.
+/// Whether a run met the expectations of its scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
-    /// Every expectation held.
+pub enum RunVerdict {
+    /// Every expectation was met.
     Pass,
-    /// Some did not.
+    /// At least one expectation was not met.
     Fail,
-    /// The run was given up.
+    /// The run was aborted at the step limit.
     Unknown,
 }
 
 impl Run {
-    /// The verdict: that of `callboard run`, when the scenario was read by the validator.
-    pub fn verdict(&self) -> Verdict {
+    /// Whether the run met its expectations. For a scenario read by the validator, this is the result of
+    /// `callboard run`.
+    pub fn verdict(&self) -> RunVerdict {
         match self.given_up {
-            true => Verdict::Unknown,
-            false if self.judgements.iter().all(|judgement| judgement.held) => Verdict::Pass,
-            false => Verdict::Fail,
+            true => RunVerdict::Unknown,
+            false if self.judgements.iter().all(|judgement| judgement.held) => RunVerdict::Pass,
+            false => RunVerdict::Fail,
         }
     }
 
-    /// Packages that were lost while they ran, with the moment they had started.
+    /// The SSIS packages that were interrupted, each with its trace record and start time.
     pub fn lost_work(&self) -> impl Iterator<Item = (&Record, PackageId, SimTime)> {
         self.trace.iter().filter_map(|record| match record.what {
             RecordKind::PackageLost { package, since } => Some((record, package, since)),
@@ -92,13 +95,14 @@ impl Run {
     }
 }
 
-/// Simulates a scenario to its horizon, and judges everything it expects. With [`Nominal`](crate::choices::Nominal) the
-/// scenario's own `[[choice]]` entries are followed; other choices decide alone.
+/// Simulates a scenario up to its time limit and checks its expectations. With
+/// [`Nominal`](crate::choices::Nominal), the scenario's `[[choice]]` entries apply; any other `choices`
+/// overrides them.
 pub fn run(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe(scenario, choices, |_| {})
 }
 
-/// Simulates a scenario and shows every state to `look`, the first one included.
+/// Like [`run`], but calls `look` with every state, including the initial one.
 pub fn observe(scenario: &Scenario, choices: &mut impl Choices, look: impl FnMut(&World)) -> Run {
     let world = World::new(scenario);
     match choices.is_textbook() {
@@ -107,13 +111,13 @@ pub fn observe(scenario: &Scenario, choices: &mut impl Choices, look: impl FnMut
     }
 }
 
-/// Simulates a scenario to its horizon, from its start and by these choices alone.
+/// Like [`run`], but starts from the given state and ignores the scenario's `[[choice]]` entries.
 pub fn run_from(start: World, scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(start, scenario, choices, |_| {})
 }
 
-/// Simulates every health check, those that find nothing too: the same history at the price of simulated time. For
-/// tests; [`run`] must give the same.
+/// Like [`run`], but also simulates the health checks that find nothing. Tests use it to check that skipping
+/// them changes no result.
 pub fn run_every_poll(scenario: &Scenario, choices: &mut impl Choices) -> Run {
     observe_from(World::with_every_poll(scenario), scenario, choices, |_| {})
 }
@@ -124,57 +128,58 @@ fn observe_from(
     choices: &mut impl Choices,
     mut look: impl FnMut(&World),
 ) -> Run {
-    let mut playing = Playing::new(world, scenario);
-    look(&playing.world);
-    while playing.play(choices) {
-        look(&playing.world);
+    let mut simulation = RunInProgress::new(world, scenario);
+    look(&simulation.world);
+    while simulation.step(choices) {
+        look(&simulation.world);
     }
-    playing.conclude()
+    simulation.conclude()
 }
 
-/// A run while it is simulated, for drivers that have something to say between two steps.
-pub(crate) struct Playing<'a> {
+/// A run in progress, for callers that act between steps.
+pub(crate) struct RunInProgress<'a> {
     scenario: &'a Scenario,
     pub(crate) world: World,
     judge: Judge<'a>,
-    service: ServiceLog,
+    service: OutageTracker,
     overlaps: OverlapLog,
     failovers: FailoverLog,
     trace: Vec<Record>,
-    told: Step,
+    output: Step,
     assumptions: AssumptionSet,
     steps_left: usize,
 }
 
-impl<'a> Playing<'a> {
+impl<'a> RunInProgress<'a> {
     pub(crate) fn new(world: World, scenario: &'a Scenario) -> Self {
-        Playing {
+        RunInProgress {
             scenario,
             judge: Judge::new(scenario, &world),
-            service: ServiceLog::new(scenario, &world),
+            service: OutageTracker::new(scenario, &world),
             trace: Vec::new(),
             overlaps: OverlapLog::default(),
             failovers: FailoverLog::new(scenario.in_force(world.estate), &world),
-            told: Step::default(),
+            output: Step::default(),
             assumptions: AssumptionSet::default(),
             steps_left: step_limit(world.resources.len()),
             world,
         }
     }
 
-    /// Simulates what is due next; false when nothing is, up to the horizon, or when the run is given up.
-    pub(crate) fn play(&mut self, choices: &mut impl Choices) -> bool {
-        let told = &mut self.told;
-        if self.steps_left == 0 || !step_into(self.scenario, &mut self.world, choices, told) {
+    /// Simulates the next event. Returns `false` if none is due before the time limit, or if the step limit
+    /// is reached.
+    pub(crate) fn step(&mut self, choices: &mut impl Choices) -> bool {
+        let output = &mut self.output;
+        if self.steps_left == 0 || !step_into(self.scenario, &mut self.world, choices, output) {
             return false;
         }
         self.steps_left -= 1;
-        self.assumptions.extend(told.assumptions);
-        self.judge.observe(&self.world, &told.records);
+        self.assumptions.extend(output.assumptions);
+        self.judge.observe(&self.world, &output.records);
         self.service.observe(self.scenario, &self.world);
         self.overlaps.observe(&self.scenario.estate, &self.world);
-        self.failovers.observe(self.scenario.in_force(self.world.estate), &self.world, &told.records);
-        self.trace.append(&mut told.records);
+        self.failovers.observe(self.scenario.in_force(self.world.estate), &self.world, &output.records);
+        self.trace.append(&mut output.records);
         true
     }
 
@@ -194,11 +199,12 @@ impl<'a> Playing<'a> {
     }
 }
 
-/// What decides whether resources serve, as it was: copies share it with the world.
+/// A snapshot of the state that decides whether resources are serving. It shares memory with the world, so it
+/// is cheap to take.
 #[derive(Debug, Clone)]
-pub(crate) struct Seen {
+pub(crate) struct ServingSnapshot {
     estate: EstateId,
-    links_are_whole: bool,
+    links_are_intact: bool,
     nodes: Shared<NodeId, NodeWorld>,
     networks: Shared<NetworkId, NetworkWorld>,
     groups: Shared<GroupId, GroupWorld>,
@@ -206,11 +212,11 @@ pub(crate) struct Seen {
     resources: Shared<ResourceId, ResourceWorld>,
 }
 
-impl Seen {
-    pub(crate) fn of(world: &World) -> Seen {
-        Seen {
+impl ServingSnapshot {
+    pub(crate) fn of(world: &World) -> ServingSnapshot {
+        ServingSnapshot {
             estate: world.estate,
-            links_are_whole: world.links.whole(),
+            links_are_intact: world.links.is_intact(),
             nodes: world.nodes.clone(),
             networks: world.networks.clone(),
             groups: world.groups.clone(),
@@ -219,9 +225,9 @@ impl Seen {
         }
     }
 
-    /// The same as [`Seen::of`], at the cost of what has changed.
+    /// Refreshes the snapshot, copying only what has changed.
     pub(crate) fn update(&mut self, world: &World) {
-        (self.estate, self.links_are_whole) = (world.estate, world.links.whole());
+        (self.estate, self.links_are_intact) = (world.estate, world.links.is_intact());
         self.nodes.clone_from(&world.nodes);
         self.networks.clone_from(&world.networks);
         self.groups.clone_from(&world.groups);
@@ -230,10 +236,10 @@ impl Seen {
     }
 }
 
-/// The resources that may serve in one world and not in the other, ascending.
-pub(crate) fn may_differ(estate: &Estate, world: &World, before: &Seen) -> Vec<ResourceId> {
+/// The resources whose serving status may have changed since the snapshot, in ascending order.
+pub(crate) fn possibly_changed(estate: &Estate, world: &World, before: &ServingSnapshot) -> Vec<ResourceId> {
     let around = world.estate == before.estate
-        && world.links.whole() == before.links_are_whole
+        && world.links.is_intact() == before.links_are_intact
         && world.networks == before.networks;
     if !around {
         return world.resources.ids().collect();
@@ -258,26 +264,26 @@ pub(crate) fn may_differ(estate: &Estate, world: &World, before: &Seen) -> Vec<R
     resources
 }
 
-/// Since when each resource is not serving.
-struct ServiceLog {
+/// Tracks the outages of all resources during a run.
+struct OutageTracker {
     interrupted: IdVec<ResourceId, Option<SimTime>>,
     serving: IdVec<ResourceId, bool>,
     outages: Vec<Outage>,
-    /// What was last looked at.
-    seen: Seen,
+    /// The state at the previous observation.
+    seen: ServingSnapshot,
 }
 
-impl ServiceLog {
+impl OutageTracker {
     fn new(scenario: &Scenario, world: &World) -> Self {
         let estate = scenario.in_force(world.estate);
         let serving = world.resources.ids().map(|resource| world.serving(estate, resource)).collect();
         let interrupted = world.resources.iter().map(|_| None).collect();
-        ServiceLog { interrupted, serving, outages: Vec::new(), seen: Seen::of(world) }
+        OutageTracker { interrupted, serving, outages: Vec::new(), seen: ServingSnapshot::of(world) }
     }
 
     fn observe(&mut self, scenario: &Scenario, world: &World) {
         let estate = scenario.in_force(world.estate);
-        for resource in may_differ(estate, world, &self.seen) {
+        for resource in possibly_changed(estate, world, &self.seen) {
             let serves = world.serving(estate, resource);
             match (self.serving[resource], serves) {
                 (true, false) => self.interrupted[resource] = Some(world.now),
@@ -305,3 +311,8 @@ impl ServiceLog {
         self.outages
     }
 }
+
+/// Former name of [`RunVerdict`].
+#[deprecated(note = "renamed: `RunVerdict`")]
+#[doc(hidden)]
+pub use self::RunVerdict as Verdict;

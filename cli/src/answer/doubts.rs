@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{
-    Assessment, Chance, Effects, Influence, MissingEvidence, SweepEvidence, roles_without_resources,
+    Assessment, DecidingChoice, Effects, Influence, MissingEvidence, SweepEvidence, roles_without_resources,
     unread_facts,
 };
 
@@ -43,7 +43,7 @@ pub(super) fn lead(estate: &Estate, assessment: &Assessment) -> Option<String> {
 }
 
 /// A clause that says what a random choice decides.
-pub(super) fn decides(estate: &Estate, chance: &Chance) -> String {
+pub(super) fn decides(estate: &Estate, chance: &DecidingChoice) -> String {
     let (count, roles) = (chance.roles.len(), list(chance.roles.iter().map(|one| role(estate, *one)), "and"));
     match (chance.site, count) {
         (Site::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),

@@ -3,14 +3,14 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::verdict::{FailedOrder, Failure, OfflineCause, OrderCause, OrderFailure};
+use callboard_sim::verdict::{FailedOrder, OfflineCause, OrderCause, OrderFailure, ResourceFailure};
 use callboard_sim::world::reason::Reason;
 
 use super::availability::recovery;
 use super::wording::{node, nodes, resource, role};
 use crate::text::phrases::{agree, duration, list};
 
-pub(super) fn failure(estate: &Estate, failure: &Failure) -> String {
+pub(super) fn failure(estate: &Estate, failure: &ResourceFailure) -> String {
     format!(
         "{} fails on {} ({})",
         resource(estate, failure.resource),

@@ -1,4 +1,4 @@
-//! Containers that make worlds cheap to copy.
+//! Containers that make the simulation state cheap to copy.
 
 pub mod shared;
 pub mod sparse;

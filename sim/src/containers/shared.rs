@@ -1,4 +1,5 @@
-//! A vector whose copies share what they have in common: a copy of a world costs what differs, not what there is.
+//! A copy-on-write vector. Clones share unchanged chunks, so the cost of a clone depends on what changes
+//! afterwards.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -7,13 +8,12 @@ use std::sync::Arc;
 
 use crate::model::ids::Id;
 
-/// How many items are copied when one of them changes. The last piece is filled up with copies of the last item, so
-/// that each has the same length.
-const PIECE: usize = 8;
+/// Items per chunk; a write copies one chunk. The last chunk is padded with copies of the last item.
+const CHUNK_LEN: usize = 8;
 
-/// A vector indexed by an id, in pieces that copies share until one of them is written to.
+/// A copy-on-write vector indexed by an id. Clones share each chunk until one of them writes to it.
 pub struct Shared<I, T> {
-    pieces: Vec<Arc<[T; PIECE]>>,
+    chunks: Vec<Arc<[T; CHUNK_LEN]>>,
     len: usize,
     index: std::marker::PhantomData<fn(I) -> I>,
 }
@@ -24,12 +24,12 @@ impl<I: Id, T> Shared<I, T> {
         self.len
     }
 
-    /// Whether there is none.
+    /// Whether the vector has no items.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// What its items take of memory, in bytes, if it shares none of them.
+    /// The memory used by the items, in bytes, ignoring sharing.
     pub fn size(&self) -> usize {
         self.len * size_of::<T>()
     }
@@ -41,12 +41,12 @@ impl<I: Id, T> Shared<I, T> {
 
     /// Every item, in id order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.pieces.iter().enumerate().flat_map(|(number, piece)| self.part(number, piece))
+        self.chunks.iter().enumerate().flat_map(|(number, chunk)| self.chunk_items(number, chunk))
     }
 
-    /// The items of a piece, without what fills it up.
-    fn part<'a>(&self, number: usize, piece: &'a Arc<[T; PIECE]>) -> &'a [T] {
-        &piece[..(self.len - number * PIECE).min(PIECE)]
+    /// The items of a chunk, without padding.
+    fn chunk_items<'a>(&self, number: usize, chunk: &'a Arc<[T; CHUNK_LEN]>) -> &'a [T] {
+        &chunk[..(self.len - number * CHUNK_LEN).min(CHUNK_LEN)]
     }
 
     /// Ids and items, in id order.
@@ -54,31 +54,32 @@ impl<I: Id, T> Shared<I, T> {
         self.ids().zip(self.iter())
     }
 
-    /// The ids of the items that are wanted, ascending.
+    /// The ids of the items that satisfy `wanted`, in ascending order.
     pub fn positions(&self, wanted: impl Fn(&T) -> bool) -> Vec<I> {
         let mut found = Vec::new();
-        for (piece, items) in self.pieces.iter().enumerate() {
-            for (at, item) in self.part(piece, items).iter().enumerate() {
+        for (chunk, items) in self.chunks.iter().enumerate() {
+            for (at, item) in self.chunk_items(chunk, items).iter().enumerate() {
                 if wanted(item) {
-                    found.push(I::from_index(piece * PIECE + at));
+                    found.push(I::from_index(chunk * CHUNK_LEN + at));
                 }
             }
         }
         found
     }
 
-    /// The ids of items that may differ from those of `other`; every other id has the same item in both.
+    /// The ids of the items that may differ from those in `other`. All other items are equal.
     pub fn changed_since<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = I> + use<'a, I, T> {
-        let pieces = self.pieces.iter().enumerate();
-        let differs = move |(number, piece): &(usize, &Arc<[T; PIECE]>)| {
-            other.pieces.get(*number).is_none_or(|theirs| !Arc::ptr_eq(theirs, piece))
+        let chunks = self.chunks.iter().enumerate();
+        let differs = move |(number, chunk): &(usize, &Arc<[T; CHUNK_LEN]>)| {
+            other.chunks.get(*number).is_none_or(|theirs| !Arc::ptr_eq(theirs, chunk))
         };
-        let ids =
-            |(number, _): (usize, _)| (number * PIECE..self.len.min((number + 1) * PIECE)).map(I::from_index);
-        pieces.filter(differs).flat_map(ids)
+        let ids = |(number, _): (usize, _)| {
+            (number * CHUNK_LEN..self.len.min((number + 1) * CHUNK_LEN)).map(I::from_index)
+        };
+        chunks.filter(differs).flat_map(ids)
     }
 
-    /// Whether no item was written to since one became a copy of the other.
+    /// Whether neither vector was written to since one was cloned from the other.
     pub fn is_same(&self, other: &Self) -> bool {
         self.changed_since(other).next().is_none()
     }
@@ -86,20 +87,20 @@ impl<I: Id, T> Shared<I, T> {
 
 impl<I, T> Clone for Shared<I, T> {
     fn clone(&self) -> Self {
-        Shared { pieces: self.pieces.clone(), len: self.len, index: self.index }
+        Shared { chunks: self.chunks.clone(), len: self.len, index: self.index }
     }
 
-    /// Pieces that both share already stay.
+    /// Skips the chunks that are already shared.
     fn clone_from(&mut self, other: &Self) {
         self.len = other.len;
-        self.pieces.truncate(other.pieces.len());
-        let missing = self.pieces.len()..;
-        for (mine, theirs) in self.pieces.iter_mut().zip(&other.pieces) {
+        self.chunks.truncate(other.chunks.len());
+        let missing = self.chunks.len()..;
+        for (mine, theirs) in self.chunks.iter_mut().zip(&other.chunks) {
             if !Arc::ptr_eq(mine, theirs) {
                 *mine = Arc::clone(theirs);
             }
         }
-        self.pieces.extend_from_slice(&other.pieces[missing]);
+        self.chunks.extend_from_slice(&other.chunks[missing]);
     }
 }
 
@@ -107,21 +108,21 @@ impl<I: Id, T> Index<I> for Shared<I, T> {
     type Output = T;
     #[inline]
     fn index(&self, id: I) -> &T {
-        &self.pieces[id.index() / PIECE][id.index() % PIECE]
+        &self.chunks[id.index() / CHUNK_LEN][id.index() % CHUNK_LEN]
     }
 }
 
 impl<I: Id, T: Clone> IndexMut<I> for Shared<I, T> {
     #[inline]
     fn index_mut(&mut self, id: I) -> &mut T {
-        &mut Arc::make_mut(&mut self.pieces[id.index() / PIECE])[id.index() % PIECE]
+        &mut Arc::make_mut(&mut self.chunks[id.index() / CHUNK_LEN])[id.index() % CHUNK_LEN]
     }
 }
 
 impl<I: Id, T: Clone> FromIterator<T> for Shared<I, T> {
     fn from_iter<It: IntoIterator<Item = T>>(items: It) -> Self {
         let mut items = items.into_iter().peekable();
-        let (mut pieces, mut len) = (Vec::new(), 0);
+        let (mut chunks, mut len) = (Vec::new(), 0);
         while let Some(first) = items.peek() {
             let mut last = first.clone();
             let next = |_| {
@@ -131,18 +132,18 @@ impl<I: Id, T: Clone> FromIterator<T> for Shared<I, T> {
                 }
                 last.clone()
             };
-            pieces.push(Arc::new(std::array::from_fn(next)));
+            chunks.push(Arc::new(std::array::from_fn(next)));
         }
-        Shared { pieces, len, index: std::marker::PhantomData }
+        Shared { chunks, len, index: std::marker::PhantomData }
     }
 }
 
 impl<I: Id, T: PartialEq> PartialEq for Shared<I, T> {
     fn eq(&self, other: &Self) -> bool {
         let same = |(number, (mine, theirs)): (usize, (&Arc<_>, &Arc<_>))| {
-            Arc::ptr_eq(mine, theirs) || self.part(number, mine) == other.part(number, theirs)
+            Arc::ptr_eq(mine, theirs) || self.chunk_items(number, mine) == other.chunk_items(number, theirs)
         };
-        self.len == other.len && self.pieces.iter().zip(&other.pieces).enumerate().all(same)
+        self.len == other.len && self.chunks.iter().zip(&other.chunks).enumerate().all(same)
     }
 }
 

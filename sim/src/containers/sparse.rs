@@ -1,8 +1,8 @@
-//! What few things have and most do not: only those that have it cost anything.
+//! A sparse map by id, for state that only a few objects have.
 
 use crate::model::ids::Id;
 
-/// Values of some ids, in the order of the ids.
+/// A map from ids to values, stored as a vector sorted by id.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Sparse<I, T>(Vec<(I, T)>);
 
@@ -11,78 +11,78 @@ impl<I: Clone, T: Clone> Clone for Sparse<I, T> {
         Sparse(self.0.clone())
     }
 
-    /// Keeps the memory it has.
+    /// Reuses the existing allocation.
     fn clone_from(&mut self, other: &Self) {
         self.0.clone_from(&other.0);
     }
 }
 
 impl<I: Id, T> Sparse<I, T> {
-    fn place(&self, id: I) -> Result<usize, usize> {
+    fn search(&self, id: I) -> Result<usize, usize> {
         self.0.binary_search_by_key(&id, |(known, _)| *known)
     }
 
-    /// Its value, if it has one.
+    /// Returns the value for `id`, if any.
     pub fn get(&self, id: I) -> Option<&T> {
-        self.place(id).ok().map(|position| &self.0[position].1)
+        self.search(id).ok().map(|position| &self.0[position].1)
     }
 
-    /// Its value, to be changed.
+    /// Returns a mutable reference to the value for `id`, if any.
     pub fn get_mut(&mut self, id: I) -> Option<&mut T> {
-        self.place(id).ok().map(|position| &mut self.0[position].1)
+        self.search(id).ok().map(|position| &mut self.0[position].1)
     }
 
-    /// Whether it has one.
+    /// Whether the map has a value for `id`.
     pub fn has(&self, id: I) -> bool {
-        self.place(id).is_ok()
+        self.search(id).is_ok()
     }
 
-    /// Gives it a value.
+    /// Inserts or replaces the value for `id`.
     pub fn set(&mut self, id: I, value: T) {
-        match self.place(id) {
+        match self.search(id) {
             Ok(position) => self.0[position].1 = value,
             Err(position) => self.0.insert(position, (id, value)),
         }
     }
 
-    /// Its value, to be changed; a new one if it has none.
+    /// Returns the value for `id`, inserting the default if there is none.
     pub fn entry(&mut self, id: I) -> &mut T
     where
         T: Default,
     {
-        let position = self.place(id).unwrap_or_else(|position| {
+        let position = self.search(id).unwrap_or_else(|position| {
             self.0.insert(position, (id, T::default()));
             position
         });
         &mut self.0[position].1
     }
 
-    /// Takes its value away.
+    /// Removes and returns the value for `id`.
     pub fn take(&mut self, id: I) -> Option<T> {
-        self.place(id).ok().map(|position| self.0.remove(position).1)
+        self.search(id).ok().map(|position| self.0.remove(position).1)
     }
 
-    /// Goes through all that have one; who is not to keep it loses it.
+    /// Keeps only the entries for which `keeps` returns `true`.
     pub fn retain(&mut self, mut keeps: impl FnMut(I, &mut T) -> bool) {
         self.0.retain_mut(|(id, value)| keeps(*id, value));
     }
 
-    /// Who has a value, ascending.
+    /// The ids that have a value, in ascending order.
     pub fn ids(&self) -> impl Iterator<Item = I> + '_ {
         self.0.iter().map(|(id, _)| *id)
     }
 
-    /// Every value.
+    /// The values, in id order.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// Every value, to be changed.
+    /// Mutable references to the values, in id order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    /// Whether nobody has one.
+    /// Whether the map has no entries.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -1,5 +1,5 @@
-//! Clients reach packages through the SSIS service: the name, DCOM access, the store, and the documented double-hop
-//! rule. What a KDC would do is another question (`second_hop`).
+//! Decides a client's request to the SSIS service from the server name, DCOM access, the package store and
+//! Microsoft's double-hop rule. `second_hop` simulates the Kerberos exchange separately.
 
 use crate::decisions::ssis;
 use crate::model::client::{Access, NameTarget, Rights};
@@ -18,7 +18,7 @@ pub enum Connect {
     Ok,
     /// The node's DCOM permissions do not let this client in (`ssis:S-20`).
     DeniedDcom,
-    /// Nothing answers under the name.
+    /// No SSIS service responds at the server name.
     Unavailable,
 }
 
@@ -33,10 +33,10 @@ impl Connect {
     }
 }
 
-/// The outcome of the request.
+/// The result of a client's request to the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants are the words of the output contract")]
-pub enum Verdict {
+pub enum RequestVerdict {
     Allowed,
     DeniedDoubleHop,
     DeniedDcom,
@@ -47,76 +47,76 @@ pub enum Verdict {
     Unknown,
 }
 
-impl Verdict {
-    /// Whether the client is known not to get what it asks for.
+impl RequestVerdict {
+    /// Whether the request is known to fail.
     pub fn is_refusal(self) -> bool {
-        !matches!(self, Verdict::Allowed | Verdict::Unknown)
+        !matches!(self, RequestVerdict::Allowed | RequestVerdict::Unknown)
     }
 
-    /// Every verdict but [`Verdict::Unknown`].
-    pub const ALL: [Verdict; 7] = [
-        Verdict::Allowed,
-        Verdict::DeniedDoubleHop,
-        Verdict::DeniedDcom,
-        Verdict::DeniedPermission,
-        Verdict::Unavailable,
-        Verdict::WrongStore,
-        Verdict::MissingPackage,
+    /// Every verdict but [`RequestVerdict::Unknown`].
+    pub const ALL: [RequestVerdict; 7] = [
+        RequestVerdict::Allowed,
+        RequestVerdict::DeniedDoubleHop,
+        RequestVerdict::DeniedDcom,
+        RequestVerdict::DeniedPermission,
+        RequestVerdict::Unavailable,
+        RequestVerdict::WrongStore,
+        RequestVerdict::MissingPackage,
     ];
 
     /// Its name in outputs and expectations.
     pub fn name(self) -> &'static str {
         match self {
-            Verdict::Allowed => "allowed",
-            Verdict::DeniedDoubleHop => "denied-double-hop",
-            Verdict::DeniedDcom => "denied-dcom",
-            Verdict::DeniedPermission => "denied-permission",
-            Verdict::Unavailable => "unavailable",
-            Verdict::WrongStore => "wrong-store",
-            Verdict::MissingPackage => "missing-package",
-            Verdict::Unknown => "unknown",
+            RequestVerdict::Allowed => "allowed",
+            RequestVerdict::DeniedDoubleHop => "denied-double-hop",
+            RequestVerdict::DeniedDcom => "denied-dcom",
+            RequestVerdict::DeniedPermission => "denied-permission",
+            RequestVerdict::Unavailable => "unavailable",
+            RequestVerdict::WrongStore => "wrong-store",
+            RequestVerdict::MissingPackage => "missing-package",
+            RequestVerdict::Unknown => "unknown",
         }
     }
 
     /// Its name in sentences for people.
     pub fn spoken(self) -> &'static str {
         match self {
-            Verdict::Allowed => "allowed",
-            Verdict::DeniedDoubleHop => "denied (double hop)",
-            Verdict::DeniedDcom => "denied (DCOM access)",
-            Verdict::DeniedPermission => "denied (folder permissions)",
-            Verdict::Unavailable => "unavailable",
-            Verdict::WrongStore => "wrong package store",
-            Verdict::MissingPackage => "package not found",
-            Verdict::Unknown => "unknown",
+            RequestVerdict::Allowed => "allowed",
+            RequestVerdict::DeniedDoubleHop => "denied (double hop)",
+            RequestVerdict::DeniedDcom => "denied (DCOM access)",
+            RequestVerdict::DeniedPermission => "denied (folder permissions)",
+            RequestVerdict::Unavailable => "unavailable",
+            RequestVerdict::WrongStore => "wrong package store",
+            RequestVerdict::MissingPackage => "package not found",
+            RequestVerdict::Unknown => "unknown",
         }
     }
 }
 
-/// What the client was told, and why.
+/// The result of a client's request, with its explanation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
-    /// Who asked.
+    /// The client that made the request.
     pub client: ClientId,
-    /// For what.
+    /// The request that was made.
     pub request: Request,
     /// The node whose service answered.
     pub node: Option<NodeId>,
-    /// The connection.
+    /// The result of connecting to the service.
     pub connect: Connect,
-    /// The request.
-    pub verdict: Verdict,
-    /// The store it went to, when it got that far.
+    /// The result of the request.
+    pub verdict: RequestVerdict,
+    /// The package store that the request reached, if any.
     pub store: Option<StoreId>,
-    /// The `ServerName` or `StorePath` in force.
+    /// The `ServerName` or `StorePath` of the loaded configuration.
     pub location: Option<String>,
     /// Whether SQL Server sees an anonymous logon instead of the user.
     pub anonymous: bool,
     /// Whether the node's DCOM permissions are not stated, so that access is assumed.
     pub dcom_not_stated: bool,
-    /// Why, for people.
+    /// An explanation for users.
     pub detail: &'static str,
-    /// The rules that decided.
+    /// The ids of the rules behind the result.
     pub rules: &'static [&'static str],
     /// A package that the request has stored.
     pub saved: Option<(StoreId, PackageId)>,
@@ -126,28 +126,30 @@ impl Answer {
     /// The verdict and its cause, for people. The cause already names the kind of a denial.
     pub fn spoken(&self) -> String {
         let verdict = match self.verdict {
-            Verdict::DeniedDoubleHop | Verdict::DeniedDcom | Verdict::DeniedPermission => "denied",
+            RequestVerdict::DeniedDoubleHop
+            | RequestVerdict::DeniedDcom
+            | RequestVerdict::DeniedPermission => "denied",
             other => other.spoken(),
         };
         format!("{verdict}, because {}", self.detail)
     }
 }
 
-/// Why, for people, and the rules that decided.
-type Grounds = (&'static str, &'static [&'static str]);
+/// An explanation for users, and the ids of the rules behind it.
+type Explanation = (&'static str, &'static [&'static str]);
 
-/// An instance that answers.
-struct Reached {
+/// A running SQL Server instance that a request has reached.
+struct ReachedInstance {
     store: StoreId,
     node: NodeId,
     /// Whether the SSIS service and the instance are one (virtual) server.
     same_server: bool,
 }
 
-/// Which store a request means.
+/// The package store that a request is directed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RequestedStore {
-    /// The one that the configuration in force names.
+    /// The store that the service's loaded configuration names.
     AsConfigured,
     /// This instance, as if the configuration named it.
     Instance(SqlTarget),
@@ -155,20 +157,20 @@ pub enum RequestedStore {
     Folder(StoreId),
 }
 
-/// One request, as far as it got.
-struct Attempt<'a> {
+/// The state of one request while it is evaluated.
+struct RequestEvaluation<'a> {
     estate: &'a Estate,
     world: &'a World,
-    meant: RequestedStore,
+    requested: RequestedStore,
     answer: Answer,
 }
 
-/// Asks the service that answers under the client's connect name.
+/// Evaluates a client's request against the SSIS service at the client's server name.
 pub fn ask(estate: &Estate, world: &World, client: ClientId, request: Request) -> Answer {
     ask_for(estate, world, client, request, RequestedStore::AsConfigured)
 }
 
-/// The same for a store that is meant, whatever the configuration says.
+/// Like [`ask`], but can direct the request to a given store regardless of the configuration.
 pub fn ask_for(
     estate: &Estate,
     world: &World,
@@ -181,7 +183,7 @@ pub fn ask_for(
         request,
         node: None,
         connect: Connect::Unavailable,
-        verdict: Verdict::Unavailable,
+        verdict: RequestVerdict::Unavailable,
         store: None,
         location: None,
         anonymous: false,
@@ -190,11 +192,16 @@ pub fn ask_for(
         rules: &["ssis:M-5"],
         saved: None,
     };
-    Attempt { estate, world, meant, answer }.connect()
+    RequestEvaluation { estate, world, requested: meant, answer }.connect()
 }
 
-impl Attempt<'_> {
-    fn end(mut self, verdict: Verdict, detail: &'static str, rules: &'static [&'static str]) -> Answer {
+impl RequestEvaluation<'_> {
+    fn end(
+        mut self,
+        verdict: RequestVerdict,
+        detail: &'static str,
+        rules: &'static [&'static str],
+    ) -> Answer {
         self.answer.verdict = verdict;
         self.answer.detail = detail;
         self.answer.rules = rules;
@@ -204,8 +211,8 @@ impl Attempt<'_> {
     /// Checks the name, the service and DCOM access.
     fn connect(mut self) -> Answer {
         let client = &self.estate.clients[self.answer.client];
-        if client.node.is_some_and(|seat| self.world.nodes[seat].machine != Machine::On) {
-            return self.end(Verdict::Unavailable, "the client computer is not running", &[]);
+        if client.node.is_some_and(|client_node| self.world.nodes[client_node].machine != Machine::On) {
+            return self.end(RequestVerdict::Unavailable, "the client computer is not running", &[]);
         }
         let node = match client.connects_to.as_ref().map(|name| name.target) {
             Some(NameTarget::Node(node)) if self.world.nodes[node].machine == Machine::On => node,
@@ -217,7 +224,7 @@ impl Attempt<'_> {
         self.answer.node = Some(node);
         let Some((service, running)) = ssis_for(self.estate, self.world, self.answer.client, node) else {
             return self.end(
-                Verdict::Unavailable,
+                RequestVerdict::Unavailable,
                 "the server answers, but no SSIS service runs on that node",
                 &["ssis:M-5"],
             );
@@ -229,7 +236,7 @@ impl Attempt<'_> {
                 Access::Denied => {
                     self.answer.connect = Connect::DeniedDcom;
                     return self.end(
-                        Verdict::DeniedDcom,
+                        RequestVerdict::DeniedDcom,
                         "the user has no DCOM access to SSIS on this node (Access is denied)",
                         &["ssis:S-20", "seed:036"],
                     );
@@ -239,9 +246,9 @@ impl Attempt<'_> {
         self.answer.connect = Connect::Ok;
         let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_unlisted(self.estate, loaded))
             || running.by.is_some_and(|by| ssis::gap(self.estate, self.world, by).is_some());
-        if is_unknown && self.meant == RequestedStore::AsConfigured {
+        if is_unknown && self.requested == RequestedStore::AsConfigured {
             return self.end(
-                Verdict::Unknown,
+                RequestVerdict::Unknown,
                 "the estate does not show the configuration that SSIS reads",
                 &[],
             );
@@ -256,7 +263,7 @@ impl Attempt<'_> {
         running.loaded.map_or(&[], |loaded| &self.estate.configuration(loaded.content).folders)
     }
 
-    /// The instances that the configuration in force names.
+    /// The SQL Server instances that the loaded configuration names.
     fn instances(&self, node: NodeId, running: RunningService) -> Vec<(String, SqlTarget)> {
         let named = |folder: &TopLevelFolder| {
             let target = ssis::sql_target(self.estate, &folder.store, running.by, node)?;
@@ -267,42 +274,43 @@ impl Attempt<'_> {
     }
 
     fn msdb(mut self, node: NodeId, service: ServiceId, running: RunningService) -> Answer {
-        let meant = match self.meant {
+        let meant = match self.requested {
             RequestedStore::Instance(target) => Some(target),
             _ => None,
         };
         let named = self.instances(node, running);
         let listed: Vec<_> = named.iter().map(|(_, target)| (*target, target.store())).collect();
-        let intended = meant.or_else(|| self.opened(&listed, self.intended_sql(service, running.by)));
+        let intended = meant.or_else(|| self.folder_opened(&listed, self.intended_sql(service, running.by)));
         let right = named.iter().find(|(_, target)| Some(*target) == intended);
         let (server_name, target) = match (right.or(named.first()), meant) {
             (_, Some(meant)) => (right.map(|(name, _)| name.clone()), meant),
             (Some((name, target)), None) => (Some(name.clone()), *target),
             (None, None) => {
                 return self.end(
-                    Verdict::Unavailable,
+                    RequestVerdict::Unavailable,
                     "the loaded configuration lists no SQL Server folder",
                     &["ssis:S-15"],
                 );
             }
         };
         self.answer.location = server_name;
-        let Reached { store, node: sql_node, same_server } = match self.reach(target, service, running) {
-            Ok(reached) => reached,
-            Err((detail, rules)) => return self.end(Verdict::Unavailable, detail, rules),
-        };
+        let ReachedInstance { store, node: sql_node, same_server } =
+            match self.reach(target, service, running) {
+                Ok(reached) => reached,
+                Err((detail, rules)) => return self.end(RequestVerdict::Unavailable, detail, rules),
+            };
         self.answer.store = Some(store);
-        let seat = self.estate.clients[self.answer.client].node;
-        let third_computer = seat != Some(node) && seat != Some(sql_node);
-        if !same_server && third_computer {
+        let client_node = self.estate.clients[self.answer.client].node;
+        let is_separate_computer = client_node != Some(node) && client_node != Some(sql_node);
+        if !same_server && is_separate_computer {
             self.answer.anonymous = true;
             return self.end(
-                Verdict::DeniedDoubleHop,
+                RequestVerdict::DeniedDoubleHop,
                 "SSIS cannot pass the user's credentials to SQL Server on another server (double hop)",
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
             );
         }
-        let allowed_because: Grounds = match (same_server, seat == Some(node)) {
+        let allowed_because: Explanation = match (same_server, client_node == Some(node)) {
             (true, _) => {
                 ("SSIS and SQL Server count as one server (no double hop)", &["seed:014", "ssis:S-22"])
             }
@@ -315,13 +323,13 @@ impl Attempt<'_> {
         self.packages(store, intended.is_some_and(|right| right != target), allowed_because)
     }
 
-    /// The instance behind a `ServerName`, when it answers.
+    /// Resolves a `ServerName` to a running instance, or explains why it is unavailable.
     fn reach(
         &self,
         target: SqlTarget,
         service: ServiceId,
         running: RunningService,
-    ) -> Result<Reached, Grounds> {
+    ) -> Result<ReachedInstance, Explanation> {
         match target {
             SqlTarget::Nothing => Err((
                 "the SQL Server specified in the service configuration is not present or is not available",
@@ -333,7 +341,7 @@ impl Attempt<'_> {
             SqlTarget::Clustered { resource, store } => {
                 let group_of = |resource: ResourceId| self.estate.resources[resource].group;
                 let same_server = running.by.is_some_and(|by| group_of(by) == group_of(resource));
-                Ok(Reached { store, node: self.world.owner_of(self.estate, resource), same_server })
+                Ok(ReachedInstance { store, node: self.world.owner_of(self.estate, resource), same_server })
             }
             SqlTarget::Local { service: engine, .. }
                 if self.world.services[engine].is_none_or(|running| running.hung) =>
@@ -345,12 +353,13 @@ impl Attempt<'_> {
             }
             SqlTarget::Local { service: engine, store } => {
                 let node = self.estate.services[engine].node;
-                Ok(Reached { store, node, same_server: node == self.estate.services[service].node })
+                Ok(ReachedInstance { store, node, same_server: node == self.estate.services[service].node })
             }
         }
     }
 
-    /// A service that runs outside the cluster is held to the intention of a resource only if it is that resource's service.
+    /// The instance that a service is meant to use. A service outside the cluster inherits a resource's
+    /// intended instance only if it is that resource's service.
     fn intended_sql(&self, service: ServiceId, by: Option<ResourceId>) -> Option<SqlTarget> {
         let node = self.estate.services[service].node;
         let is_its = |resource| {
@@ -363,8 +372,13 @@ impl Attempt<'_> {
             .map_or(self.estate.stand_alone_sql, |one| one.sql)
     }
 
-    /// The folder that the user opens: the intended one, unless it is listed beside another that has the package.
-    fn opened<T: Copy + PartialEq>(&self, listed: &[(T, Option<StoreId>)], intended: Option<T>) -> Option<T> {
+    /// The folder that the user opens: the intended one, unless it lacks the package and another listed
+    /// folder has it.
+    fn folder_opened<T: Copy + PartialEq>(
+        &self,
+        listed: &[(T, Option<StoreId>)],
+        intended: Option<T>,
+    ) -> Option<T> {
         let has_package = |store: Option<StoreId>| {
             store.zip(self.answer.request.package).is_some_and(|pair| self.world.packages.contains(&pair))
         };
@@ -391,12 +405,15 @@ impl Attempt<'_> {
             })
             .collect();
         let listed: Vec<_> = places.iter().filter_map(|(_, store)| Some(((*store)?, *store))).collect();
-        let intended = match self.meant {
+        let intended = match self.requested {
             RequestedStore::Folder(store) => Some(store),
-            _ => self.opened(&listed, running.by.and_then(|resource| self.estate.intended(resource)?.store)),
+            _ => self.folder_opened(
+                &listed,
+                running.by.and_then(|resource| self.estate.intended(resource)?.store),
+            ),
         };
         let right = places.iter().find(|(_, store)| store.is_some() && *store == intended);
-        let meant = match self.meant {
+        let meant = match self.requested {
             RequestedStore::Folder(store) if right.is_none() => {
                 Some((path_of(self.estate, store), Some(store)))
             }
@@ -404,7 +421,7 @@ impl Attempt<'_> {
         };
         let Some((store_path, place)) = meant.or_else(|| right.or(places.first()).cloned()) else {
             return self.end(
-                Verdict::Unavailable,
+                RequestVerdict::Unavailable,
                 "the loaded configuration lists no file system folder",
                 &["ssis:S-16"],
             );
@@ -412,7 +429,7 @@ impl Attempt<'_> {
         self.answer.location = Some(store_path);
         let Some(store) = place else {
             return self.end(
-                Verdict::Unavailable,
+                RequestVerdict::Unavailable,
                 "StorePath in the loaded configuration is not a folder",
                 &["ssis:S-16"],
             );
@@ -423,7 +440,7 @@ impl Attempt<'_> {
         };
         if !exists || !self.world.reaches(self.estate, node, volume) {
             return self.end(
-                Verdict::Unavailable,
+                RequestVerdict::Unavailable,
                 "that node cannot reach the folder in StorePath",
                 &["ssis:S-13", "ssis:S-16"],
             );
@@ -431,7 +448,7 @@ impl Attempt<'_> {
         if volume == Volume::Share && self.estate.clients[self.answer.client].node != Some(node) {
             self.answer.anonymous = true;
             return self.end(
-                Verdict::DeniedDoubleHop,
+                RequestVerdict::DeniedDoubleHop,
                 "SSIS cannot pass the user's credentials to the package folder on another computer (double hop)",
                 &["seed:038", "ssis:S-21"],
             );
@@ -440,7 +457,7 @@ impl Attempt<'_> {
             .is_some_and(|rights| !permits(rights, self.answer.request.action))
         {
             return self.end(
-                Verdict::DeniedPermission,
+                RequestVerdict::DeniedPermission,
                 "the user lacks the required permission on the folder",
                 &["ssis:S-14", "seed:069"],
             );
@@ -453,8 +470,8 @@ impl Attempt<'_> {
         )
     }
 
-    /// The store answers; whether it is the right one is another matter.
-    fn packages(mut self, store: StoreId, wrong: bool, allowed: Grounds) -> Answer {
+    /// Completes a request that has reached a store, which may be the wrong one.
+    fn packages(mut self, store: StoreId, wrong: bool, allowed: Explanation) -> Answer {
         let package = self.answer.request.package;
         if self.answer.request.action == RequestAction::Save {
             self.answer.saved = package.map(|package| (store, package));
@@ -463,7 +480,7 @@ impl Attempt<'_> {
                 true => "SSIS uses the wrong package store, and the package is not in it",
                 false => "the package is not in the package store",
             };
-            return self.end(Verdict::MissingPackage, detail, &["ssis:S-16"]);
+            return self.end(RequestVerdict::MissingPackage, detail, &["ssis:S-16"]);
         }
         match wrong {
             true => {
@@ -472,17 +489,18 @@ impl Attempt<'_> {
                     StoreName::FileSystem => &["ssis:S-16"],
                 };
                 self.end(
-                    Verdict::WrongStore,
+                    RequestVerdict::WrongStore,
                     "the loaded configuration points to another store than the intended one",
                     rules,
                 )
             }
-            false => self.end(Verdict::Allowed, allowed.0, allowed.1),
+            false => self.end(RequestVerdict::Allowed, allowed.0, allowed.1),
         }
     }
 }
 
-/// The SSIS service that a client reaches on a node: that of the role whose name it types, where the role has one.
+/// The SSIS service that a client reaches on a node, preferring the one in the role whose network name the
+/// client connects to.
 pub(crate) fn ssis_for(
     estate: &Estate,
     world: &World,
@@ -494,19 +512,19 @@ pub(crate) fn ssis_for(
             return None;
         };
         let role = estate.resources[name].group;
-        answering(estate, world, node, &|running| {
+        find_ssis_service(estate, world, node, &|running| {
             running.by.is_some_and(|by| estate.resources[by].group == role)
         })
     };
     of_role().or_else(|| ssis_on(estate, world, node))
 }
 
-/// The SSIS service that runs on a node, of the estate's release where several do.
+/// The SSIS service that runs on a node. If several do, the one of the estate's release is preferred.
 pub fn ssis_on(estate: &Estate, world: &World, node: NodeId) -> Option<(ServiceId, RunningService)> {
-    answering(estate, world, node, &|_| true)
+    find_ssis_service(estate, world, node, &|_| true)
 }
 
-fn answering(
+fn find_ssis_service(
     estate: &Estate,
     world: &World,
     node: NodeId,
@@ -543,5 +561,12 @@ fn permits(rights: Rights, action: RequestAction) -> bool {
     }
 }
 
-/// The same as [`RequestedStore`], for programs that know it by this name.
+/// Former name of [`RequestedStore`].
+#[deprecated(note = "renamed: `RequestedStore`")]
+#[doc(hidden)]
 pub use self::RequestedStore as Meant;
+
+/// Former name of [`RequestVerdict`].
+#[deprecated(note = "renamed: `RequestVerdict`")]
+#[doc(hidden)]
+pub use self::RequestVerdict as Verdict;

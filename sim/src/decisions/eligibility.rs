@@ -1,4 +1,4 @@
-//! Which nodes may take a group, and what keeps the others from it (`wsfc:W-PLC-02`). Pure decisions.
+//! Decides which nodes may own a group, and why the others may not (`wsfc:W-PLC-02`).
 
 use super::availability::owners;
 use crate::model::estate::Estate;
@@ -6,48 +6,49 @@ use crate::model::ids::*;
 use crate::model::states::NodeStatus;
 use crate::world::{ClusterService, NodeWorld, World};
 
-/// What the cluster knows when it looks for a node for a group: a crash that nobody has noticed yet makes no node
-/// ineligible.
+/// Decides which nodes may own one group, from what the cluster knows. A crashed node stays eligible until
+/// the crash is detected.
 #[derive(Debug, Clone, Copy)]
 pub struct Eligibility<'a> {
     estate: &'a Estate,
     world: &'a World,
     owner: NodeId,
-    /// Whom the owner hears no more.
+    /// The members whose heartbeats the owner no longer receives.
     missed: NodeSet,
     owner_works: bool,
     possible: NodeSet,
 }
 
-/// What keeps a group from a node.
+/// The reason why a node may not own a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Exclusion {
     /// The node is not a member of the cluster.
     NotAMember,
-    /// It may not join for a while (`wsfc:W-NODE-10`).
+    /// The node is quarantined (`wsfc:W-NODE-10`).
     InQuarantine,
-    /// The owner hears it no more.
+    /// The group's owner no longer receives the node's heartbeats.
     NotHeard,
-    /// Its Cluster service is on its way out (`wsfc:W-NODE-07`).
+    /// The node's Cluster service is stopping (`wsfc:W-NODE-07`).
     Stopping,
-    /// It is paused (`wsfc:W-NODE-06`).
+    /// The node is paused (`wsfc:W-NODE-06`).
     Paused,
-    /// It is set aside (`wsfc:W-NODE-02`).
+    /// The node's status is Isolated or Quarantined (`wsfc:W-NODE-02`).
     SetAside(NodeStatus),
-    /// Nothing connects it with the owner.
+    /// The node has no network route to the group's owner.
     CutOff,
-    /// A resource of the group may not run on it.
+    /// The node is not a possible owner of this resource of the group.
     NotAPossibleOwner(ResourceId),
 }
 
 impl<'a> Eligibility<'a> {
-    /// What is known now of a group's chances.
+    /// Prepares the eligibility check for a group in the current state.
     pub fn new(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
         Self::among(estate, world, group, possible_owners_now(estate, world, group))
     }
 
-    /// The same for an order of SQL Server itself, which sets the owners of its availability group as it needs them.
-    pub(crate) fn whatever_sql_server_allows(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
+    /// Like [`Eligibility::new`], but for a failover that SQL Server requests, which sets the possible owners
+    /// as it needs them.
+    pub(crate) fn for_sql_server_failover(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
         Self::among(estate, world, group, possible_owners(estate, group))
     }
 
@@ -66,18 +67,19 @@ impl<'a> Eligibility<'a> {
     /// The nodes that may take the group.
     pub fn nodes(&self) -> NodeSet {
         let members = self.world.view.intersection(self.possible).difference(self.missed);
-        let connected = match self.owner_works && !self.world.links.whole() {
+        let connected = match self.owner_works && !self.world.links.is_intact() {
             true => self.world.links.reached(&self.estate.cluster, self.owner, members),
             false => members,
         };
-        let refuses = |set: NodeSet, (node, state): (NodeId, &NodeWorld)| match refusal(state) {
-            Some(_) => set.union(NodeSet::of(node)),
-            None => set,
-        };
+        let refuses =
+            |set: NodeSet, (node, state): (NodeId, &NodeWorld)| match exclusion_from_all_groups(state) {
+                Some(_) => set.union(NodeSet::of(node)),
+                None => set,
+            };
         connected.difference(self.world.nodes.pairs().fold(NodeSet::EMPTY, refuses))
     }
 
-    /// What keeps the group from a node, whatever its resources allow.
+    /// The reason why a node may not own the group, ignoring possible owners.
     fn obstacle(&self, node: NodeId) -> Option<Exclusion> {
         let state = &self.world.nodes[node];
         if !self.world.view.contains(node) {
@@ -88,7 +90,7 @@ impl<'a> Eligibility<'a> {
             return Some(Exclusion::NotHeard);
         }
         let hears = !self.owner_works || self.world.links.connect(&self.estate.cluster, self.owner, node);
-        refusal(state).or((!hears).then_some(Exclusion::CutOff))
+        exclusion_from_all_groups(state).or((!hears).then_some(Exclusion::CutOff))
     }
 
     /// Why a node may not take a group; `None` when it may.
@@ -96,15 +98,15 @@ impl<'a> Eligibility<'a> {
         let narrow =
             |resource: &&ResourceId| !self.estate.resources[**resource].possible_owners.contains(node);
         let resource = self.estate.groups[group].resources.iter().find(narrow);
-        let by_sql_server =
-            owners::possible(self.estate, self.world, group).filter(|(_, nodes)| !nodes.contains(node));
+        let by_sql_server = owners::possible_in_role(self.estate, self.world, group)
+            .filter(|(_, nodes)| !nodes.contains(node));
         let resource = resource.copied().or(by_sql_server.map(|(resource, _)| resource));
         self.obstacle(node).or(resource.map(Exclusion::NotAPossibleOwner))
     }
 }
 
-/// Why a member takes no group at all.
-fn refusal(node: &NodeWorld) -> Option<Exclusion> {
+/// The reason why a member may not own any group.
+fn exclusion_from_all_groups(node: &NodeWorld) -> Option<Exclusion> {
     if matches!(node.cluster, ClusterService::Stopping(_)) {
         return Some(Exclusion::Stopping);
     }
@@ -121,15 +123,16 @@ pub fn possible_owners(estate: &Estate, group: GroupId) -> NodeSet {
     })
 }
 
-/// The same at one moment: SQL Server keeps changing those of an availability group (`ag:AG-40`).
+/// Like [`possible_owners`], but includes the changes that SQL Server makes at runtime for an availability
+/// group (`ag:AG-40`).
 #[inline]
 pub fn possible_owners_now(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     let stated = possible_owners(estate, group);
-    owners::possible(estate, world, group).map_or(stated, |(_, nodes)| nodes.intersection(stated))
+    owners::possible_in_role(estate, world, group).map_or(stated, |(_, nodes)| nodes.intersection(stated))
 }
 
 impl Exclusion {
-    /// The rules that keep it away.
+    /// The ids of the rules behind this exclusion.
     pub fn rules(self) -> &'static [&'static str] {
         match self {
             Exclusion::NotAMember | Exclusion::CutOff | Exclusion::NotAPossibleOwner(_) => &["wsfc:W-PLC-02"],

@@ -1,4 +1,5 @@
-//! Questions to a world, without side effects: who may own a group, who has quorum, who can connect.
+//! Read-only queries on the simulation state: which node may own a group, which nodes have quorum, which
+//! clients can connect.
 
 pub mod affinity;
 pub mod availability;

@@ -1,4 +1,4 @@
-//! Choosing the node that takes a group (`wsfc.md` section 9.1). Pure decisions; the caller draws.
+//! Chooses the next owner node of a group (`wsfc:W-PLC-01` to `W-PLC-12`). The caller makes any random pick.
 
 use crate::decisions::affinity::{parted, separated};
 use crate::decisions::availability::owners;
@@ -11,7 +11,7 @@ use crate::model::version::WindowsVersion;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, World};
 
-/// Candidates, best first, and whether the first must be drawn among `draw` equals.
+/// The candidates for a group's next owner, best first.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Placement {
     /// Eligible nodes in the order in which they would be taken.
@@ -20,11 +20,11 @@ pub struct Placement {
     pub draw: usize,
     /// Whether enforced anti-affinity has ruled out every eligible node (`wsfc:W-PLC-10`).
     pub blocked: bool,
-    /// The rules that made the order.
+    /// The ids of the rules that determined the order.
     pub rules: &'static [&'static str],
 }
 
-/// `NodeList`, as far as it is about these nodes: preferred owners in their order, then all others by NodeID
+/// Sorts `nodes` like Windows' `NodeList`: preferred owners in their order, then all others by NodeID
 /// (`wsfc:W-PLC-01`).
 fn node_list(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
     let mut list = Vec::with_capacity(nodes.len() as usize);
@@ -44,19 +44,24 @@ pub fn forbidden(estate: &Estate, world: &World, group: GroupId, node: NodeId) -
     estate.cluster.enforced_anti_affinity && separated(estate, world, group).contains(node)
 }
 
-/// Where a group goes (`choose()` of `wsfc.md` section 9.1), without its current owner unless the cluster has
-/// just formed.
+/// Ranks the candidates for a group's next owner. The current owner is excluded, unless the cluster has just
+/// formed.
 pub fn choose(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> Placement {
     let mut eligible = eligible(estate, world, group);
     if cause != MoveCause::ColdStart {
         eligible.remove(world.groups[group].owner);
     }
     let among = eligible.union(NodeSet::of(world.groups[group].owner));
-    let mut walk = walk(estate, world, group, (eligible, among), cause);
-    walk.order.retain(|node| eligible.contains(*node));
+    let mut candidate_order = candidate_order(estate, world, group, (eligible, among), cause);
+    candidate_order.order.retain(|node| eligible.contains(*node));
     match estate.groups[group].core {
-        true => Placement { candidates: walk.order, draw: 0, blocked: false, rules: walk.rules },
-        false => ranked(estate, world, group, walk),
+        true => Placement {
+            candidates: candidate_order.order,
+            draw: 0,
+            blocked: false,
+            rules: candidate_order.rules,
+        },
+        false => rank_candidates(estate, world, group, candidate_order),
     }
 }
 
@@ -73,7 +78,7 @@ pub(crate) fn why_no_node(estate: &Estate, world: &World, group: GroupId) -> Rea
     }
 }
 
-/// Nodes in the order in which a group goes through them, eligible or not.
+/// The order in which the cluster considers nodes for a group, whether or not they are eligible.
 struct CandidateOrder {
     order: Vec<NodeId>,
     /// Whether ties are broken at random.
@@ -82,8 +87,8 @@ struct CandidateOrder {
     cold: bool,
 }
 
-/// How a group goes through nodes, its owner among them, of which some are eligible.
-fn walk(
+/// Orders the nodes in `among`, which includes the current owner, according to the cause of the move.
+fn candidate_order(
     estate: &Estate,
     world: &World,
     group: GroupId,
@@ -106,7 +111,7 @@ fn walk(
             (false, nobody_preferred, &["wsfc:W-PLC-08"])
         }
         MoveCause::ColdStart => (false, false, &["wsfc:W-START-07"]),
-        MoveCause::NodeDown if preferred.is_empty() && randomises(estate) => {
+        MoveCause::NodeDown if preferred.is_empty() && uses_random_placement(estate) => {
             (false, true, &["wsfc:W-PLC-05"])
         }
         MoveCause::NodeDown => (true, false, &["wsfc:W-PLC-04"]),
@@ -120,25 +125,25 @@ fn walk(
     CandidateOrder { order, random, rules, cold: cause == MoveCause::ColdStart }
 }
 
-/// What speaks against an eligible node.
+/// The reasons to rank an eligible node lower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Drawbacks {
-    /// It hosts a group that this one is to be kept apart from (`wsfc:W-PLC-09`, `W-PLC-11`).
+    /// The node owns a group with anti-affinity to this one (`wsfc:W-PLC-09`, `W-PLC-11`).
     pub apart: bool,
-    /// A group that this one is to be with is elsewhere (`wsfc:W-PLC-11`).
+    /// A group with affinity to this one is on another node (`wsfc:W-PLC-11`).
     pub parted: bool,
-    /// It is in another site than the one that comes first (`wsfc:W-PLC-12`).
+    /// The node is outside the site that has priority for this move (`wsfc:W-PLC-12`).
     pub site: bool,
 }
 
 impl Drawbacks {
-    /// How much speaks against it: affinity before sites.
+    /// A sort key in which affinity outranks sites. Lower is better.
     fn weight(self) -> (bool, bool) {
         (self.apart || self.parted, self.site)
     }
 }
 
-/// The nodes that each drawback speaks against.
+/// The nodes that have each kind of [`Drawbacks`].
 struct LessSuitableNodes {
     apart: NodeSet,
     parted: NodeSet,
@@ -169,64 +174,71 @@ impl LessSuitableNodes {
     }
 }
 
-/// Nodes without a conflict first, then nodes of the right site; equals keep the order of the walk
-/// (`wsfc:W-PLC-09` to `W-PLC-12`).
-fn ranked(estate: &Estate, world: &World, group: GroupId, walk: CandidateOrder) -> Placement {
-    let disfavoured = LessSuitableNodes::of(estate, world, group, walk.cold);
-    let weight = |node: &NodeId| disfavoured.drawbacks(*node).weight();
-    let any = !walk.order.is_empty();
-    let mut candidates = walk.order;
+/// Ranks nodes without an affinity conflict first, then nodes in the right site. Ties keep the candidate
+/// order (`wsfc:W-PLC-09` to `W-PLC-12`).
+fn rank_candidates(
+    estate: &Estate,
+    world: &World,
+    group: GroupId,
+    candidate_order: CandidateOrder,
+) -> Placement {
+    let less_suitable = LessSuitableNodes::of(estate, world, group, candidate_order.cold);
+    let weight = |node: &NodeId| less_suitable.drawbacks(*node).weight();
+    let any = !candidate_order.order.is_empty();
+    let mut candidates = candidate_order.order;
     if estate.cluster.enforced_anti_affinity {
-        candidates.retain(|node| !disfavoured.apart.contains(*node));
+        candidates.retain(|node| !less_suitable.apart.contains(*node));
     }
-    if disfavoured.any() {
+    if less_suitable.any() {
         candidates.sort_by_key(weight);
     }
     let equals = || candidates.iter().take_while(|node| weight(node) == weight(&candidates[0])).count();
-    let draw = if walk.random { equals() } else { 0 };
-    Placement { blocked: any && candidates.is_empty(), candidates, draw, rules: walk.rules }
+    let draw = if candidate_order.random { equals() } else { 0 };
+    Placement { blocked: any && candidates.is_empty(), candidates, draw, rules: candidate_order.rules }
 }
 
-/// A choice with everything that was considered.
+/// A placement decision, with the evaluation of every node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Explained {
-    /// What [`choose`] says.
+    /// The result of [`choose`].
     pub placement: Placement,
-    /// Every node, in the order in which they are gone through.
-    pub nodes: Vec<(NodeId, Standing)>,
+    /// Every node with its evaluation, in the order in which the cluster considers them.
+    pub nodes: Vec<(NodeId, NodeEvaluation)>,
 }
 
-/// What a node is to a group that needs one.
+/// The evaluation of one node as the next owner of a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
-    /// It may take the group.
+pub enum NodeEvaluation {
+    /// The node may own the group.
     Candidate {
-        /// How many come before it.
+        /// The number of better candidates.
         rank: usize,
-        /// What put them there, or puts it behind nobody.
+        /// The reasons for a lower rank, if any.
         drawbacks: Drawbacks,
     },
-    /// It has the group already.
+    /// The node is the current owner.
     Owner,
-    /// It is not eligible.
+    /// The node is not eligible.
     Excluded(Exclusion),
-    /// Enforced anti-affinity forbids it (`wsfc:W-PLC-10`).
+    /// Enforced anti-affinity rules the node out (`wsfc:W-PLC-10`).
     Forbidden,
 }
 
-/// The choice that [`choose`] makes now, node by node.
+/// Like [`choose`], but also returns the evaluation of every node.
 pub fn explain(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -> Explained {
     let placement = choose(estate, world, group, cause);
     let eligibility = Eligibility::new(estate, world, group);
     let owner = world.groups[group].owner;
     let CandidateOrder { mut order, cold, .. } =
-        walk(estate, world, group, (eligibility.nodes(), estate.cluster.all_nodes()), cause);
+        candidate_order(estate, world, group, (eligibility.nodes(), estate.cluster.all_nodes()), cause);
     order.extend((!order.contains(&owner)).then_some(owner));
-    let disfavoured = LessSuitableNodes::of(estate, world, group, cold);
+    let less_suitable = LessSuitableNodes::of(estate, world, group, cold);
     let standing = |node: NodeId| match placement.candidates.iter().position(|known| *known == node) {
-        Some(rank) => Standing::Candidate { rank, drawbacks: disfavoured.drawbacks(node) },
-        None if node == owner && cause != MoveCause::ColdStart => Standing::Owner,
-        None => eligibility.exclusion(group, node).map_or(Standing::Forbidden, Standing::Excluded),
+        Some(rank) => NodeEvaluation::Candidate { rank, drawbacks: less_suitable.drawbacks(node) },
+        None if node == owner && cause != MoveCause::ColdStart => NodeEvaluation::Owner,
+        None => {
+            eligibility.exclusion(group, node).map_or(NodeEvaluation::Forbidden, NodeEvaluation::Excluded)
+        }
     };
     let nodes = order.into_iter().map(|node| (node, standing(node))).collect();
     Explained { placement, nodes }
@@ -240,12 +252,12 @@ fn preferred_site(estate: &Estate, group: GroupId) -> Option<&str> {
     estate.groups[group].preferred_site.as_deref().or(estate.cluster.preferred_site.as_deref())
 }
 
-fn randomises(estate: &Estate) -> bool {
+fn uses_random_placement(estate: &Estate) -> bool {
     let switch_exists = estate.cluster.windows <= WindowsVersion::Ws2008R2;
     !(switch_exists && estate.cluster.disable_preferred_owner_randomization)
 }
 
-/// Ascending NodeIDs after `owner`, wrapping round.
+/// The other nodes in ascending NodeID order, starting after `owner` and wrapping around.
 fn next_node_ids(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
     let after = estate.cluster.nodes.ids().filter(|node| *node > owner);
     let before = estate.cluster.nodes.ids().filter(|node| *node < owner);
@@ -255,15 +267,16 @@ fn next_node_ids(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
 /// Where a group comes online when the cluster forms (`wsfc:W-START-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ColdPlacement {
-    /// Here.
+    /// On this node.
     At(NodeId),
     /// On this node, if it is up in time.
     WaitFor(NodeId),
-    /// Wherever it can.
+    /// On any eligible node.
     Anywhere,
 }
 
-/// DefaultOwner, else the first preferred owner, else the node list.
+/// Chooses a group's node when the cluster forms: its DefaultOwner, else its first preferred owner, else any
+/// node.
 pub fn cold(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
     let first_preferred = estate.groups[group].preferred_owners.first().copied();
     let named =
@@ -279,3 +292,8 @@ pub fn cold(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
         _ => ColdPlacement::Anywhere,
     }
 }
+
+/// Former name of [`NodeEvaluation`].
+#[deprecated(note = "renamed: `NodeEvaluation`")]
+#[doc(hidden)]
+pub use self::NodeEvaluation as Standing;

@@ -1,4 +1,4 @@
-//! `Always` properties: what no state of any run may violate. A violation is a bug of ours.
+//! Invariants that every simulation state must satisfy. A violation is a bug in callboard.
 
 use super::quiescence::{self, Quiescence};
 use super::quorum;
@@ -7,23 +7,29 @@ use crate::model::ids::*;
 use crate::world::event::Event;
 use crate::world::{ClusterService, ResourceState, World};
 
-/// A promise about every state.
+/// An invariant of the simulation state.
 #[derive(Debug, Clone, Copy)]
 pub struct Property {
-    /// A sentence.
+    /// A sentence that states the invariant.
     pub name: &'static str,
-    /// The things that break it, for people.
+    /// Returns the names of the objects that violate the invariant.
     pub violations: fn(&Estate, &World) -> Vec<String>,
 }
 
-/// Every property that can be judged from one state.
+/// All invariants that can be checked on a single state.
 pub const ALWAYS: &[Property] = &[
     Property { name: "nothing runs on a node outside possible owners", violations: outside_possible_owners },
-    Property { name: "nothing stays online after the cluster lost quorum", violations: online_without_view },
-    Property { name: "every cluster member has quorum, or is losing it", violations: view_without_votes },
+    Property {
+        name: "nothing stays online after the cluster lost quorum",
+        violations: online_without_membership,
+    },
+    Property {
+        name: "every cluster member has quorum, or is losing it",
+        violations: membership_without_quorum,
+    },
     Property {
         name: "a member that cannot reach another is about to remove it from cluster membership",
-        violations: missed_for_ever,
+        violations: unreachable_without_regroup,
     },
     Property {
         name: "a stable cluster holds a majority of the votes in force",
@@ -32,11 +38,11 @@ pub const ALWAYS: &[Property] = &[
     Property { name: "a pending resource has a scheduled event", violations: pending_without_timer },
     Property {
         name: "the state of the Cluster service is known for every node",
-        violations: misjudged_nodes,
+        violations: inconsistent_alive_flags,
     },
     Property {
         name: "a service runs for at most one resource, on the owner node of its role",
-        violations: stray_services,
+        violations: services_on_wrong_node,
     },
 ];
 
@@ -52,7 +58,7 @@ fn outside_possible_owners(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(outside).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn online_without_view(estate: &Estate, world: &World) -> Vec<String> {
+fn online_without_membership(estate: &Estate, world: &World) -> Vec<String> {
     let orphan = |resource: &ResourceId| {
         let group = &world.groups[estate.resources[*resource].group];
         is_active(world.resources[*resource].state) && !world.view.contains(group.owner) && !group.unmonitored
@@ -60,9 +66,9 @@ fn online_without_view(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(orphan).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn view_without_votes(_: &Estate, world: &World) -> Vec<String> {
+fn membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
     let counted = !world.queue.has(|event| event == Event::ScenarioStarted);
-    let settled = counted && world.working_members() == world.view && everyone_hears(world);
+    let settled = counted && world.working_members() == world.view && all_members_connected(world);
     match settled
         && !world.forced
         && !world.view.is_empty()
@@ -82,11 +88,11 @@ fn stable_without_majority(estate: &Estate, world: &World) -> Vec<String> {
     }
 }
 
-fn everyone_hears(world: &World) -> bool {
+fn all_members_connected(world: &World) -> bool {
     world.view.iter().all(|node| world.missed(node).intersection(world.view).is_empty())
 }
 
-fn missed_for_ever(estate: &Estate, world: &World) -> Vec<String> {
+fn unreachable_without_regroup(estate: &Estate, world: &World) -> Vec<String> {
     let under_way =
         world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)));
     let misses = |node: &NodeId| {
@@ -106,7 +112,7 @@ fn pending_without_timer(estate: &Estate, world: &World) -> Vec<String> {
     world.resources.ids().filter(stuck).map(|resource| estate.resources[resource].name.clone()).collect()
 }
 
-fn misjudged_nodes(estate: &Estate, world: &World) -> Vec<String> {
+fn inconsistent_alive_flags(estate: &Estate, world: &World) -> Vec<String> {
     let works = |node: NodeId| {
         matches!(world.nodes[node].cluster, ClusterService::Member | ClusterService::Stopping(_))
     };
@@ -114,9 +120,9 @@ fn misjudged_nodes(estate: &Estate, world: &World) -> Vec<String> {
     misjudged.map(|node| estate.cluster.nodes[node].name.clone()).collect()
 }
 
-fn stray_services(estate: &Estate, world: &World) -> Vec<String> {
+fn services_on_wrong_node(estate: &Estate, world: &World) -> Vec<String> {
     let stray = |service: &ServiceId| match world.services[*service].and_then(|running| running.by) {
-        // The side that has lost keeps its services until it knows.
+        // A node that was removed from membership keeps its services until it finds out.
         Some(_) if !world.nodes[estate.services[*service].node].stale_roles.is_empty() => false,
         Some(resource) => {
             world.owner_of(estate, resource) != estate.services[*service].node
@@ -127,8 +133,8 @@ fn stray_services(estate: &Estate, world: &World) -> Vec<String> {
     world.services.ids().filter(stray).map(|service| estate.services[service].name.clone()).collect()
 }
 
-/// Checked whenever a resource begins to come online and when it is: the node may run it, and its dependency
-/// expression holds once it is.
+/// Asserts that a starting or online resource is on a member that is a possible owner, and that an online one
+/// has its dependencies.
 pub(crate) fn assert_may_run(estate: &Estate, world: &World, resource: ResourceId) {
     let name = || &estate.resources[resource].name;
     let owner = world.owner_of(estate, resource);

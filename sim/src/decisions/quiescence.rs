@@ -1,29 +1,29 @@
-//! Whether anything is still under way.
+//! Decides whether the cluster has settled.
 
 use crate::world::World;
 use crate::world::event::Event;
 
-/// How far a world is from rest.
+/// How active the cluster still is, from least to most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Quiescence {
-    /// Nothing is due: without another fault or order nothing will ever change.
+    /// No event is scheduled. Nothing changes without another fault or command.
     Settled,
-    /// Only what waits for a time of its own is due: a retry, a failback window, the end of a quarantine, the next
-    /// try of the witness, the end of a package.
+    /// Only long timers are scheduled: a retry of a resource or the witness, a failback window, or the end of
+    /// a quarantine or package.
     Waiting,
     /// Something recovers, stops, starts or moves.
     UnderWay,
 }
 
-/// How far a world is from rest; lines of the script that are still to come do not count.
+/// How active the cluster still is. Future script steps do not count.
 pub fn of(world: &World) -> Quiescence {
     let mut due = world.queue.events().map(of_event);
-    // Thousands of events may be due, and the first that is under way decides.
+    // Thousands of events may be scheduled, so stop at the first that means `UnderWay`.
     due.try_fold(Quiescence::Settled, |most, one| (one < Quiescence::UnderWay).then(|| most.max(one)))
         .unwrap_or(Quiescence::UnderWay)
 }
 
-/// How far a world is from rest while this event is due.
+/// The activity level that one scheduled event implies.
 pub(crate) fn of_event(event: Event) -> Quiescence {
     match event {
         Event::ScriptStepDue(_) => Quiescence::Settled,

@@ -1,4 +1,4 @@
-//! Counting votes (`wsfc.md` section 4). Pure decisions.
+//! Assigns and counts quorum votes (`wsfc:W-Q-01` to `W-Q-12`).
 
 use crate::model::assumptions::Assumption;
 use crate::model::cluster::{ShareHost, WitnessKind};
@@ -17,7 +17,8 @@ pub fn witness_usable(estate: &Estate, world: &World) -> bool {
         && may_be_won(estate, world)
 }
 
-/// Whether another node may win arbitration for the witness: the cluster does not keep it offline, and a node reaches it.
+/// Whether another node could win arbitration for the witness: it is not kept offline, and some node reaches
+/// it.
 fn may_be_won(estate: &Estate, world: &World) -> bool {
     estate.cluster.witness.is_some_and(|witness| {
         let resource = &world.resources[witness.resource];
@@ -55,7 +56,8 @@ pub(crate) fn why_witness_is_lost(world: &World) -> Reason {
     }
 }
 
-/// Whether one of some nodes can use the witness: a disk over its path, a share or the cloud over the network.
+/// Whether any of `nodes` can reach the witness: a disk over its storage path, a share or cloud witness over
+/// the network.
 pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> bool {
     let Some(witness) = estate.cluster.witness.filter(|_| !world.witness_is_lost()) else { return false };
     let faults = &world.resources[witness.resource].faults;
@@ -73,8 +75,8 @@ pub(crate) fn reach_witness(estate: &Estate, world: &World, nodes: NodeSet) -> b
     }
 }
 
-/// How often a failed witness is tried again, if at all. WitnessRestartInterval is documented for a file share only
-/// (`wsfc:W-Q-20`).
+/// The retry interval for a failed witness, if it is retried. WitnessRestartInterval is documented for a file
+/// share only (`wsfc:W-Q-20`).
 pub(crate) fn witness_retry(estate: &Estate) -> Option<Millis> {
     let witness = estate.cluster.witness?;
     match witness.kind == WitnessKind::FileShare
@@ -92,25 +94,25 @@ pub fn holds_witness(estate: &Estate, world: &World, members: NodeSet) -> bool {
     WitnessStanding::of(estate, world).holder.is_some_and(|holder| members.contains(holder))
 }
 
-/// The weights as they are configured, whoever is there (`wsfc:W-Q-04`).
+/// The configured votes, regardless of which nodes are up (`wsfc:W-Q-04`).
 pub fn static_votes(estate: &Estate) -> Votes {
     let cluster = &estate.cluster;
     let nodes = if cluster.disk_only { NodeSet::EMPTY } else { cluster.weighted_nodes() };
     Votes { nodes, witness: cluster.witness.is_some() }
 }
 
-/// New weights, and the voters of whom one must lose its vote by draw.
+/// The votes after a membership change, before any random tie break.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VoteAssignment {
-    /// The weights, before the draw.
+    /// The votes before the tie break.
     pub votes: Votes,
-    /// Candidates for losing their vote, ascending; empty when nothing is drawn.
+    /// The nodes of which one loses its vote at random, in ascending order; empty if there is no tie break.
     pub tie_breakers: Vec<NodeId>,
-    /// The assumption that decided whether there is a draw.
+    /// The assumption that decided whether there is a tie break, if any.
     pub knob: Option<Assumption>,
 }
 
-/// The weights after a membership change (`wsfc:W-Q-04` to `W-Q-12`).
+/// Assigns the votes after a membership change (`wsfc:W-Q-04` to `W-Q-12`).
 pub fn weigh(estate: &Estate, world: &World, members: NodeSet) -> VoteAssignment {
     let cluster = &estate.cluster;
     let settled = |votes| VoteAssignment { votes, tie_breakers: Vec::new(), knob: None };
@@ -132,7 +134,7 @@ pub fn weigh(estate: &Estate, world: &World, members: NodeSet) -> VoteAssignment
     without_witness(estate, world, voters)
 }
 
-/// With a witness the total is not reduced below three (`wsfc:W-Q-12`).
+/// Keeps the total at three votes or more, as Windows does when there is a witness (`wsfc:W-Q-12`).
 fn floor_of_three(estate: &Estate, world: &World, votes: Votes) -> Votes {
     if votes.total() >= 3 || estate.cluster.weighted_nodes().len() < 2 {
         return votes;
@@ -149,7 +151,8 @@ fn floor_of_three(estate: &Estate, world: &World, votes: Votes) -> Votes {
     if kept.total() >= 3 { kept } else { votes }
 }
 
-/// An even number of voters and no usable witness: one loses its vote (`wsfc:W-Q-09`, `W-Q-10`).
+/// Assigns the votes without a usable witness. If the number of voters is even, one loses its vote
+/// (`wsfc:W-Q-09`, `W-Q-10`).
 fn without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssignment {
     let cluster = &estate.cluster;
     let all = VoteAssignment {
@@ -174,10 +177,10 @@ fn without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssig
     let named = lower_priority.filter(|node| voters.contains(*node));
     let already = voters.difference(world.votes.nodes);
     if let (None, 1, Some(node)) = (named, already.len(), already.iter().next()) {
-        return VoteAssignment { votes: without(voters, node), tie_breakers: Vec::new(), knob };
+        return VoteAssignment { votes: votes_without(voters, node), tie_breakers: Vec::new(), knob };
     }
     match named {
-        Some(node) => VoteAssignment { votes: without(voters, node), tie_breakers: Vec::new(), knob },
+        Some(node) => VoteAssignment { votes: votes_without(voters, node), tie_breakers: Vec::new(), knob },
         None => VoteAssignment {
             votes: Votes { nodes: voters, witness: false },
             tie_breakers: may_lose_their_vote(estate, voters).iter().collect(),
@@ -186,7 +189,8 @@ fn without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssig
     }
 }
 
-/// The voters outside the preferred site, where there is one; else all of them (`wsfc:W-Q-10`).
+/// The candidates for losing their vote: the voters outside the preferred site, or all voters if there are
+/// none such (`wsfc:W-Q-10`).
 fn may_lose_their_vote(estate: &Estate, voters: NodeSet) -> NodeSet {
     let cluster = &estate.cluster;
     let preferred = cluster.preferred_site.as_ref();
@@ -195,36 +199,36 @@ fn may_lose_their_vote(estate: &Estate, voters: NodeSet) -> NodeSet {
     if outside.is_empty() { voters } else { outside }
 }
 
-fn without(mut voters: NodeSet, node: NodeId) -> Votes {
+fn votes_without(mut voters: NodeSet, node: NodeId) -> Votes {
     voters.remove(node);
     Votes { nodes: voters, witness: false }
 }
 
-/// What a partition finds when it counts its votes (`wsfc:W-Q-01`, `W-RG-07`).
+/// Whether a partition has quorum (`wsfc:W-Q-01`, `W-RG-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VoteResult {
-    /// It has a majority.
+    /// The partition has a majority.
     Held,
-    /// It would have one with the witness, which it must win first.
+    /// The partition has a majority only if it wins arbitration for the witness.
     OneShort,
-    /// It has none.
+    /// The partition has no majority.
     Lost,
 }
 
-/// How the witness stands at a moment: all that counting votes asks of it.
+/// The state of the witness, as far as it matters for counting votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WitnessStanding {
-    /// The node that owns it, while it may vote.
+    /// The node that owns the witness, if the witness can vote.
     pub holder: Option<NodeId>,
-    /// Whether another node may win arbitration for it.
+    /// Whether another node could win arbitration for the witness.
     pub may_be_won: bool,
 }
 
 impl WitnessStanding {
-    /// None that anybody can reach.
+    /// A witness that no node can reach.
     pub const LOST: Self = WitnessStanding { holder: None, may_be_won: false };
 
-    /// As it stands in a world.
+    /// The state of the witness in a world.
     pub fn of(estate: &Estate, world: &World) -> Self {
         let witness = estate.cluster.witness.filter(|_| witness_usable(estate, world));
         let holder = witness
@@ -233,7 +237,7 @@ impl WitnessStanding {
         WitnessStanding { holder, may_be_won: may_be_won(estate, world) }
     }
 
-    /// Counts the votes of some members of a partition; a forced one needs none (`wsfc:W-Q-21`).
+    /// Decides whether `members` of a partition have quorum. A forced partition always has (`wsfc:W-Q-21`).
     pub fn count(self, partition: Partition, members: NodeSet) -> VoteResult {
         let votes = partition.votes;
         let is_enough = |witness| partition.forced || votes.held_by(members, witness) >= votes.needed();
@@ -248,14 +252,17 @@ impl WitnessStanding {
     }
 }
 
-/// Counts the votes of some members of a partition as the witness stands.
+/// Decides whether `members` of a partition have quorum, given the current state of the witness.
 pub fn count(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
     WitnessStanding::of(estate, world).count(partition, members)
 }
 
-/// [`VoteAssignment`].
+/// Former name of [`VoteAssignment`].
 #[deprecated(note = "renamed: `VoteAssignment`")]
+#[doc(hidden)]
 pub type Weighing = VoteAssignment;
 
-/// The same as [`VoteResult`], for programs that know it by this name.
+/// Former name of [`VoteResult`].
+#[deprecated(note = "renamed: `VoteResult`")]
+#[doc(hidden)]
 pub use self::VoteResult as Count;

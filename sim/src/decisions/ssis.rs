@@ -1,5 +1,5 @@
-//! The SSIS service's configuration: what it would read, what it works with, and whether that is right.
-//! It reads its registry entry and its file only when it starts, and it starts whatever it finds.
+//! Decides which configuration an SSIS service reads, and whether it is the intended one. The service reads
+//! its registry entry and its file only at startup, and starts even if they are wrong.
 
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -8,7 +8,7 @@ use crate::model::ssis::{Configuration, FolderStore, Intended, ServiceConfig, Sq
 use crate::world::reason::Reason;
 use crate::world::{Loaded, LoadedFrom, ResourceState, World};
 
-/// What the service would read if it started now, and why (`ssis.md` section 3).
+/// The configuration that the service would read if it started now, with the reason.
 pub fn would_read(estate: &Estate, world: &World, service: ServiceId) -> (Loaded, Reason) {
     let node = estate.services[service].node;
     let registry = &world.nodes[node].registry;
@@ -51,20 +51,20 @@ fn read(estate: &Estate, world: &World, node: NodeId, file: FileId) -> Result<Co
     }
 }
 
-/// Whether what a service works with is what it should work with.
+/// How the configuration of a running SSIS service compares with the intended one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Effective {
     /// The intended file with the intended values.
     AsIntended,
     /// A valid file, not the intended one.
     WrongFile,
-    /// The intended file, other values.
+    /// The intended file, but with wrong values.
     WrongValues,
     /// Built-in defaults, after event 272 or 273.
     Defaults,
     /// The file setup installed, after event 274.
     DefaultFile,
-    /// The estate lacks the file or the registry export that would tell.
+    /// The estate lacks the file or the registry export needed to decide.
     Unknown,
 }
 
@@ -81,7 +81,7 @@ impl Effective {
         }
     }
 
-    /// Whether it is known not to be the intended one.
+    /// Whether the configuration is known not to be the intended one.
     pub fn is_wrong(self) -> bool {
         !matches!(self, Effective::AsIntended | Effective::Unknown)
     }
@@ -109,10 +109,15 @@ pub fn running(estate: &Estate, world: &World, resource: ResourceId) -> Option<(
 pub fn effective(estate: &Estate, world: &World, resource: ResourceId) -> Option<Effective> {
     let intended = estate.intended(resource)?;
     let (service, loaded) = running(estate, world, resource)?;
-    Some(judge(estate, intended, service, loaded))
+    Some(compare_with_intended(estate, intended, service, loaded))
 }
 
-fn judge(estate: &Estate, intended: &Intended, service: ServiceId, loaded: Loaded) -> Effective {
+fn compare_with_intended(
+    estate: &Estate,
+    intended: &Intended,
+    service: ServiceId,
+    loaded: Loaded,
+) -> Effective {
     let resource = intended.resource;
     let configuration = estate.configuration(loaded.content);
     let node = estate.services[service].node;
@@ -135,7 +140,7 @@ fn judge(estate: &Estate, intended: &Intended, service: ServiceId, loaded: Loade
     }
 }
 
-/// What an estate would have to state for the configuration of a service to be known.
+/// The information that an estate lacks to determine the configuration of an SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Gap {
     /// The content of this file.
@@ -146,12 +151,13 @@ pub enum Gap {
     Checkpoints,
 }
 
-/// Whether the file that was loaded lies where the estate lists no files.
+/// Whether the loaded file is in a place for which the estate lists no files, so that its content is unknown.
 pub(crate) fn is_unlisted(estate: &Estate, loaded: Loaded) -> bool {
     matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
 }
 
-/// Why the registry entry on a node may be another than the simulated one.
+/// The missing information, if any, because of which the real registry entry on a node may differ from the
+/// simulated one.
 fn entry_gap(estate: &Estate, resource: ResourceId, node: NodeId, loaded: Loaded) -> Option<Gap> {
     let info = &estate.resources[resource];
     let first_owner = estate.groups[info.group].owner_node;
@@ -181,7 +187,7 @@ pub fn gap(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> 
     }
 }
 
-/// The same, or why it would be unknown after a failover.
+/// Like [`gap`], but also checks every node that the resource could fail over to.
 pub fn gap_on_any_owner(estate: &Estate, world: &World, resource: ResourceId) -> Option<Gap> {
     let on = |node| {
         let (loaded, _) = would_read(estate, world, estate.service_of(resource, node)?);
@@ -190,13 +196,14 @@ pub fn gap_on_any_owner(estate: &Estate, world: &World, resource: ResourceId) ->
     gap(estate, world, resource).or_else(|| estate.resources[resource].possible_owners.iter().find_map(on))
 }
 
-/// Whether a restart would read something else than what the service works with.
+/// Whether a restart would load a different configuration than the service runs with.
 pub fn stale(estate: &Estate, world: &World, resource: ResourceId) -> Option<bool> {
     let (service, loaded) = running(estate, world, resource)?;
     Some(would_read(estate, world, service).0 != loaded)
 }
 
-/// The instance a `ServerName` means to the service on a node: its own name, or the network name's.
+/// Resolves a folder's `ServerName` on a node. The result depends on whether the service sees the node's name
+/// or a network name.
 pub fn sql_target(
     estate: &Estate,
     folder: &FolderStore,

@@ -1,4 +1,4 @@
-//! The second axis of nodes and groups: what `StatusInformation` says beside the state.
+//! The `StatusInformation` of nodes and groups, which supplements their state.
 
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId};
@@ -20,7 +20,7 @@ pub enum GroupStatus {
 }
 
 impl GroupStatus {
-    /// In words.
+    /// The name of the flag for users.
     pub fn name(self) -> &'static str {
         match self {
             GroupStatus::Locked => "locked",
@@ -30,7 +30,7 @@ impl GroupStatus {
         }
     }
 
-    /// The bits that are set.
+    /// The flags that are set for a group.
     pub fn of(estate: &Estate, world: &World, group: GroupId) -> Vec<GroupStatus> {
         let locked = estate.groups[group].resources.iter().any(|resource| estate.resources[*resource].locked);
         let bits = [
@@ -56,7 +56,7 @@ pub(crate) fn is_started_by_hand(estate: &Estate, node: NodeId) -> bool {
     cluster_service(estate, node).is_some_and(|service| service.start_type == StartType::Manual)
 }
 
-/// A node's state and, where it is not `Normal`, its status.
+/// Formats a node's state, and its status unless that is `Normal`.
 pub fn node_text(world: &World, node: NodeId) -> String {
     let state = world.node_state(node).name();
     match world.nodes[node].status {
@@ -65,7 +65,7 @@ pub fn node_text(world: &World, node: NodeId) -> String {
     }
 }
 
-/// A group's state, owner and status.
+/// Formats a group's state, owner and status flags.
 pub fn group_text(estate: &Estate, world: &World, group: GroupId) -> String {
     let owner = &estate.cluster.nodes[world.groups[group].owner].name;
     let state = world.group_state(estate, group).name();

@@ -1,44 +1,46 @@
-//! Which state a resource may have after which (`wsfc.md` section 5). Any other pair is a bug of ours.
+//! The legal state transitions of a resource (`wsfc:W-RES-01`, `W-RES-02`). Any other transition is a bug in
+//! callboard.
 
 use crate::world::ResourceState::{self, *};
 use crate::world::reason::Reason;
 
-/// What it takes to go from one state to another.
+/// The condition under which a transition is legal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Passage {
-    /// A normal transition of a resource.
-    Open,
-    /// No Offline call and no failure: what it depends on was lost, or its node was.
-    Lost,
+enum TransitionRule {
+    /// Always legal.
+    Always,
+    /// Legal only after the loss of a dependency or of the node, which skips the Offline call.
+    OnlyAfterLoss,
 }
 
-fn passage(from: ResourceState, to: ResourceState) -> Option<Passage> {
+fn transition_rule(from: ResourceState, to: ResourceState) -> Option<TransitionRule> {
     match (from, to) {
         // Brought online.
-        (Offline, OnlinePending) => Some(Passage::Open),
+        (Offline, OnlinePending) => Some(TransitionRule::Always),
         // Restarted, retried, brought online.
-        (Failed, OnlinePending) => Some(Passage::Open),
-        // The DLL reports online, or a failure, or the watchdog terminates the call.
-        (OnlinePending, Online | Failed) => Some(Passage::Open),
-        // Taken offline: Terminate of the online call first.
-        (OnlinePending, OfflinePending) => Some(Passage::Open),
-        // A health check, the DLL, the end of its monitor.
-        (Online, Failed) => Some(Passage::Open),
-        (Online, OfflinePending) => Some(Passage::Open),
-        (Online | OnlinePending, Offline) => Some(Passage::Lost),
-        // The DLL reports offline, or the watchdog; or its node is lost.
-        (OfflinePending, Offline) => Some(Passage::Open),
-        // The watchdog, with `offline-timeout-result = "failed"`.
-        (OfflinePending, Failed) => Some(Passage::Open),
-        // Taken offline, moved; or its node is lost.
-        (Failed, Offline) => Some(Passage::Open),
+        (Failed, OnlinePending) => Some(TransitionRule::Always),
+        // The DLL reports success or failure, or the call times out.
+        (OnlinePending, Online | Failed) => Some(TransitionRule::Always),
+        // Taken offline, which terminates the Online call first.
+        (OnlinePending, OfflinePending) => Some(TransitionRule::Always),
+        // A health check fails, the DLL reports a failure, or the monitor process ends.
+        (Online, Failed) => Some(TransitionRule::Always),
+        (Online, OfflinePending) => Some(TransitionRule::Always),
+        (Online | OnlinePending, Offline) => Some(TransitionRule::OnlyAfterLoss),
+        // The DLL reports offline, the call times out, or the node is lost.
+        (OfflinePending, Offline) => Some(TransitionRule::Always),
+        // The call times out, with `offline-timeout-result = "failed"`.
+        (OfflinePending, Failed) => Some(TransitionRule::Always),
+        // Taken offline or moved, or the node is lost.
+        (Failed, Offline) => Some(TransitionRule::Always),
         _ => None,
     }
 }
 
 /// Whether a resource may go from one state to another for that reason.
 pub fn may_go(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
-    passage(from, to).is_some_and(|passage| passage == Passage::Open || is_loss(reason))
+    transition_rule(from, to)
+        .is_some_and(|transition_rule| transition_rule == TransitionRule::Always || is_loss(reason))
 }
 
 fn is_loss(reason: Reason) -> bool {

@@ -1,5 +1,4 @@
-//! Why something is in the state it is in: what keeps it there, derived from the current world. What brought it there
-//! is in the trace.
+//! Explains what keeps a node, group or resource in its current state. How it got there is in the trace.
 
 use crate::decisions::availability::GroupView;
 use crate::decisions::status::{self, GroupStatus};
@@ -14,18 +13,19 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Machine, World};
 
-/// One thing that keeps something as it is.
+/// One reason why an object is in its current state.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Because {
-    /// In words.
+pub struct StateReason {
+    /// The explanation for users.
     pub text: String,
-    /// The rules that say so.
+    /// The ids of the rules behind it.
     pub rules: &'static [&'static str],
 }
 
-/// What keeps a node, a group or a resource as it is; nothing where it is as it should be.
-pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<Because> {
-    let mut why = Reasons { estate, world, found: Vec::new() };
+/// Lists the reasons why a node, group or resource is in its current state. The list is empty if nothing is
+/// wrong.
+pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<StateReason> {
+    let mut why = ReasonCollector { estate, world, found: Vec::new() };
     match subject {
         Subject::Node(node) => why.node(node),
         Subject::Group(group) => why.group(group),
@@ -34,21 +34,21 @@ pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<Because> {
     why.found
 }
 
-struct Reasons<'a> {
+struct ReasonCollector<'a> {
     estate: &'a Estate,
     world: &'a World,
-    found: Vec<Because>,
+    found: Vec<StateReason>,
 }
 
-impl Reasons<'_> {
-    fn because(&mut self, holds: bool, text: impl Into<String>, rules: &'static [&'static str]) {
+impl ReasonCollector<'_> {
+    fn add_if(&mut self, holds: bool, text: impl Into<String>, rules: &'static [&'static str]) {
         if holds {
-            self.found.push(Because { text: text.into(), rules });
+            self.found.push(StateReason { text: text.into(), rules });
         }
     }
 
-    fn because_of(&mut self, reason: Reason) {
-        self.because(true, reason.to_string(), reason.rules());
+    fn add_reason(&mut self, reason: Reason) {
+        self.add_if(true, reason.to_string(), reason.rules());
     }
 
     fn node_name(&self, node: NodeId) -> &str {
@@ -58,19 +58,19 @@ impl Reasons<'_> {
     fn node(&mut self, node: NodeId) {
         let (state, is_member) = (&self.world.nodes[node], self.world.view.contains(node));
         let runs = state.machine == Machine::On;
-        self.because(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
+        self.add_if(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
         let is_frozen = self.world.links.frozen.contains(node);
-        self.because(runs && is_frozen, "the machine stands still", &[]);
-        self.because(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
-        self.because(state.machine == Machine::Booting, "Windows is starting", &[]);
+        self.add_if(runs && is_frozen, "the machine stands still", &[]);
+        self.add_if(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
+        self.add_if(state.machine == Machine::Booting, "Windows is starting", &[]);
         if let Some(until) = state.quarantined_until.filter(|until| *until > self.world.now) {
-            self.because(true, format!("it is quarantined until {}", until.spoken()), &["wsfc:W-NODE-10"]);
+            self.add_if(true, format!("it is quarantined until {}", until.spoken()), &["wsfc:W-NODE-10"]);
         }
         let restarts = self.world.queue.has(|event| event == Event::ClusterServiceRestartDue(node));
         if runs && state.cluster == ClusterService::Stopped {
             match status::cluster_service(self.estate, node).map(|service| service.start_type) {
-                Some(StartType::Disabled) => self.because_of(Reason::ClusterServiceDisabled),
-                Some(StartType::Manual) if !restarts => self.because_of(Reason::ClusterServiceManual),
+                Some(StartType::Disabled) => self.add_reason(Reason::ClusterServiceDisabled),
+                Some(StartType::Manual) if !restarts => self.add_reason(Reason::ClusterServiceManual),
                 _ => {}
             }
         }
@@ -89,22 +89,22 @@ impl Reasons<'_> {
             ClusterService::Member => ("it was removed from cluster membership", &["wsfc:W-NODE-04"]),
         };
         let is_odd = state.cluster != ClusterService::Member || !is_member;
-        self.because(runs && is_odd, text, rules);
+        self.add_if(runs && is_odd, text, rules);
         let gone = is_member && !self.world.is_alive(node);
-        self.because(
+        self.add_if(
             gone,
             "it is down, but the other nodes have not detected that yet",
             &["wsfc:W-HB-01", "wsfc:W-HB-02"],
         );
-        self.because(state.hung, "its Cluster service is not responding", &["wsfc:W-NODE-12"]);
-        self.because(
+        self.add_if(state.hung, "its Cluster service is not responding", &["wsfc:W-NODE-12"]);
+        self.add_if(
             state.paused,
             "it is paused, so it keeps its roles but accepts no others",
             &["wsfc:W-NODE-06"],
         );
         let status = state.status;
         let text = format!("its status is {}", status.name());
-        self.because(status != NodeStatus::Normal, text, &["wsfc:W-NODE-02"]);
+        self.add_if(status != NodeStatus::Normal, text, &["wsfc:W-NODE-02"]);
     }
 
     fn group(&mut self, group: GroupId) {
@@ -112,26 +112,22 @@ impl Reasons<'_> {
         let state = &self.world.groups[group];
         if let Some(moving) = state.moving {
             let text = format!("it is moving to {}", self.node_name(moving.to));
-            self.because(true, text, &["wsfc:W-MOVE-01"]);
+            self.add_if(true, text, &["wsfc:W-MOVE-01"]);
         }
-        self.because(state.unmonitored, "its virtual machines keep running unmonitored", &["wsfc:W-NODE-09"]);
-        self.because(
-            !state.persistent,
-            "it is set to stay offline (PersistentState 0)",
-            &["wsfc:W-START-06"],
-        );
+        self.add_if(state.unmonitored, "its virtual machines keep running unmonitored", &["wsfc:W-NODE-09"]);
+        self.add_if(!state.persistent, "it is set to stay offline (PersistentState 0)", &["wsfc:W-START-06"]);
         for status in GroupStatus::of(self.estate, self.world, group) {
             self.status(status);
         }
         for resource in &self.estate.groups[group].resources {
-            self.pass_on(*resource);
+            self.add_resource_reasons(*resource);
         }
     }
 
     /// Adds what is wrong with a resource itself to the reasons of its role.
-    fn pass_on(&mut self, resource: ResourceId) {
+    fn add_resource_reasons(&mut self, resource: ResourceId) {
         let (name, state) = (&self.estate.resources[resource].name, self.world.resources[resource].state);
-        let mut own = Reasons { estate: self.estate, world: self.world, found: Vec::new() };
+        let mut own = ReasonCollector { estate: self.estate, world: self.world, found: Vec::new() };
         let is_online = state == ResourceState::Online;
         if is_online {
             own.not_working(resource);
@@ -141,9 +137,9 @@ impl Reasons<'_> {
         own.faults(resource);
         own.maintenance(resource);
         let subject = format!("{name} is {}", state.name());
-        self.because(!is_online && own.found.is_empty(), &subject, &["wsfc:W-GRP-01"]);
-        for Because { text, rules } in own.found {
-            self.because(true, format!("{subject}; {text}"), rules);
+        self.add_if(!is_online && own.found.is_empty(), &subject, &["wsfc:W-GRP-01"]);
+        for StateReason { text, rules } in own.found {
+            self.add_if(true, format!("{subject}; {text}"), rules);
         }
     }
 
@@ -160,36 +156,36 @@ impl Reasons<'_> {
                 ("enforced anti-affinity with another role keeps it offline", &["wsfc:W-PLC-10"])
             }
         };
-        self.because(true, text, rules);
+        self.add_if(true, text, rules);
     }
 
     fn owner(&mut self, group: GroupId) {
         let owner = self.world.groups[group].owner;
         let name = self.node_name(owner).to_owned();
         let (is_member, works) = (self.world.view.contains(owner), self.world.is_alive(owner));
-        self.because(
+        self.add_if(
             self.world.view.is_empty(),
             "the cluster is down because it has no quorum",
             &["wsfc:W-Q-01"],
         );
         let lost = !is_member && !self.world.view.is_empty();
-        self.because(lost, format!("its owner node {name} is not a cluster member"), &["wsfc:W-NODE-04"]);
+        self.add_if(lost, format!("its owner node {name} is not a cluster member"), &["wsfc:W-NODE-04"]);
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
-        self.because(is_member && !works, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.add_if(is_member && !works, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
         self.out_of_reach(owner);
         let paused = is_member && self.world.nodes[owner].paused;
-        self.because(
+        self.add_if(
             paused,
             format!("its owner node {name} is paused, so nothing can come online there"),
             &["wsfc:W-NODE-06"],
         );
     }
 
-    /// An owner node that runs, but serves nobody.
+    /// Adds a reason if the owner node is running but unreachable.
     fn out_of_reach(&mut self, owner: NodeId) {
         let how = if self.world.links.frozen.contains(owner) { "stands still" } else { "has no network" };
         let text = format!("its owner node {} {how}", self.node_name(owner));
-        self.because(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
+        self.add_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }
 
     fn resource(&mut self, resource: ResourceId) {
@@ -199,13 +195,13 @@ impl Reasons<'_> {
         }
         self.faults(resource);
         let is_locked = self.estate.resources[resource].locked;
-        self.because(is_locked, "it is locked", &["wsfc:W-RES-13"]);
+        self.add_if(is_locked, "it is locked", &["wsfc:W-RES-13"]);
         self.maintenance(resource);
     }
 
     fn maintenance(&mut self, resource: ResourceId) {
         let maintenance = self.world.resources[resource].maintenance != MaintenanceMode::Off;
-        self.because(maintenance, "it is in maintenance mode", &["wsfc:W-RES-14"]);
+        self.add_if(maintenance, "it is in maintenance mode", &["wsfc:W-RES-14"]);
     }
 
     fn online(&mut self, resource: ResourceId) {
@@ -213,45 +209,45 @@ impl Reasons<'_> {
         let name = self.node_name(owner).to_owned();
         let gone = !self.world.is_alive(owner);
         let text = format!("its owner node {name} is down, but the other nodes have not detected that yet");
-        self.because(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
+        self.add_if(gone, text, &["wsfc:W-HB-01", "wsfc:W-HB-02"]);
         self.out_of_reach(owner);
         self.not_working(resource);
         let going = self.world.resources[resource].going_down;
-        self.because(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
+        self.add_if(going, "it goes offline after the resources that depend on it", &["wsfc:W-DEP-07"]);
     }
 
     /// Adds what is wrong with a resource although it is Online.
     fn not_working(&mut self, resource: ResourceId) {
         let broken = self.world.resources[resource].broken;
-        self.because(
+        self.add_if(
             broken,
             "its process has stopped, but no health check has detected that yet",
             &["wsfc:W-HP-01"],
         );
         let hangs = self.world.is_hung(self.estate, resource);
-        self.because(hangs, "its process is running but not responding", &["wsfc:W-GS-03", "wsfc:W-SQL-01"]);
+        self.add_if(hangs, "its process is running but not responding", &["wsfc:W-GS-03", "wsfc:W-SQL-01"]);
         let blocks = self.world.resources[resource].faults.blocks_commits;
-        self.because(
+        self.add_if(
             blocks,
             "too few secondaries are synchronized, so nothing can be committed (988)",
             &["ag:AG-09"],
         );
         let deaf = self.world.lacks_interface(self.estate, resource);
-        self.because(deaf, "the network interface for this address has failed", &["wsfc:W-IP-02"]);
+        self.add_if(deaf, "the network interface for this address has failed", &["wsfc:W-IP-02"]);
         if let Some(wrong) =
             ssis::effective(self.estate, self.world, resource).filter(|found| found.is_wrong())
         {
             let text = format!("it is online with the wrong configuration ({})", wrong.name());
-            self.because(true, text, &["tension:T13", "tension:T14"]);
+            self.add_if(true, text, &["tension:T13", "tension:T14"]);
         }
         let stale = ssis::stale(self.estate, self.world, resource) == Some(true);
-        self.because(
+        self.add_if(
             stale,
             "a restart would load a different configuration",
             &["wsfc:W-GS-02", "tension:T14"],
         );
         if let Some(reason) = start_failures::defect(self.estate, resource) {
-            self.because(true, format!("its next start will fail, because {reason}"), reason.rules());
+            self.add_if(true, format!("its next start will fail, because {reason}"), reason.rules());
         }
     }
 
@@ -276,21 +272,21 @@ impl Reasons<'_> {
                 true => format!("this is normal, because {outside} and the role uses its other address"),
                 false => format!("its owner node {outside}"),
             };
-            self.because(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
+            self.add_if(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
             if is_standby {
                 return true;
             }
         }
         if let Some(reason) = start_failures::defect(estate, resource) {
-            self.because_of(reason);
+            self.add_reason(reason);
         }
         if let Some((holder, reason)) = start_failures::conflict(estate, world, resource) {
-            self.because(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
+            self.add_if(true, format!("{reason} ({})", estate.resources[holder].name), reason.rules());
         }
         if world.witness_is_lost()
             && estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
         {
-            self.because_of(quorum::why_witness_is_lost(world));
+            self.add_reason(quorum::why_witness_is_lost(world));
         }
         false
     }
@@ -298,7 +294,8 @@ impl Reasons<'_> {
     fn not_online(&mut self, resource: ResourceId) {
         let info = &self.estate.resources[resource];
         self.owner(info.group);
-        // What holds back the whole role comes first: the states of its dependencies only follow from it.
+        // Reasons that block the whole role come first, because the states of the dependencies follow from
+        // them.
         let (locked, holding): (Vec<_>, Vec<_>) = GroupStatus::of(self.estate, self.world, info.group)
             .into_iter()
             .partition(|status| *status == GroupStatus::Locked);
@@ -310,52 +307,57 @@ impl Reasons<'_> {
             let view = GroupView { estate: self.estate, world: self.world, group };
             if let Err(reason) = view.may_come_online(view.owner()) {
                 let text = format!("it cannot come online on {}: {reason}", self.node_name(view.owner()));
-                self.because(self.world.view.contains(view.owner()), text, reason.rules());
+                self.add_if(self.world.view.contains(view.owner()), text, reason.rules());
             }
         }
         let state = &self.world.resources[resource];
-        self.because(!state.wanted, "it is set to stay offline (PersistentState 0)", &["wsfc:W-RES-11"]);
+        self.add_if(!state.wanted, "it is set to stay offline (PersistentState 0)", &["wsfc:W-RES-11"]);
         let help = Event::HelpArrived(info.group);
         if self.world.queue.has(|event| event == help) {
             let text = "its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online";
-            self.because(state.held, text, &[]);
+            self.add_if(state.held, text, &[]);
         } else {
             let text = "its role did not start automatically, so an administrator must bring it online";
-            self.because(state.held, text, &["wsfc:W-START-06"]);
+            self.add_if(state.held, text, &["wsfc:W-START-06"]);
         }
         let text = "it waits for a retry, a move to another node or an administrator";
-        self.because(state.parked, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
-        self.because(state.stalled, "its resource DLL is not reporting progress", &["wsfc:W-RES-04"]);
+        self.add_if(state.parked, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
+        self.add_if(state.stalled, "its resource DLL is not reporting progress", &["wsfc:W-RES-04"]);
         for part in &info.depends_on.parts {
             let is_online =
                 |provider: &ResourceId| self.world.resources[*provider].state == ResourceState::Online;
             if part.any_of.iter().any(is_online) {
                 continue;
             }
-            let told = part.any_of.iter().map(|provider| {
+            let descriptions = part.any_of.iter().map(|provider| {
                 let state = self.world.resources[*provider].state.name();
                 format!("{}, which is {state}", self.estate.resources[*provider].name)
             });
-            let text = format!("it depends on {}", told.collect::<Vec<_>>().join(", or "));
-            self.because(true, text, &["wsfc:W-DEP-03"]);
+            let text = format!("it depends on {}", descriptions.collect::<Vec<_>>().join(", or "));
+            self.add_if(true, text, &["wsfc:W-DEP-03"]);
         }
         locked.into_iter().for_each(|status| self.status(status));
         if let Some(moving) = self.world.groups[info.group].moving {
             let text = format!("its role is moving to {}", self.node_name(moving.to));
-            self.because(true, text, &["wsfc:W-MOVE-01"]);
+            self.add_if(true, text, &["wsfc:W-MOVE-01"]);
         }
     }
 
     fn faults(&mut self, resource: ResourceId) {
         let faults = self.world.resources[resource].faults;
         let no_path = self.world.lacks_path(self.estate, resource);
-        self.because(no_path, "its node has no path to the disk", &["wsfc:W-DISK-02", "wsfc:W-DISK-03"]);
-        self.because(faults.corrupt, "the file system on the disk is damaged", &["wsfc:W-DISK-03"]);
-        self.because(faults.address_in_use, "another computer uses the same IP address", &["wsfc:W-IP-01"]);
-        self.because(
+        self.add_if(no_path, "its node has no path to the disk", &["wsfc:W-DISK-02", "wsfc:W-DISK-03"]);
+        self.add_if(faults.corrupt, "the file system on the disk is damaged", &["wsfc:W-DISK-03"]);
+        self.add_if(faults.address_in_use, "another computer uses the same IP address", &["wsfc:W-IP-01"]);
+        self.add_if(
             faults.dll_hangs.is_some(),
             "the next call to its resource DLL will hang",
             &["wsfc:W-HP-06"],
         );
     }
 }
+
+/// Former name of [`StateReason`].
+#[deprecated(note = "renamed: `StateReason`")]
+#[doc(hidden)]
+pub use self::StateReason as Because;

@@ -1,12 +1,12 @@
-//! One world for all those from which the same will happen.
+//! Normalizes a simulation state, so that states with the same future compare equal.
 //!
-//! Times are made relative, what can no longer matter is forgotten, and what is due is renumbered. Two worlds with the
-//! same canonical form have the same future, and stand for each other.
+//! Times are made relative to a fixed reference, expired history is dropped, and scheduled events are
+//! renumbered.
 
 use crate::containers::sparse::Sparse;
 use crate::decisions::polls;
 use crate::decisions::quorum;
-use crate::engine::membership::quarantine::COUNTED_OVER;
+use crate::engine::membership::quarantine::QUARANTINE_WINDOW;
 use crate::model::estate::Estate;
 use crate::model::group::FailbackWindow;
 use crate::model::ids::*;
@@ -18,144 +18,150 @@ use crate::world::queue::{Queue, Timer};
 use crate::world::restarts::Restarts;
 use crate::world::{DAY, NodeWorld, ResourceWorld, World};
 
-/// The moment at which every canonical world stands: midnight, and later than anything that still counts is old.
+/// The current time of every canonical world: a midnight late enough that all relevant history fits before
+/// it.
 pub const NOW: SimTime = SimTime(DAY.0 << 14);
 
-/// The canonical form of a world of this estate.
+/// Returns the normalized form of a world.
 pub fn canonical(estate: &Estate, world: &World) -> World {
     let now = world.now;
     let mut form = world.clone();
-    let rhythm = |resource| polls::rhythm(estate, resource);
-    let restated = world.resources.ids().map(|resource| restated(estate, world, resource, rhythm));
-    form.resources = restated.collect();
+    let poll_period = |resource| polls::poll_period(estate, resource);
+    let normalized_resource =
+        world.resources.ids().map(|resource| normalized_resource(estate, world, resource, poll_period));
+    form.resources = normalized_resource.collect();
     forget_histories(estate, now, &mut form.failovers, &mut form.restarts);
-    for (node, state) in world.nodes.pairs().filter(|(_, node)| remembers(node)) {
+    for (node, state) in world.nodes.pairs().filter(|(_, node)| has_history(node)) {
         form.nodes[node] = without_old_losses(state, now);
     }
     form.witness_lost_at = witness_lost_at(estate, world);
-    form.running.iter_mut().flatten().for_each(|run| run.since = on_scale(now, run.since));
-    form.clock = if tells_time(estate) { world.time_of_day() } else { Millis::ZERO };
+    form.running.iter_mut().flatten().for_each(|run| run.since = rebase_time(now, run.since));
+    form.clock = if depends_on_time_of_day(estate) { world.time_of_day() } else { Millis::ZERO };
     form.now = NOW;
-    form.queue = renumbered(world, &mut form);
+    form.queue = renumbered_queue(world, &mut form);
     form
 }
 
-/// A moment as [`NOW`] sees it, when `now` is now.
-pub(crate) fn on_scale(now: SimTime, at: SimTime) -> SimTime {
+/// Shifts `at` by the offset that maps `now` to [`NOW`].
+pub(crate) fn rebase_time(now: SimTime, at: SimTime) -> SimTime {
     NOW + at.since(now) - now.since(at)
 }
 
-/// Failovers and restarts that will never count again are forgotten; the others are made relative to [`NOW`].
+/// Drops expired failovers and restarts, and makes the times of the others relative to [`NOW`].
 pub(crate) fn forget_histories(
     estate: &Estate,
     now: SimTime,
     failovers: &mut Sparse<GroupId, Failovers>,
     restarts: &mut Sparse<ResourceId, Restarts>,
 ) {
-    let on_scale = |at| on_scale(now, at);
+    let rebase_time = |at| rebase_time(now, at);
     forget(failovers, |group, failovers| {
-        failovers.restate(now, estate.groups[group].failover_period, on_scale);
+        failovers.normalize(now, estate.groups[group].failover_period, rebase_time);
     });
     forget(restarts, |resource, restarts| {
-        restarts.restate(now, estate.resources[resource].restart_period, on_scale);
+        restarts.normalize(now, estate.resources[resource].restart_period, rebase_time);
     });
 }
 
-/// Whether a node has a past that may count.
-pub(crate) fn remembers(node: &NodeWorld) -> bool {
+/// Whether a node has membership losses or a quarantine on record.
+pub(crate) fn has_history(node: &NodeWorld) -> bool {
     !node.losses.is_empty() || node.quarantined_until.is_some()
 }
 
-/// A node with what still counts of its past.
+/// A copy of a node without expired membership losses, with its times relative to [`NOW`].
 pub(crate) fn without_old_losses(node: &NodeWorld, now: SimTime) -> NodeWorld {
     let mut state = node.clone();
-    state.losses.retain(|at| now.since(*at) < COUNTED_OVER);
-    state.losses.iter_mut().for_each(|at| *at = on_scale(now, *at));
-    state.quarantined_until = state.quarantined_until.map(|until| on_scale(now, until));
+    state.losses.retain(|at| now.since(*at) < QUARANTINE_WINDOW);
+    state.losses.iter_mut().for_each(|at| *at = rebase_time(now, *at));
+    state.quarantined_until = state.quarantined_until.map(|until| rebase_time(now, until));
     state
 }
 
-/// When the witness was lost: what matters is when it is tried next.
+/// The normalized time of the witness loss. Only its offset within the retry interval matters.
 pub(crate) fn witness_lost_at(estate: &Estate, world: &World) -> Option<SimTime> {
     let interval = quorum::witness_retry(estate).unwrap_or_default();
     world.witness_lost_at.map(|at| NOW - Millis(world.since(at).0 % interval.0.max(1)))
 }
 
-/// What is left of some histories; those of which nothing is left are none.
-fn forget<I: Id, T: Default + PartialEq>(histories: &mut Sparse<I, T>, restate: impl Fn(I, &mut T)) {
+/// Applies `normalize` to each history, and removes those that become empty.
+fn forget<I: Id, T: Default + PartialEq>(histories: &mut Sparse<I, T>, normalize: impl Fn(I, &mut T)) {
     for id in histories.ids().collect::<Vec<_>>() {
         let history = histories.get_mut(id).expect("it is one of those that have one");
-        restate(id, history);
+        normalize(id, history);
         if *history == T::default() {
             histories.take(id);
         }
     }
 }
 
-/// Whether anything follows the time of day.
-pub fn tells_time(estate: &Estate) -> bool {
+/// Whether any behavior depends on the time of day, as failback windows do.
+pub fn depends_on_time_of_day(estate: &Estate) -> bool {
     estate.groups.iter().any(|group| matches!(group.failback, Some(FailbackWindow::Hours { .. })))
 }
 
-/// A resource on the scale of [`NOW`], without what no longer matters of its past.
-pub(crate) fn restated(
+/// The normalized state of a resource: times relative to [`NOW`], without history that no longer matters.
+pub(crate) fn normalized_resource(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
-    rhythm: impl Fn(ResourceId) -> Option<Millis>,
+    poll_period: impl Fn(ResourceId) -> Option<Millis>,
 ) -> ResourceWorld {
-    let on_scale = |at| on_scale(world.now, at);
+    let rebase_time = |at| rebase_time(world.now, at);
     let (info, before) = (&estate.resources[resource], &world.resources[resource]);
     let mut state = *before;
-    state.faults.dll_hangs = before.faults.dll_hangs.map(on_scale);
-    let is_regular = before.state == ResourceState::Online && is_regular(estate, world, resource);
+    state.faults.dll_hangs = before.faults.dll_hangs.map(rebase_time);
+    let is_on_schedule = before.state == ResourceState::Online && is_on_schedule(estate, world, resource);
     state.since = match before.state {
-        ResourceState::Online if is_regular => NOW - reduced(world.since(before.since), rhythm(resource)),
+        ResourceState::Online if is_on_schedule => {
+            NOW - reduce_to_period(world.since(before.since), poll_period(resource))
+        }
         ResourceState::Online | ResourceState::OnlinePending | ResourceState::OfflinePending => {
-            on_scale(before.since)
+            rebase_time(before.since)
         }
         ResourceState::Offline | ResourceState::Failed => NOW,
     };
     let since = state.since;
     match before.state == ResourceState::Online && info.sql_health().is_some() {
         false => state.diagnostics = before.diagnostics.without_results(),
-        true if is_regular => state.diagnostics.restate_times(|_| since),
-        true => state.diagnostics.restate_times(on_scale),
+        true if is_on_schedule => state.diagnostics.map_times(|_| since),
+        true => state.diagnostics.map_times(rebase_time),
     }
     state
 }
 
-/// Whether its health checks only repeat: nothing but where they are in their rhythm matters.
-pub(crate) fn is_regular(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+/// Whether a resource's health checks run on schedule, so that only their phase matters.
+pub(crate) fn is_on_schedule(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     let results = estate.resources[resource].sql_health();
-    let answers = results
-        .is_none_or(|health| state.diagnostics.is_regular(state.since, health.repeat_interval(), world.now));
+    let answers = results.is_none_or(|health| {
+        state.diagnostics.is_on_schedule(state.since, health.repeat_interval(), world.now)
+    });
     state.faults.dll_hangs.is_none() && answers
 }
 
-/// An age within a rhythm; a whole number of rounds is one round, not none.
-fn reduced(age: Millis, rhythm: Option<Millis>) -> Millis {
-    match rhythm {
-        Some(rhythm) if age > rhythm => Millis((age.0 - 1) % rhythm.0 + 1),
+/// Reduces an age modulo the period. A nonzero multiple of the period becomes one period, not zero.
+fn reduce_to_period(age: Millis, poll_period: Option<Millis>) -> Millis {
+    match poll_period {
+        Some(poll_period) if age > poll_period => Millis((age.0 - 1) % poll_period.0 + 1),
         _ => age,
     }
 }
 
-/// What is due, numbered from the beginning, and known to those it belongs to.
-fn renumbered(world: &World, form: &mut World) -> Queue {
+/// Rebuilds the queue with relative times and fresh sequence numbers, and updates the timers stored in
+/// `form`.
+fn renumbered_queue(world: &World, form: &mut World) -> Queue {
     let mut queue = Queue::default();
     forget_timers(form);
     for (due, event) in world.queue.find(|_| true) {
-        let timer = queue.schedule(on_scale(world.now, due), event);
-        if let Some(owned) = owner_of(form, event) {
+        let timer = queue.schedule(rebase_time(world.now, due), event);
+        if let Some(owned) = timer_field(form, event) {
             *owned = Some(timer);
         }
     }
     queue
 }
 
-/// Every timer that something keeps is taken for one that has fired: that is nothing to call off.
+/// Replaces every stored timer by one that has already fired, so that canceling it does nothing.
 pub(crate) fn forget_timers(world: &mut World) {
     let fired = Queue::default().schedule(NOW, Event::ScenarioStarted);
     let forget = |timer: &mut Option<Timer>| *timer = timer.map(|_| fired);
@@ -170,8 +176,8 @@ pub(crate) fn forget_timers(world: &mut World) {
     world.waiting.values_mut().for_each(|wait| forget(&mut wait.timer));
 }
 
-/// Where the timer of an event is kept by what it belongs to.
-pub(crate) fn owner_of(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
+/// The field that stores the timer of an event, if there is one and it is set.
+pub(crate) fn timer_field(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
     let kept = match (event, event.timed_resource()) {
         (_, Some(resource)) => &mut world.resources[resource].timer,
         (Event::GroupWaitOver(group), _) => &mut world.waiting.get_mut(group)?.timer,
@@ -181,15 +187,26 @@ pub(crate) fn owner_of(world: &mut World, event: Event) -> Option<&mut Option<Ti
     kept.is_some().then_some(kept)
 }
 
+/// Former name of [`depends_on_time_of_day`].
+#[deprecated(note = "renamed: `depends_on_time_of_day`")]
+#[doc(hidden)]
+pub use self::depends_on_time_of_day as tells_time;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn an_age_keeps_its_place_in_the_rhythm_and_only_nothing_is_nothing() {
-        let reduced = |age, rhythm| reduced(Millis(age), Some(Millis(rhythm))).0;
+    fn an_age_keeps_its_phase_and_only_zero_becomes_zero() {
+        let reduce_to_period = |age, poll_period| reduce_to_period(Millis(age), Some(Millis(poll_period))).0;
         assert_eq!(
-            [reduced(0, 5), reduced(4, 5), reduced(5, 5), reduced(6, 5), reduced(10, 5)],
+            [
+                reduce_to_period(0, 5),
+                reduce_to_period(4, 5),
+                reduce_to_period(5, 5),
+                reduce_to_period(6, 5),
+                reduce_to_period(10, 5)
+            ],
             [0, 4, 5, 1, 5]
         );
     }

@@ -1,24 +1,24 @@
-//! What is due, for people: what a cluster waits for, and when that will be.
+//! Describes the scheduled events for users: what the cluster is waiting for, and until when.
 
 use crate::history::record::Object;
-use crate::history::telling::object_name;
+use crate::history::record_text::object_name;
 use crate::model::estate::Estate;
 use crate::model::time::SimTime;
 use crate::world::World;
 use crate::world::event::Event;
 
-/// Something that is due.
+/// A scheduled event, with its time and the object that it concerns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Due {
-    /// When.
+    /// The time at which the event fires.
     pub at: SimTime,
-    /// What.
+    /// The scheduled event.
     pub event: Event,
-    /// What it is about.
+    /// The object that the event concerns.
     pub object: Object,
 }
 
-/// Everything that is due, soonest first; lines of a script are not what a cluster waits for.
+/// All scheduled events except script steps, soonest first.
 pub fn all(estate: &Estate, world: &World) -> Vec<Due> {
     let due = world.queue.find(|event| !matches!(event, Event::ScriptStepDue(_) | Event::ScenarioStarted));
     due.into_iter().map(|(at, event)| Due { at, event, object: object(estate, world, event) }).collect()
@@ -72,7 +72,7 @@ fn object(estate: &Estate, world: &World, event: Event) -> Object {
     }
 }
 
-/// What will be true, with the rule that sets its moment.
+/// Describes what will happen when a scheduled event fires.
 pub fn text(estate: &Estate, due: &Due) -> String {
     let name = object_name(estate, due.object);
     match due.event {
@@ -124,7 +124,7 @@ pub fn text(estate: &Estate, due: &Due) -> String {
     }
 }
 
-/// The rules that set the moment.
+/// The ids of the rules that determine the time of an event.
 pub fn rules(event: Event) -> &'static [&'static str] {
     match event {
         Event::HeartbeatsMissed(..) | Event::HeartbeatsMissedOneWay(..) => &["wsfc:W-HB-01", "wsfc:W-HB-02"],

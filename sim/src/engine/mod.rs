@@ -1,7 +1,9 @@
-//! How a cluster behaves: [`step::step`] simulates the next event, and is the only thing that changes a world.
+//! The discrete-event engine. [`step::step`] simulates the next event, and is the only function that changes
+//! a world.
 //!
-//! Four layers, each of which calls only those below it: [`operator`], [`membership`], [`groups`], [`resources`]. What a
-//! layer above must know travels up as news, which [`step`] delivers when the layer below is done.
+//! The handlers form four layers, each of which calls only those below it: `operator`, `membership`,
+//! `groups`, `resources`. A lower layer informs a higher one through notifications, which [`step`] delivers
+//! once the lower layer is done.
 
 pub mod canonical;
 pub(crate) mod context;

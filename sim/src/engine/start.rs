@@ -1,11 +1,11 @@
-//! The world as the estate states it, before anything happens.
+//! Builds the initial simulation state from an estate.
 
 use crate::engine::resources::health;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::containers::sparse::Sparse;
-use crate::decisions::polls::{Polls, Seen};
+use crate::decisions::polls::{PollResults, Polls};
 use crate::decisions::{quorum, ssis};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -22,32 +22,34 @@ use crate::world::queue::Queue;
 use crate::world::*;
 
 impl World {
-    /// The start of a scenario: every line of its script is due, nothing has happened.
+    /// The initial state of a scenario, with every script step scheduled.
     pub fn new(scenario: &Scenario) -> World {
-        let mut world = World::before_polls(scenario);
-        world.await_script(scenario);
-        arm_health_checks(&scenario.estate, &mut world);
+        let mut world = World::before_health_checks(scenario);
+        world.schedule_script(scenario);
+        schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    /// The same without its script: a line is simulated when somebody schedules it.
+    /// The initial state of a scenario, without scheduling its script. The caller schedules steps as needed.
     pub fn unscripted(scenario: &Scenario) -> World {
-        let mut world = World::before_polls(scenario);
-        arm_health_checks(&scenario.estate, &mut world);
+        let mut world = World::before_health_checks(scenario);
+        schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    /// The same, with every health check simulated: only to be compared with a run that skips what finds nothing.
+    /// Like [`World::new`], but with every health check simulated. Tests compare it with a run that skips
+    /// checks.
     pub fn with_every_poll(scenario: &Scenario) -> World {
-        let mut world = World::before_polls(scenario);
-        world.await_script(scenario);
-        let seen = |resource| Seen { result: first_result(&scenario.estate, resource), stuck_since: None };
+        let mut world = World::before_health_checks(scenario);
+        world.schedule_script(scenario);
+        let seen =
+            |resource| PollResults { result: first_result(&scenario.estate, resource), stuck_since: None };
         world.polls = Polls::Every(world.resources.ids().map(seen).collect());
-        arm_health_checks(&scenario.estate, &mut world);
+        schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 
-    fn before_polls(scenario: &Scenario) -> World {
+    fn before_health_checks(scenario: &Scenario) -> World {
         let estate = &scenario.estate;
         let mut world = World {
             now: SimTime::START,
@@ -93,7 +95,7 @@ impl World {
             world.set_cluster_service(node, world.nodes[node].cluster);
         }
         if world.view.is_empty() {
-            // The start of the cluster that these resources wait for is still to come.
+            // The cluster start that these resources wait for has not happened yet.
             world.resources.ids().for_each(|resource| world.resources[resource].parked = false);
         }
         world.database = if world.view.is_empty() { estate.cluster.all_nodes() } else { world.view };
@@ -101,17 +103,17 @@ impl World {
         let lost_witness = lose_stated_witness(estate, &mut world);
         fail_stated_resources(estate, &mut world, lost_witness);
         bring_stated_resources_online(estate, &mut world);
-        crate::engine::resources::replicas::start::add_to(estate, &mut world);
+        crate::engine::resources::replicas::start::initialize(estate, &mut world);
         register_checkpoints(estate, &mut world);
         for node in estate.cluster.all_nodes().difference(world.database).iter() {
             world.nodes[node].old_copies = Some(world.checkpoints.clone());
         }
-        crate::engine::groups::group_sets::start_ready(estate, &mut world);
+        crate::engine::groups::group_sets::mark_initially_ready(estate, &mut world);
         world.queue.schedule(SimTime::START, Event::ScenarioStarted);
         world
     }
 
-    fn await_script(&mut self, scenario: &Scenario) {
+    fn schedule_script(&mut self, scenario: &Scenario) {
         for (line, step) in scenario.script.iter().enumerate() {
             let line = u16::try_from(line).expect("lowering refuses scripts with more than 65 535 lines");
             self.queue.schedule(step.at, Event::ScriptStepDue(line));
@@ -166,7 +168,8 @@ fn group_at_start(group: &crate::model::group::Group) -> GroupWorld {
     }
 }
 
-/// What is not online although it is meant to be waits for the next start of the Cluster service (`wsfc:W-RES-11`).
+/// The initial state of a resource. One that is meant to be online but is not waits for the next start of the
+/// Cluster service (`wsfc:W-RES-11`).
 fn resource_at_start(info: &Resource) -> ResourceWorld {
     let components = info.sql_health().map(|health| health.components).unwrap_or_default();
     ResourceWorld {
@@ -189,7 +192,8 @@ fn resource_at_start(info: &Resource) -> ResourceWorld {
     }
 }
 
-/// They started at boot, before the cluster brought any disk online.
+/// Starts the services with the startup type Automatic. They started at boot, before the cluster brought any
+/// disk online.
 fn start_automatic_services(estate: &Estate, world: &mut World) {
     for (service, info) in estate.services.pairs() {
         if info.start_type == StartType::Automatic && world.nodes[info.node].machine == Machine::On {
@@ -199,8 +203,8 @@ fn start_automatic_services(estate: &Estate, world: &mut World) {
     }
 }
 
-/// A witness is lost from the start if the host of its share is down, or else if it is stated as Failed: whatever made it fail
-/// lasts until `witness-return`. Returns the witness if it is lost.
+/// Marks the witness as lost from the start if the host of its share is down, or if the estate states it as
+/// Failed. In that case the fault lasts until `witness-return`. Returns the witness if it is lost.
 fn lose_stated_witness(estate: &Estate, world: &mut World) -> Option<ResourceId> {
     let witness = estate.cluster.witness?.resource;
     let is_host_down = estate.cluster.share_host().is_some() && {
@@ -213,7 +217,8 @@ fn lose_stated_witness(estate: &Estate, world: &mut World) -> Option<ResourceId>
     world.witness_lost_at.map(|_| witness)
 }
 
-/// A resource that is stated as Failed has just used up its restarts, and waits for its retry (`wsfc:W-RST-09`).
+/// Fails the resources that the estate states as Failed, as if they had just reached their restart threshold,
+/// and schedules their retries (`wsfc:W-RST-09`).
 fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Option<ResourceId>) {
     for (resource, info) in estate.resources.pairs() {
         let is_lost = lost_witness == Some(resource);
@@ -231,8 +236,8 @@ fn fail_stated_resources(estate: &Estate, world: &mut World, lost_witness: Optio
     }
 }
 
-/// What the estate states as online is online, providers first, where nothing makes that impossible.
-/// A service that could not have been started is Failed instead.
+/// Brings the resources online that the estate states as online, dependencies first, where that is possible.
+/// A service that could not have started is Failed instead.
 fn bring_stated_resources_online(estate: &Estate, world: &mut World) {
     let mut waiting: IdVec<ResourceId, bool> =
         estate.resources.iter().map(|info| info.starts_online).collect();
@@ -242,7 +247,7 @@ fn bring_stated_resources_online(estate: &Estate, world: &mut World) {
             bring_online_with_dependents(estate, world, resource, &mut waiting, &mut later);
         }
     }
-    // Who is named before a provider waits for the next round.
+    // A resource that is listed before its dependency waits for the next pass.
     while !later.is_empty() {
         let mut this_round = std::mem::take(&mut later);
         while let Some(resource) = this_round.pop_first() {
@@ -254,7 +259,8 @@ fn bring_stated_resources_online(estate: &Estate, world: &mut World) {
     }
 }
 
-/// Whether it is settled; the dependents before it, which may follow it, are then due in the next round.
+/// Initializes one resource, and returns whether its state is final. If so, its waiting dependents with lower
+/// ids are queued for the next pass.
 fn bring_online_with_dependents(
     estate: &Estate,
     world: &mut World,
@@ -271,8 +277,9 @@ fn bring_online_with_dependents(
     true
 }
 
-/// An address on a node that is not in its network, or in one that is not for clients (`wsfc:W-IP-01`).
-pub(crate) fn is_out_of_place(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
+/// Whether a resource is an IP address that can't be online on a node, because the node is not in its network
+/// or the network is not for clients (`wsfc:W-IP-01`).
+pub(crate) fn is_unusable_address(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = estate.resources[resource].kind else {
         return false;
     };
@@ -280,7 +287,8 @@ pub(crate) fn is_out_of_place(estate: &Estate, resource: ResourceId, node: NodeI
     network.role != NetworkRole::ClusterAndClient || !network.nodes.contains(node)
 }
 
-/// Whether the resource's state at the start is settled.
+/// Sets the initial state of a resource that is stated as online. Returns `false` if it must wait for its
+/// dependencies.
 fn bring_stated_online(estate: &Estate, world: &mut World, resource: ResourceId) -> bool {
     let node = world.owner_of(estate, resource);
     let info = &estate.resources[resource];
@@ -291,7 +299,7 @@ fn bring_stated_online(estate: &Estate, world: &mut World, resource: ResourceId)
     if !world.providers_online(estate, resource) {
         return false;
     }
-    if is_out_of_place(estate, resource, node) {
+    if is_unusable_address(estate, resource, node) {
         let state = &mut world.resources[resource];
         state.parked = true;
         let alternative = estate.is_alternative(resource);
@@ -318,9 +326,9 @@ fn bring_stated_online(estate: &Estate, world: &mut World, resource: ResourceId)
     true
 }
 
-fn arm_health_checks(estate: &Estate, world: &mut World) {
+fn schedule_health_checks(estate: &Estate, world: &mut World) {
     for resource in world.resources.ids() {
-        health::arm(estate, world, resource);
+        health::schedule_next_check(estate, world, resource);
     }
 }
 

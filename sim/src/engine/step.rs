@@ -1,6 +1,6 @@
-//! The one transition function.
+//! The transition function of the simulation.
 
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::engine::groups;
 use crate::engine::groups::{drain, failback, failover, group_sets, moves, start_order};
 use crate::engine::membership::{
@@ -20,104 +20,112 @@ use crate::world::choices::Choices;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Simulates the next due event. `None` when nothing is due up to the horizon.
+/// Simulates the next scheduled event. Returns `None` if there is none before the scenario's time limit.
 pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> Option<Step> {
-    let mut told = Step::default();
-    step_into(scenario, world, choices, &mut told).then_some(told)
+    let mut output = Step::default();
+    step_into(scenario, world, choices, &mut output).then_some(output)
 }
 
-/// The same for drivers that simulate many: the records replace those of the previous step. Whether anything was due.
+/// Like [`step`], but overwrites a reusable [`Step`] instead of allocating one. Returns whether there was an
+/// event.
 pub fn step_into(
     scenario: &Scenario,
     world: &mut World,
     choices: &mut impl Choices,
-    told: &mut Step,
+    output: &mut Step,
 ) -> bool {
     if world.queue.next_due().is_none_or(|due| due > scenario.horizon) {
         return false;
     }
     let (now, event) = world.queue.pop().expect("an event is due");
     world.now = now;
-    play(scenario, world, choices, told, event);
+    simulate_event(scenario, world, choices, output, event);
     true
 }
 
-/// Simulates a line of the script at a moment, as if it were due then: after the health checks of that moment, which
-/// must have been simulated, and before everything else of it.
-pub fn play_line_at(
+/// Simulates a script step at a given time, as if it were scheduled then. The caller must have simulated the
+/// health checks of that time, and nothing else of it.
+pub fn simulate_line_at(
     scenario: &Scenario,
     world: &mut World,
     (line, at): (u16, SimTime),
     choices: &mut impl Choices,
-    told: &mut Step,
+    output: &mut Step,
 ) {
     world.now = at;
-    play(scenario, world, choices, told, Event::ScriptStepDue(line));
+    simulate_event(scenario, world, choices, output, Event::ScriptStepDue(line));
 }
 
-/// The same as [`play_line_at`].
-#[deprecated(note = "renamed: `play_line_at`")]
+/// Former name of [`simulate_line_at`].
+#[deprecated(note = "renamed: `simulate_line_at`")]
+#[doc(hidden)]
 pub fn strike(
     scenario: &Scenario,
     world: &mut World,
     line_and_moment: (u16, SimTime),
     choices: &mut impl Choices,
-    told: &mut Step,
+    output: &mut Step,
 ) {
-    play_line_at(scenario, world, line_and_moment, choices, told);
+    simulate_line_at(scenario, world, line_and_moment, choices, output);
 }
 
-fn play(scenario: &Scenario, world: &mut World, choices: &mut impl Choices, told: &mut Step, event: Event) {
-    told.clear();
-    let mut cx = StepContext::new(scenario, world, choices, told);
+fn simulate_event(
+    scenario: &Scenario,
+    world: &mut World,
+    choices: &mut impl Choices,
+    output: &mut Step,
+    event: Event,
+) {
+    output.clear();
+    let mut cx = StepContext::new(scenario, world, choices, output);
     handle(&mut cx, event);
     conclude(&mut cx);
 }
 
-/// Everything that follows at the same moment from what was just done.
+/// Applies all immediate consequences of the event that was just handled.
 pub(crate) fn conclude(cx: &mut StepContext<'_>) {
-    hear(cx);
+    deliver_notifications(cx);
     if witness::follow_share_host(cx) {
-        hear(cx);
+        deliver_notifications(cx);
     }
-    forced::check_unaware(cx);
-    regroup::keep_going(cx);
-    hear(cx);
+    forced::check_unaware_cluster(cx);
+    regroup::start_missing_regroups(cx);
+    deliver_notifications(cx);
     cx.note_settled();
     forming::observe_core_group(cx);
     while groups::follow_up(cx) || witness::follow_share_host(cx) {
-        hear(cx);
+        deliver_notifications(cx);
     }
-    hear(cx);
-    // Replicas must see what the last news has changed, too.
-    while !cx.world.replication.is_empty() && (groups::follow_up(cx) || cx.has_news()) {
-        hear(cx);
+    deliver_notifications(cx);
+    // Replicas must also see the changes caused by the last notifications.
+    while !cx.world.replication.is_empty() && (groups::follow_up(cx) || cx.has_notifications()) {
+        deliver_notifications(cx);
     }
     cx.note_settled();
 }
 
-/// Higher layers act on the news from lower ones.
+/// Delivers all queued notifications to the higher layers.
 #[inline]
-fn hear(cx: &mut StepContext<'_>) {
-    while let Some(news) = cx.next_news() {
-        deliver(cx, news);
+fn deliver_notifications(cx: &mut StepContext<'_>) {
+    while let Some(notification) = cx.next_notification() {
+        deliver(cx, notification);
     }
 }
 
-/// Apart from [`hear`], because most steps have no news.
+/// Delivers one notification. It is kept out of line, because most steps have none.
 #[inline(never)]
-fn deliver(cx: &mut StepContext<'_>, news: News) {
-    match news {
-        News::GroupDown(group) => moves::on_group_down(cx, group),
-        // The same failure may have stopped the cluster, which forgets it.
-        News::RestartsUsedUp(resource)
+fn deliver(cx: &mut StepContext<'_>, notification: Notification) {
+    match notification {
+        Notification::GroupDown(group) => moves::on_group_down(cx, group),
+        // The same failure may have stopped the cluster, which then does not fail over.
+        Notification::RestartThresholdReached(resource)
             if !cx.world.resources[resource].parked && cx.world.view.is_empty() => {}
-        News::RestartsUsedUp(resource) => failover::fail_over(cx, resource),
-        News::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
-        News::PeersFellSilent => heartbeats::await_the_silent(cx),
-        News::WitnessFailed => votes::on_witness_failed(cx),
-        News::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
-        News::NodeEmpty(node) => nodes::leave(cx, node),
+        Notification::RestartThresholdReached(resource) => failover::fail_over(cx, resource),
+        Notification::WitnessChanged => votes::recount(cx, Reason::WitnessChanged),
+        Notification::PeersFellSilent => heartbeats::start_heartbeat_timeouts(cx),
+        Notification::WitnessFailed => votes::on_witness_failed(cx),
+        Notification::SettingsRestored(before) => settings::on_changed(cx, cx.scenario.in_force(before)),
+        Notification::NodeEmpty(node) => nodes::leave(cx, node),
     }
 }
 
@@ -156,7 +164,9 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::RetryDue(resource) => restart::on_retry_due(cx, resource),
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
-        Event::HeartbeatsMissedOneWay(observer, node) => heartbeats::notice_living(cx, &[(observer, node)]),
+        Event::HeartbeatsMissedOneWay(observer, node) => {
+            heartbeats::notice_missed_peers(cx, &[(observer, node)])
+        }
         Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
         Event::VotesDue => votes::recount(cx, Reason::WitnessChanged),
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
@@ -167,3 +177,8 @@ fn handle(cx: &mut StepContext<'_>, event: Event) {
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
 }
+
+/// Former name of [`simulate_line_at`].
+#[deprecated(note = "renamed: `simulate_line_at`")]
+#[doc(hidden)]
+pub use self::simulate_line_at as play_line_at;

@@ -1,4 +1,5 @@
-//! The failovers of availability groups in a run, with the data that each can lose, and what became of their listeners.
+//! Tracks the failovers of availability groups during a run, with their possible data loss and the changes to
+//! their listeners.
 
 use crate::decisions::availability::GroupView;
 use crate::decisions::availability::listener::{ClientDelay, Registration};
@@ -12,7 +13,7 @@ use crate::world::reason::Reason;
 use crate::world::replicas::Session;
 use crate::world::{MoveCause, ResourceState, World};
 
-/// A failover of an availability group: one that happened, or the one that it waits for at the end of a run.
+/// A failover of an availability group: one that happened, or one that is still needed at the end of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Failover {
     /// The resource of the availability group.
@@ -21,17 +22,17 @@ pub struct Failover {
     pub to: NodeId,
     /// The new primary; `None` where the estate states no replicas.
     pub replica: Option<ReplicaId>,
-    /// Its kind. A move or a drain counts as planned.
+    /// Automatic, planned or forced. A move or a drain counts as planned.
     pub kind: FailoverKind,
-    /// When it happened; `None` while it waits for a person.
+    /// The time of the failover; `None` if it is waiting for a person.
     pub at: Option<SimTime>,
-    /// What it loses.
+    /// The committed data that it can lose.
     pub loss: DataLoss,
-    /// The fact that it rests on, and that the estate lacks.
+    /// The information that this result depends on and that the estate lacks, if any.
     pub rests_on: Option<MissingFact>,
 }
 
-/// A fact without which nobody can say that a failover works.
+/// Information that the estate lacks, without which the success of a failover is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingFact {
     /// The synchronization state of the new primary was not read.
@@ -40,17 +41,18 @@ pub enum MissingFact {
     Replicas,
 }
 
-/// A listener before and after a run.
+/// The DNS registration of a listener at the start and at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListenerChange {
-    /// Its registration at the start.
+    /// The registration at the start of the run.
     pub first: Registration,
-    /// Its latest one.
+    /// The latest registration.
     pub last: Registration,
 }
 
 impl ListenerChange {
-    /// What a client with or without `MultiSubnetFailover=True` notices at the end, if it was connected at the start.
+    /// The delay at the end of the run for a client that was connected at the start, with or without
+    /// `MultiSubnetFailover=True`.
     pub fn delay(&self, multi_subnet_failover: bool) -> ClientDelay {
         self.last.delay(&self.first, multi_subnet_failover)
     }
@@ -59,15 +61,15 @@ impl ListenerChange {
 /// How far a replica is behind the primary.
 #[derive(Debug, Clone, Copy)]
 struct Lag {
-    /// Its lag when it last received the log.
+    /// The replica's lag when it last received the log.
     connected: Option<Millis>,
-    /// For how long the primary has worked without it since.
+    /// The time that the primary has since run without the replica.
     missed: Millis,
     is_missing: bool,
     is_ready: bool,
 }
 
-/// Finds them in the states and records of a run.
+/// Collects failovers from the states and trace records of a run.
 #[derive(Debug, Default)]
 pub(crate) struct FailoverLog {
     has_groups: bool,
@@ -75,7 +77,7 @@ pub(crate) struct FailoverLog {
     lags: IdVec<ReplicaId, Lag>,
     /// The availability groups without replicas, each with the node on which it was last online.
     unstated: Vec<(ResourceId, NodeId)>,
-    /// The roles whose last move was an order.
+    /// The roles whose last move was planned: a command, a drain or a failback.
     moved_by_order: Vec<GroupId>,
     /// The replicas that were forced online in a second cluster, which has not taken over yet.
     second_primaries: Vec<ReplicaId>,
@@ -108,7 +110,7 @@ impl FailoverLog {
         log
     }
 
-    /// Takes note of a step.
+    /// Updates the log after a simulation step.
     #[inline]
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World, records: &[Record]) {
         if self.has_groups {
@@ -222,7 +224,7 @@ impl FailoverLog {
         }
     }
 
-    /// The failovers so far, and then those that groups wait for in this state.
+    /// The failovers so far, followed by those that offline groups need in this state.
     pub(crate) fn failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
         let awaited = GroupView::all(estate, world).filter_map(|view| {
             let Recovery { replica, action, can_lose_data, .. } = view.recovery()?;

@@ -1,7 +1,12 @@
-//! What happened, why, and what Windows would log.
+//! The trace of a run: its records, their text, and the Windows events that they correspond to.
 
 pub mod failovers;
 pub(crate) mod overlaps;
 pub mod record;
-pub mod telling;
+pub mod record_text;
 pub mod windows_events;
+
+/// Former name of [`record_text`].
+#[deprecated(note = "renamed: `record_text`")]
+#[doc(hidden)]
+pub use self::record_text as telling;

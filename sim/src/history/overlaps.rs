@@ -1,4 +1,4 @@
-//! The times in which both sides of a split had a role (`observed:O-017`).
+//! Tracks the periods in which both sides of a network split ran the same role (`observed:O-017`).
 
 use std::collections::BTreeMap;
 
@@ -7,22 +7,22 @@ use crate::model::ids::{GroupId, NodeId};
 use crate::model::time::SimTime;
 use crate::world::{GroupState, World};
 
-/// A node goes on running a role that the cluster has on another node.
+/// A period in which a removed node keeps running a role that the cluster has given to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Overlap {
-    /// Since when both take it for their own.
+    /// The time since which both nodes believe that they own the role.
     pub from: SimTime,
-    /// The role.
+    /// The role that both sides run.
     pub role: GroupId,
     /// The node outside the running cluster.
     pub node: NodeId,
-    /// Since when the role is online in the cluster too, if it gets that far.
+    /// The time at which the role also came online in the running cluster, if it did.
     pub online_from: Option<SimTime>,
-    /// When it ends; `None` when it has not at the end of the run.
+    /// The end of the period; `None` if it lasts to the end of the run.
     pub to: Option<SimTime>,
 }
 
-/// Finds them in the states of a run.
+/// Collects overlaps from the states of a run.
 #[derive(Default)]
 pub(crate) struct OverlapLog {
     open: BTreeMap<(NodeId, GroupId), Overlap>,
@@ -31,7 +31,7 @@ pub(crate) struct OverlapLog {
 
 impl OverlapLog {
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
-        // A machine that stands still runs nothing.
+        // A frozen machine runs nothing.
         let outside = world.alive().difference(world.view).difference(world.links.frozen);
         let is_shared =
             |node, role: GroupId| outside.contains(node) && world.view.contains(world.groups[role].owner);

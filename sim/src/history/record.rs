@@ -1,4 +1,4 @@
-//! Facts: what happened, past tense, each with a reason.
+//! Trace records: each change in a run, with its reason.
 
 use crate::decisions::clients::Answer;
 use crate::model::assumptions::AssumptionSet;
@@ -14,23 +14,23 @@ use crate::world::links::NetworkState;
 use crate::world::reason::Reason;
 use crate::world::{GroupState, Loaded, MoveCause, NodeState, ResourceState, StartStage, Votes};
 
-/// One fact.
+/// One entry in the trace of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Record {
-    /// When.
+    /// The simulated time of the change.
     pub at: SimTime,
     /// The node it happened on, when it happened on one.
     pub node: Option<NodeId>,
-    /// What.
+    /// The change that happened.
     pub what: RecordKind,
-    /// Why, with the rules that decided it.
+    /// The reason for the change, which also gives the rule ids.
     pub reason: Reason,
-    /// What Windows would log, and where.
+    /// The events that Windows would log for it.
     pub events: Vec<WindowsEvent>,
 }
 
 impl Record {
-    /// The rules that decided it; of an answer to a client, those of the answer.
+    /// The ids of the rules behind this record. For a client request, they come from the answer.
     pub fn rules(&self) -> &'static [&'static str] {
         match &self.what {
             RecordKind::ClientAnswered { answer, .. } => answer.rules,
@@ -39,29 +39,29 @@ impl Record {
     }
 }
 
-/// How much a step tells. What happens is the same.
+/// How much a step records. It does not affect the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Detail {
-    /// Only which assumptions decided something.
+    /// No trace records, only the assumptions that were used.
     Nothing,
-    /// The facts, without what Windows would log.
+    /// Trace records without Windows events.
     Facts,
-    /// All of it.
+    /// Trace records with Windows events.
     #[default]
     Everything,
 }
 
-/// What one step did.
+/// The output of one simulation step.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Step {
-    /// The facts, in order.
+    /// The trace records of the step, in order.
     pub records: Vec<Record>,
-    /// The assumptions that decided something.
+    /// The assumptions that affected the step.
     pub assumptions: AssumptionSet,
-    /// Whether it looked at what had happened before, to decide what follows.
-    pub(crate) looked_back: bool,
-    /// Whether there was anything to see.
-    pub(crate) found_past: bool,
+    /// Whether the step consulted past failovers or membership losses.
+    pub(crate) used_history: bool,
+    /// Whether it found any past failovers or membership losses.
+    pub(crate) found_history: bool,
     /// How much is recorded.
     pub(crate) detail: Detail,
     /// Groups whose resources changed, with the state they had before.
@@ -71,17 +71,24 @@ pub struct Step {
 }
 
 impl Step {
-    /// A step that tells so much.
-    pub fn telling(detail: Detail) -> Step {
+    /// Creates an empty step that records at the given level of detail.
+    pub fn with_detail(detail: Detail) -> Step {
         Step { detail, ..Step::default() }
     }
 
-    /// Nothing has been recorded yet.
+    /// Former name of [`Self::with_detail`].
+    #[deprecated(note = "renamed: `with_detail`")]
+    #[doc(hidden)]
+    pub fn telling(detail: Detail) -> Step {
+        Self::with_detail(detail)
+    }
+
+    /// Empties the step for reuse.
     pub(crate) fn clear(&mut self) {
         self.records.clear();
         self.services_ended.clear();
         self.assumptions = AssumptionSet::default();
-        (self.looked_back, self.found_past) = (false, false);
+        (self.used_history, self.found_history) = (false, false);
     }
 }
 
@@ -96,145 +103,145 @@ pub struct WindowsEvent {
     pub node: NodeId,
 }
 
-/// What happened.
+/// The kinds of change that the trace records.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RecordKind {
-    /// A line of the script was simulated.
+    /// A script step was executed.
     Injected {
-        /// Its verb.
+        /// The verb of the script step.
         verb: Verb,
-        /// Its target.
+        /// The object that the step applies to.
         object: Object,
     },
-    /// An operator's verb was refused; the reason says why.
+    /// A script step was refused; the record's reason says why.
     Refused {
-        /// The verb.
+        /// The verb of the script step.
         verb: Verb,
-        /// Its target.
+        /// The object that the step applies to.
         object: Object,
     },
-    /// A fault that lasted is over.
+    /// A persistent fault has ended.
     FaultEnded {
-        /// Its verb.
+        /// The verb of the script step.
         verb: Verb,
-        /// Its target.
+        /// The object that the step applies to.
         object: Object,
     },
     /// Votes were counted or reassigned.
     VotesCounted {
-        /// The weights.
+        /// The votes of the nodes and the witness.
         votes: Votes,
         /// The votes the members hold.
         held: u32,
     },
-    /// A node's state as the cluster sees it.
+    /// A node's state changed, as the cluster reports it.
     NodeStateChanged {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// Before.
+        /// The previous state.
         from: NodeState,
-        /// After.
+        /// The new state.
         to: NodeState,
     },
     /// Every remaining node missed the node's heartbeats.
     NodeUnreachable {
-        /// Which.
+        /// The affected node.
         node: NodeId,
     },
-    /// A cluster network has another state.
+    /// A cluster network's state changed.
     NetworkStateChanged {
-        /// Which.
+        /// The affected network.
         network: NetworkId,
-        /// Before.
+        /// The previous state.
         from: NetworkState,
-        /// After.
+        /// The new state.
         to: NetworkState,
     },
     /// A node has no working adapter.
     NoNetwork {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// When its Cluster service started, or while it ran.
+        /// Whether this was found when its Cluster service started, rather than while it ran.
         at_start: bool,
     },
-    /// A member does not hear every other, and stops.
+    /// A member was removed and stopped, because it cannot reach all other members.
     NodePruned {
-        /// Which.
+        /// The affected node.
         node: NodeId,
     },
-    /// An address whose network its node is not in, and that nothing needs, was not brought online.
+    /// An IP address was left offline, because its node is not in its network and no resource needs it.
     AddressLeftOffline {
-        /// Which.
+        /// The affected resource.
         resource: ResourceId,
     },
-    /// The kernel saw that a node's Cluster service hangs.
+    /// The kernel detected that a node's Cluster service hangs.
     ClusterServiceHung {
-        /// Which node.
+        /// The affected node.
         node: NodeId,
-        /// What it does about it.
+        /// The recovery action that Windows takes.
         action: HangRecoveryAction,
     },
-    /// The virtual machines of a node that dropped out run on, if they do, and nobody watches them.
+    /// The virtual machines of a removed node keep running, if they can, without monitoring.
     Unmonitored {
-        /// Their group.
+        /// The group of the virtual machines.
         group: GroupId,
     },
-    /// They are watched again.
+    /// Unmonitored virtual machines are monitored again.
     MonitoredAgain {
-        /// Their group.
+        /// The group of the virtual machines.
         group: GroupId,
     },
     /// A node lost its membership too often and may not join for a while.
     NodeQuarantined {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// Until when.
+        /// The end of the quarantine.
         until: SimTime,
     },
-    /// A node in quarantine was refused.
+    /// A quarantined node was not allowed to join.
     JoinRefused {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// Until when it will be.
+        /// The end of the quarantine.
         until: SimTime,
     },
-    /// A node may join again.
+    /// A node's quarantine has ended.
     QuarantineEnded {
-        /// Which.
+        /// The affected node.
         node: NodeId,
     },
     /// A node has too few votes to form the cluster.
     FormingRefused {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// The votes there are.
+        /// The number of votes present.
         held: u32,
-        /// The weights.
+        /// The votes of the nodes and the witness.
         votes: Votes,
     },
-    /// Enough votes are back: the forced state is over.
+    /// Forced quorum has ended, because a majority is back.
     ForcedQuorumEnded,
-    /// A node of a cluster with quorum met the partition that was started by force, and stops.
+    /// A node with quorum reconnected to a partition with forced quorum, and stops.
     ForcedPartitionMet {
-        /// Which.
+        /// The affected node.
         node: NodeId,
     },
-    /// A member has not heard another one for a while.
+    /// A member has missed several heartbeats of another, but not yet the threshold.
     HeartbeatsLate {
-        /// The other one.
+        /// The node whose heartbeats are missing.
         node: NodeId,
     },
     /// A node could not form the cluster: its core group does not come online.
     FormingFailed {
-        /// Which.
+        /// The affected node.
         node: NodeId,
     },
     /// The checkpoint could not be written to a node.
     CheckpointNotRestored {
-        /// Which.
+        /// The affected registry checkpoint.
         checkpoint: CheckpointId,
     },
-    /// A view without a majority tries to win the witness.
+    /// Members without a majority started arbitration for the witness.
     ArbitrationStarted {
         /// How long arbitration takes.
         wait: Millis,
@@ -243,309 +250,311 @@ pub enum RecordKind {
     WitnessTaken,
     /// The members hold no majority; their Cluster services stop.
     QuorumLost {
-        /// The votes they hold.
+        /// The number of votes that they hold.
         held: u32,
-        /// Whether they were the last that ran the cluster.
+        /// Whether the whole cluster stops with them.
         cluster_stops: bool,
-        /// The weights.
+        /// The votes of the nodes and the witness.
         votes: Votes,
     },
     /// A node's Cluster service stopped cleanly.
     ClusterServiceStopped {
-        /// Which node.
+        /// The affected node.
         node: NodeId,
     },
     /// A node may not form: others have a newer database.
     StaleDatabase {
-        /// Which node.
+        /// The affected node.
         node: NodeId,
     },
     /// Nodes formed the cluster.
     ClusterFormed,
-    /// A resource's state.
+    /// A resource's state changed.
     ResourceStateChanged {
-        /// Which.
+        /// The affected resource.
         resource: ResourceId,
-        /// Before.
+        /// The previous state.
         from: ResourceState,
-        /// After.
+        /// The new state.
         to: ResourceState,
     },
-    /// A group's derived state, once it is no longer pending.
+    /// A group settled in a new state.
     GroupStateChanged {
-        /// Which.
+        /// The affected group.
         group: GroupId,
-        /// Before.
+        /// The previous state.
         from: GroupState,
-        /// After.
+        /// The new state.
         to: GroupState,
     },
     /// A move began: the group's resources go offline first.
     MoveStarted {
-        /// Which group.
+        /// The affected group.
         group: GroupId,
-        /// To which node.
+        /// The destination node.
         to: NodeId,
-        /// Why.
+        /// The cause of the move.
         cause: MoveCause,
     },
-    /// A group has another owner.
+    /// A group's owner changed.
     GroupMoved {
-        /// Which.
+        /// The affected group.
         group: GroupId,
-        /// Before.
+        /// The previous owner node.
         from: NodeId,
-        /// After.
+        /// The new owner node.
         to: NodeId,
-        /// Why.
+        /// The cause of the move.
         cause: MoveCause,
     },
     /// No node may take the group.
     NowhereToGo {
-        /// Which group.
+        /// The affected group.
         group: GroupId,
     },
-    /// The failover threshold is reached.
+    /// A group did not fail over, because it reached its failover threshold.
     FailoverRefused {
-        /// Which group.
+        /// The affected group.
         group: GroupId,
-        /// The failovers there would have been.
+        /// The number of failovers in the period, including the refused one.
         count: u32,
-        /// The limit.
+        /// The failover threshold.
         limit: u32,
     },
     /// A resource has reached its restart threshold.
     RestartsExhausted {
-        /// Which.
+        /// The affected resource.
         resource: ResourceId,
-        /// When it is tried again, if ever.
+        /// The time of the next retry, if any.
         retry_at: Option<SimTime>,
     },
     /// A call into a resource DLL has not returned in time.
     CallDeadlocked {
-        /// Whose DLL.
+        /// The resource whose DLL hangs.
         resource: ResourceId,
     },
     /// A monitor process was ended and started again.
     MonitorRestarted {
-        /// On which node.
+        /// The node that runs the process.
         node: NodeId,
     },
     /// A name came online although nothing could be registered in DNS.
     NameNotRegistered {
-        /// Which.
+        /// The affected resource.
         resource: ResourceId,
     },
-    /// A resource's maintenance mode was turned on or off, or is another one.
+    /// A resource's maintenance mode changed.
     MaintenanceChanged {
-        /// Which.
+        /// The affected resource.
         resource: ResourceId,
-        /// Whether it is on now.
+        /// Whether the resource is now in maintenance mode.
         on: bool,
     },
-    /// The checkpoint was written over a node's values.
+    /// A registry checkpoint overwrote a value on a node.
     CheckpointRestored {
-        /// Which.
+        /// The affected registry checkpoint.
         checkpoint: CheckpointId,
         /// The value that changed.
         entry: EntryId,
-        /// Before.
+        /// The previous value; `None` if it did not exist.
         from: Option<DataId>,
-        /// After.
+        /// The new value; `None` if it does not exist.
         to: Option<DataId>,
     },
-    /// A node's values were saved to the cluster's copy.
+    /// A node's registry values were saved to a checkpoint.
     CheckpointSaved {
-        /// Which.
+        /// The affected registry checkpoint.
         checkpoint: CheckpointId,
     },
     /// A checkpoint was registered or removed.
     CheckpointChanged {
-        /// Which.
+        /// The affected registry checkpoint.
         checkpoint: CheckpointId,
-        /// Registered, or removed.
+        /// Whether it was added, rather than removed.
         added: bool,
     },
     /// A registry value was changed on a node.
     RegistryEdited {
-        /// Which.
+        /// The affected registry value.
         entry: EntryId,
-        /// Before.
+        /// The previous value; `None` if it did not exist.
         from: Option<DataId>,
-        /// After.
+        /// The new value; `None` if it does not exist.
         to: Option<DataId>,
     },
     /// A file was replaced, created or deleted.
     FileEdited {
-        /// Which.
+        /// The affected file.
         file: FileId,
     },
-    /// The SCM started a service.
+    /// The Service Control Manager started a service.
     ServiceStarted {
-        /// Which.
+        /// The affected service.
         service: ServiceId,
     },
     /// A service process ended.
     ServiceStopped {
-        /// Which.
+        /// The affected service.
         service: ServiceId,
     },
     /// An SSIS service read its configuration.
     ConfigurationRead {
-        /// Which service.
+        /// The affected service.
         service: ServiceId,
-        /// What it read.
+        /// The configuration that it read.
         loaded: Loaded,
     },
     /// A package began to run.
     PackageStarted {
-        /// Which.
+        /// The affected package.
         package: PackageId,
-        /// Through which service.
+        /// The SSIS service that runs it.
         service: ServiceId,
     },
     /// A package ran to its end.
     PackageFinished {
-        /// Which.
+        /// The affected package.
         package: PackageId,
     },
     /// A running package was lost; nothing restarts it.
     PackageLost {
-        /// Which.
+        /// The affected package.
         package: PackageId,
         /// When it had started.
         since: SimTime,
     },
-    /// The witness cannot be reached any more, or again.
+    /// The witness became unreachable, or reachable again.
     WitnessReachable {
-        /// Whether it can be.
+        /// Whether it is reachable now.
         reachable: bool,
     },
-    /// A property has another value.
+    /// A property was changed.
     PropertySet {
-        /// Of what.
+        /// The object that has the property.
         object: Object,
-        /// Which.
+        /// The property's key in estate files.
         property: String,
         /// Its new value, as the file writes it.
         value: String,
     },
-    /// A client got an answer.
+    /// A client's request to the SSIS service was answered.
     ClientAnswered {
-        /// The answer of the documented rules.
+        /// The result according to Microsoft's documented rules.
         answer: Box<Answer>,
-        /// The way of the credentials, as a Windows domain would have it; none where the client did not get that far.
+        /// The simulated Kerberos or NTLM exchange; `None` if the request failed before authentication.
         way: Option<Box<CredentialPath>>,
     },
     /// The Cluster service begins to bring a group online.
     OnlineAttempted {
-        /// Which.
+        /// The affected group.
         group: GroupId,
     },
     /// The Cluster service begins to take a group offline.
     OfflineAttempted {
-        /// Which.
+        /// The affected group.
         group: GroupId,
     },
-    /// A group that is to come online waits.
+    /// A group is waiting for its turn to come online.
     StartWaits {
-        /// Which.
+        /// The affected group.
         group: GroupId,
-        /// For what.
+        /// The condition that it waits for.
         stage: StartStage,
     },
-    /// Groups of lower priorities wait.
+    /// Groups of lower priority are waiting for those of higher priority.
     LowerPrioritiesWait,
-    /// A group does not start by itself.
+    /// A group was excluded from the automatic start.
     GroupHeld {
-        /// Which.
+        /// The affected group.
         group: GroupId,
     },
     /// Anti-affinity keeps a group offline.
     OnlineBlocked {
-        /// Which.
+        /// The affected group.
         group: GroupId,
     },
     /// A move has failed: the group stays with its owner.
     MoveNotCompleted {
-        /// Which.
+        /// The affected group.
         group: GroupId,
-        /// Where it was to go.
+        /// The intended destination.
         to: NodeId,
     },
     /// A group cannot leave a node that is drained.
     DrainMoveFailed {
-        /// Which.
+        /// The affected group.
         group: GroupId,
     },
-    /// A node's status.
+    /// A node's `StatusInformation` changed.
     NodeStatusChanged {
-        /// Which.
+        /// The affected node.
         node: NodeId,
-        /// Before.
+        /// The previous status.
         from: NodeStatus,
-        /// After.
+        /// The new status.
         to: NodeStatus,
     },
     /// The cluster's local time of day was set.
     ClockSet {
-        /// Since midnight.
+        /// The time since midnight.
         time_of_day: Millis,
     },
-    /// Members that have no majority, or none yet, dropped others that still run.
+    /// Members that have no majority, or none yet, removed other members that still run.
     PeersDropped {
-        /// Who was dropped.
+        /// The removed nodes.
         nodes: NodeSet,
-        /// By whom.
+        /// The members that removed them.
         by: NodeSet,
     },
     /// A node has booted, and Windows has not started its Cluster service.
     ClusterServiceNotStarted {
-        /// Which node.
+        /// The affected node.
         node: NodeId,
     },
     /// An availability group has come online by a failover.
     PrimaryChanged {
-        /// The primary before.
+        /// The previous primary.
         from: ReplicaId,
-        /// The primary now; the same one where it was forced online.
+        /// The new primary, which is the same replica if that was forced online.
         to: ReplicaId,
-        /// How; whatever the cluster does by itself or by its own tools is automatic.
+        /// The kind of failover. Anything that the cluster or its tools do counts as automatic.
         kind: FailoverKind,
         /// Whether the new primary lacks committed transactions.
         can_lose_data: bool,
-        /// Whether its readiness rests on a state that was not read.
+        /// Whether the new primary's readiness depends on a synchronization state that was not imported.
         state_is_unknown: bool,
     },
     /// A secondary replica has lost its session with the primary, or has a new one.
     ReplicaConnected {
-        /// Which.
+        /// The affected replica.
         replica: ReplicaId,
-        /// Whether it has one now.
+        /// Whether it is connected now.
         connected: bool,
     },
-    /// The primary has stored in the cluster whether a secondary can take over without loss.
+    /// The primary has updated whether a secondary can take over without data loss.
     ReadinessChanged {
-        /// Which.
+        /// The affected replica.
         replica: ReplicaId,
-        /// Whether it can.
+        /// Whether the secondary is now ready for failover.
         ready: bool,
     },
     /// Data movement to a replica was suspended or resumed.
     DataMovementSuspended {
-        /// Which.
+        /// The affected replica.
         replica: ReplicaId,
         /// Whether it is suspended now.
         suspended: bool,
     },
-    /// An availability group that is online cannot commit, or can again.
+    /// An online availability group became unable to commit, or able again.
     CommitsBlocked {
-        /// Its resource.
+        /// The resource of the availability group.
         resource: ResourceId,
-        /// Whether it cannot.
+        /// Whether commits are blocked now.
         blocked: bool,
     },
 }
 
-/// The same as [`RecordKind`], for programs that know it by this name.
+/// Former name of [`RecordKind`].
+#[deprecated(note = "renamed: `RecordKind`")]
+#[doc(hidden)]
 pub use self::RecordKind as What;

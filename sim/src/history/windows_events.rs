@@ -1,4 +1,4 @@
-//! What Windows would log for a fact: ids of `wsfc.md` section 14 and of the SSIS service.
+//! Maps trace records to the event ids that Windows, SSIS and SQL Server would log.
 
 use crate::history::record::{RecordKind, WindowsEvent};
 use crate::model::cluster::{HangRecoveryAction, WitnessKind};
@@ -7,16 +7,17 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::service::ServiceKind;
 use crate::model::states::NodeStatus;
 use crate::world::links::NetworkState;
-use crate::world::reason::{Occasion, Reason};
+use crate::world::reason::{EventTrigger, Reason};
 use crate::world::{GroupState, LoadedFrom, MoveCause, NodeState, ResourceState, StartStage};
 
-/// What a Cluster service logs before it is a member.
+/// The event ids that a Cluster service can log before it is a member.
 pub(crate) const WHILE_WAITING: &[u16] = &[1061, 1553, 1554, 1561, 1573, 5398];
 
 pub(crate) const CLUSTER: &str = "FailoverClustering";
 const SCM: &str = "Service Control Manager";
 
-/// The events of a fact. `node` is where it happened, `members` who was in the cluster afterwards.
+/// The Windows events for a trace record. `node` is where it happened, and `members` is the cluster
+/// membership afterwards.
 pub(crate) fn of(
     estate: &Estate,
     what: &RecordKind,
@@ -31,8 +32,8 @@ pub(crate) fn of(
     };
     let ssis = |ids: &[u16]| here(ssis_source(estate, what), ids);
     let everywhere = |id| members.iter().map(|node| WindowsEvent { source: CLUSTER, id, node }).collect();
-    let because = |occasion| reason.events_when(occasion);
-    use Occasion::*;
+    let because = |trigger| reason.events_when(trigger);
+    use EventTrigger::*;
     match what {
         RecordKind::NodeStateChanged { to: NodeState::Up | NodeState::Paused, .. } => {
             here(CLUSTER, because(Joined))
@@ -95,7 +96,7 @@ pub(crate) fn of(
             GroupState::Offline if matches!(from, GroupState::Pending | GroupState::Failed) => {
                 here(CLUSTER, &[1674, 1204])
             }
-            // It was coming online and has not got there; what fails while Online is 1069 alone.
+            // The group failed while coming online. A failure while Online logs only 1069.
             GroupState::Failed if *from != GroupState::Online => here(CLUSTER, &[1674, 1205]),
             _ => here(CLUSTER, &[1674]),
         },
@@ -146,7 +147,8 @@ pub(crate) fn of(
     }
 }
 
-/// What SQL Server writes to the Application log of the node on which a fact happened. The star matches any instance.
+/// The event that SQL Server writes to the Application log for a trace record, if any. The `*` in the source
+/// matches any instance.
 pub(crate) fn of_sql_server(
     estate: &Estate,
     what: &RecordKind,

@@ -19,36 +19,37 @@ use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 use crate::world::{ResourceState, World};
 
-/// How long the cluster's own retries are waited for.
+/// How long after a run to wait for the cluster's own retries.
 const RETRY_TIMEOUT: Millis = Millis::hours(6);
 
 /// The results of observing every state of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Aftermath {
-    /// The promises of the estate that cover its faults and are broken.
+    /// The results of the promises that cover the run's faults and are broken.
     pub broken_promises: Vec<Judgement>,
-    /// The same promises, by their position in the estate.
+    /// The indexes of the broken promises in the estate.
     pub broken: BTreeSet<usize>,
-    /// Each SSIS service that starts with a wrong configuration, at any time: where, and with which.
+    /// Each SSIS service that starts with a wrong configuration at any time, with the node and the kind of
+    /// error.
     pub wrong_starts: BTreeMap<ResourceId, (NodeId, Effective)>,
     /// Each SSIS service that starts with a configuration that the estate doesn't show.
     pub unknown_starts: BTreeMap<ResourceId, Gap>,
     /// The highest overload of each node and unit, with its moment.
     pub overloads: Vec<(SimTime, Overload)>,
-    /// When resources that are offline at the end come back without anybody's help.
+    /// The time at which each resource that is offline at the end comes back without help, if it does.
     pub back_later: BTreeMap<ResourceId, SimTime>,
     /// The nodes on which resources of each role come online.
     pub owners: BTreeMap<GroupId, NodeSet>,
-    /// The failures that would cost a role meanwhile.
+    /// The further failures that would take a role offline during or after the run.
     pub risks: Vec<Risk>,
-    /// Whether it depends on a coin toss for a vote that the cluster runs at the end.
+    /// Whether the cluster's survival depends on which node randomly loses its vote.
     pub by_coin_toss: bool,
 }
 
 impl Aftermath {
-    /// Simulates a run again, given its script and choices like its own. The horizon of the scenario is replaced.
+    /// Replays a run, given its script and choices equal to its own. It overwrites the scenario's time limit.
     ///
-    /// Also returns the state before each moment at which a step is due or a node is back, and the last state.
+    /// Also returns the state before each script step and each node boot, and the final state.
     pub(crate) fn observe(
         scenario: &mut Scenario,
         run: &Run,
@@ -73,7 +74,7 @@ impl Aftermath {
     }
 
     fn replay(&mut self, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
-        let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
+        let (mut world, mut output) = (World::new(scenario), Step::with_detail(Detail::Nothing));
         let mut promises = PromiseWatch::of(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
         let mut unknown = gaps(&scenario.estate, &world);
@@ -84,7 +85,7 @@ impl Aftermath {
             {
                 states.push(world.clone());
             }
-            if !step_into(scenario, &mut world, choices, &mut told) {
+            if !step_into(scenario, &mut world, choices, &mut output) {
                 break;
             }
             let estate = scenario.in_force(world.estate);
@@ -108,13 +109,14 @@ impl Aftermath {
         states
     }
 
-    /// Lets the cluster go on by itself after a run. The horizon of the scenario is replaced.
+    /// Continues a run to find which resources the cluster brings back by itself. It overwrites the
+    /// scenario's time limit.
     pub(crate) fn wait(&mut self, scenario: &mut Scenario, run: &Run) {
         if run.given_up {
             return;
         }
         scenario.horizon = run.last.now + RETRY_TIMEOUT;
-        let (mut world, mut told) = (run.last.clone(), Step::telling(Detail::Nothing));
+        let (mut world, mut output) = (run.last.clone(), Step::with_detail(Detail::Nothing));
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
         let estate = scenario.in_force(world.estate);
         let offline: Vec<ResourceId> = run
@@ -124,7 +126,7 @@ impl Aftermath {
             .map(|outage| outage.resource)
             .collect();
         for _ in 0..step_limit(world.resources.len()) {
-            if offline.is_empty() || !step_into(scenario, &mut world, &mut Nominal, &mut told) {
+            if offline.is_empty() || !step_into(scenario, &mut world, &mut Nominal, &mut output) {
                 break;
             }
             for resource in &offline {

@@ -1,4 +1,4 @@
-//! What a run means for the people who use the cluster: which roles they lose, for how long, and what must not fail next.
+//! The impact of a run on users: which roles they lose, for how long, and which further failure would hurt.
 
 mod aftermath;
 mod overload;

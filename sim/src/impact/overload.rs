@@ -1,4 +1,4 @@
-//! Load above the capacity of a node. The cluster doesn't look at either, so everything stays Online.
+//! Finds nodes whose load exceeds their capacity. The cluster ignores both, so everything stays Online.
 
 use crate::engine::step::step_into;
 use crate::history::record::{Detail, Step};
@@ -14,15 +14,15 @@ use crate::world::choices::Stated;
 /// A node whose load exceeds its capacity.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Overload {
-    /// The node.
+    /// The overloaded node.
     pub node: NodeId,
-    /// `cpu` or `memory`.
+    /// The exceeded unit: `cpu` or `memory`.
     pub unit: &'static str,
-    /// What its resources need.
+    /// The total load of the node's resources.
     pub load: u64,
-    /// What it has.
+    /// The capacity of the node.
     pub capacity: u64,
-    /// The resources that have a load.
+    /// The resources that contribute to the load.
     pub resources: Vec<ResourceId>,
 }
 
@@ -51,10 +51,10 @@ pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
 
 /// The highest overload of each node and unit in the run of a scenario, with its moment.
 pub fn overloads_during(scenario: &Scenario) -> Vec<(SimTime, Overload)> {
-    let (mut world, mut told) = (World::new(scenario), Step::telling(Detail::Nothing));
+    let (mut world, mut output) = (World::new(scenario), Step::with_detail(Detail::Nothing));
     let (mut choices, mut peaks) = (Stated::new(&scenario.choices), Vec::new());
     for _ in 0..step_limit(world.resources.len()) {
-        if !step_into(scenario, &mut world, &mut choices, &mut told) {
+        if !step_into(scenario, &mut world, &mut choices, &mut output) {
             break;
         }
         note_peaks(&mut peaks, scenario.in_force(world.estate), &world);

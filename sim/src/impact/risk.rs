@@ -1,14 +1,14 @@
-//! A further failure and its cost.
+//! A further failure and the damage that it would do.
 
 use std::collections::BTreeSet;
 
 use crate::model::ids::{GroupId, NodeSet, ResourceId};
 use crate::model::verb::Action;
 
-/// A further failure that would cost a role, and that the cluster would have survived before.
+/// A further failure that would take a role offline now, but would not have before the run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Risk {
-    /// The failure.
+    /// The fault that would do the damage.
     pub fault: Action,
     /// The nodes that are down or paused at that time, and are not before or after the run.
     pub away: NodeSet,
@@ -16,10 +16,10 @@ pub struct Risk {
     pub offline: BTreeSet<GroupId>,
     /// The SSIS services that would come back with a wrong configuration.
     pub wrong: BTreeSet<ResourceId>,
-    /// The roles whose availability groups could go on only with a possible loss of committed data.
+    /// The roles whose availability groups could continue only with a possible loss of committed data.
     pub data_loss: BTreeSet<GroupId>,
     /// Whether the whole cluster would stop.
     pub stops_cluster: bool,
-    /// Whether it is still so at the end of the run.
+    /// Whether the risk still exists at the end of the run.
     pub lasts: bool,
 }

@@ -1,8 +1,8 @@
-//! From resources to roles: what clients use, and whether they can.
+//! Derives the outages of roles, as clients see them, from the outages of resources.
 
 use std::collections::BTreeMap;
 
-use crate::decisions::clients::{self, Answer, Verdict};
+use crate::decisions::clients::{self, Answer, RequestVerdict};
 use crate::decisions::ssis::{self, Effective};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
@@ -12,22 +12,25 @@ use crate::model::verb::{Request, RequestAction, StoreName};
 use crate::run::{Outage, Run};
 use crate::world::World;
 
-/// What a run does to one role.
+/// The downtime of one role in a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleImpact {
-    /// The role.
+    /// The interrupted role.
     pub role: GroupId,
-    /// Its services that are hit; where none is, the other resources that are. If some stay offline, only those.
+    /// The role's interrupted services or, if there are none, its other interrupted resources. If some stay
+    /// offline, only those are listed.
     pub resources: Vec<ResourceId>,
-    /// Whether all of its services are among them.
+    /// Whether all of the role's services are interrupted.
     pub is_whole: bool,
-    /// For how long at least one of them is offline; `None` when they are not back at the end.
+    /// The total time for which at least one of the resources is offline; `None` if they are not back at the
+    /// end.
     pub offline: Option<Millis>,
-    /// In how many separate outages.
+    /// The number of separate outages.
     pub outages: usize,
 }
 
-/// Whether clients miss a resource. They don't miss the witness, the cluster's own name, or one of several alternatives.
+/// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
+/// several alternatives.
 pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
     let of = &estate.resources[resource];
     match estate.groups[of.group].core {
@@ -39,7 +42,8 @@ pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
     }
 }
 
-/// What a role is there for, rather than the disks, names and agents around it; all of it where it has only those.
+/// The main resources of a role, without its supporting disks, names and agents. If it has only supporting
+/// ones, it returns those.
 pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
     let used = estate.groups[role].resources.iter().copied().filter(|resource| is_used(estate, *resource));
     let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
@@ -59,16 +63,16 @@ pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     all
 }
 
-/// A time in which clients can't use a role, or one of its services.
+/// A period in which clients can't use a role, or one of its services.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleOutage {
-    /// The role.
+    /// The unavailable role.
     pub role: GroupId,
-    /// Its services that are hit.
+    /// The role's interrupted services.
     pub resources: Vec<ResourceId>,
-    /// From when.
+    /// The start of the outage.
     pub from: SimTime,
-    /// Until when; `None` when they are not back at the end.
+    /// The end of the outage; `None` if it lasts to the end of the run.
     pub to: Option<SimTime>,
 }
 
@@ -77,7 +81,7 @@ pub fn role_outages(estate: &Estate, run: &Run) -> Vec<RoleOutage> {
     let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
         let services = services(estate, role);
         outages.retain(|outage| services.contains(&outage.resource));
-        merged(role, &outages)
+        merge_overlapping(role, &outages)
     };
     let mut all: Vec<RoleOutage> = by_role(estate, run).into_iter().flat_map(of_role).collect();
     all.sort_by_key(|outage| outage.from);
@@ -92,8 +96,8 @@ fn by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>> {
     by_role
 }
 
-/// Outages are in the order of their start; those that overlap are one.
-fn merged(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
+/// Merges overlapping outages, which must be sorted by start time.
+fn merge_overlapping(role: GroupId, outages: &[Outage]) -> Vec<RoleOutage> {
     let mut spans: Vec<RoleOutage> = Vec::new();
     for &Outage { resource, from, to } in outages {
         match spans.last_mut() {
@@ -121,7 +125,7 @@ fn of_role(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpa
     let mut resources: Vec<ResourceId> = outages.iter().map(|outage| outage.resource).collect();
     resources.sort();
     resources.dedup();
-    let spans = merged(role, &outages);
+    let spans = merge_overlapping(role, &outages);
     let offline = spans.iter().try_fold(Millis::ZERO, |sum, span| Some(sum + span.to?.since(span.from)));
     RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len() }
 }
@@ -135,14 +139,14 @@ pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, 
     running.filter(|(_, effective)| effective.is_wrong()).collect()
 }
 
-/// What clients are told who could list the packages of a store in the first state, and can't in the second.
+/// The refusals for clients that could list a store's packages in `before`, and can't in `after`.
 pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
     let requests = before.0.clients.ids().flat_map(|client| {
         [StoreName::Msdb, StoreName::FileSystem]
             .map(|store| (client, Request { action: RequestAction::List, store, package: None }))
     });
     let could = requests.filter(|(client, request)| {
-        clients::ask(before.0, before.1, *client, *request).verdict == Verdict::Allowed
+        clients::ask(before.0, before.1, *client, *request).verdict == RequestVerdict::Allowed
     });
     could
         .map(|(client, request)| clients::ask(after.0, after.1, client, request))

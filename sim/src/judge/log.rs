@@ -1,14 +1,14 @@
-//! Expectations about what a real cluster would show: its event log and its votes.
+//! Checks expectations about Windows events and quorum votes.
 
 use super::Judgement;
 use crate::history::record::Record;
-use crate::history::telling::votes_text;
+use crate::history::record_text::votes_text;
 use crate::model::estate::Estate;
 use crate::model::expectation::{EventExpectation, VotesExpectation};
 use crate::model::time::SimTime;
 use crate::world::World;
 
-/// An event, and when it was logged nearest to its time.
+/// Watches for an expected Windows event, and keeps the occurrence closest to the expected time.
 pub(super) struct EventWatch<'a> {
     expected: &'a EventExpectation,
     nearest: Option<SimTime>,

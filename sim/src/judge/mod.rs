@@ -1,4 +1,4 @@
-//! Judges the `[expect]` table of a scenario while it is simulated.
+//! Checks the `[expect]` table of a scenario while it is simulated.
 
 mod log;
 pub mod promise;
@@ -17,26 +17,26 @@ use crate::model::time::SimTime;
 use crate::second_hop::words;
 use crate::world::World;
 
-/// An expectation and whether it held.
+/// The result of checking one expectation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Judgement {
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
-    /// Whether it held.
+    /// Whether the expectation was met.
     pub held: bool,
-    /// The moment that decided it, when one did.
+    /// The time that decided the result, if any.
     pub at: Option<SimTime>,
-    /// What was seen instead, or what was seen.
+    /// A description of what the simulation showed.
     pub detail: String,
 }
 
 impl Judgement {
-    /// The key of `[expect]` that it belongs to, and the expectation as it stands there.
+    /// Splits `text` into its `[expect]` key and the expectation under that key.
     pub fn key_and_expectation(&self) -> Option<(&str, &str)> {
         self.text.split_once(": ")
     }
 
-    /// The observed state alone, for a sentence that has said when it was expected.
+    /// `detail` without its "at the end" prefix, for a sentence that already gives the time.
     pub fn observed(&self) -> &str {
         self.detail.strip_prefix(AT_THE_END).unwrap_or(&self.detail)
     }
@@ -51,7 +51,7 @@ impl From<&JudgedFinding> for Judgement {
     }
 }
 
-/// A state and the intervals in which it was seen.
+/// An expected state, and the intervals in which it held.
 struct StateWatch<'a> {
     expected: &'a StateExpectation,
     intervals: Vec<(SimTime, Option<SimTime>)>,
@@ -62,7 +62,7 @@ pub(crate) struct Judge<'a> {
     scenario: &'a Scenario,
     by: Vec<StateWatch<'a>>,
     never: Vec<StateWatch<'a>>,
-    answers: Vec<Answered>,
+    answers: Vec<TimedAnswer>,
     outages: Vec<OutageLog>,
     events: Vec<log::EventWatch<'a>>,
     replicas: Vec<replicas::ReplicaWatch<'a>>,
@@ -130,7 +130,7 @@ impl<'a> Judge<'a> {
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
                 let kdc = words::kdc_word(way.as_deref());
-                self.answers.push(Answered { at: record.at, answer: (**answer).clone(), kdc });
+                self.answers.push(TimedAnswer { at: record.at, answer: (**answer).clone(), kdc });
             }
         }
     }
@@ -139,8 +139,12 @@ impl<'a> Judge<'a> {
         let expect = &self.scenario.expect;
         let estate = self.scenario.in_force(world.estate);
         let findings = expect.findings.iter().map(Judgement::from);
-        let last = expect.last.iter().map(|expected| judge_last(estate, world, expected));
-        let by = expect.by.iter().zip(&self.by).map(|(timed, watch)| judge_by(estate, world, timed, watch));
+        let last = expect.last.iter().map(|expected| judge_final_state(estate, world, expected));
+        let by = expect
+            .by
+            .iter()
+            .zip(&self.by)
+            .map(|(timed, watch)| judge_timed_state(estate, world, timed, watch));
         let never = self.never.iter().map(judge_never);
         let clients = expect.clients.iter().map(|client| judge_client(client, &self.answers));
         let outages = expect.outages.iter().zip(&self.outages).map(|(outage, log)| judge_outage(outage, log));
@@ -164,7 +168,7 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// A scenario whose faults no promise covers shows nothing about promises.
+/// Checks the expectation about promises. It fails if no promise covers the scenario's faults.
 fn judge_promises(
     expected: Option<PromisesExpectation>,
     watches: Vec<promise::PromiseWatch<'_>>,
@@ -190,11 +194,11 @@ fn judge_promises(
     }
 }
 
-/// An answer to a client.
-struct Answered {
+/// The result of a client request, with its time.
+struct TimedAnswer {
     at: SimTime,
     answer: Answer,
-    /// What the KDC would do, in a word.
+    /// The keyword for the Kerberos KDC's answer.
     kdc: &'static str,
 }
 
@@ -207,7 +211,7 @@ fn close(intervals: &mut Vec<(SimTime, Option<SimTime>)>, now: SimTime) {
     }
 }
 
-/// A subject's state in the words of an expectation.
+/// Formats the state of a node, group or resource in the syntax of expectations.
 pub fn state_text(estate: &Estate, world: &World, subject: Subject) -> String {
     match subject {
         Subject::Node(node) => status::node_text(world, node),
@@ -256,7 +260,7 @@ fn configuration_matches(pattern: ConfigurationPattern, seen: Option<Effective>)
     }
 }
 
-fn judge_last(estate: &Estate, world: &World, expected: &StateExpectation) -> Judgement {
+fn judge_final_state(estate: &Estate, world: &World, expected: &StateExpectation) -> Judgement {
     Judgement {
         text: expected.text.clone(),
         held: matches(estate, world, expected),
@@ -265,7 +269,12 @@ fn judge_last(estate: &Estate, world: &World, expected: &StateExpectation) -> Ju
     }
 }
 
-fn judge_by(estate: &Estate, world: &World, timed: &TimedExpectation, watch: &StateWatch<'_>) -> Judgement {
+fn judge_timed_state(
+    estate: &Estate,
+    world: &World,
+    timed: &TimedExpectation,
+    watch: &StateWatch<'_>,
+) -> Judgement {
     let covers = |interval: &&(SimTime, Option<SimTime>), at: SimTime| {
         interval.0 <= at && interval.1.is_none_or(|to| to > at)
     };
@@ -290,26 +299,26 @@ fn judge_never(watch: &StateWatch<'_>) -> Judgement {
     Judgement { text: watch.expected.text.clone(), held: seen.is_none(), at: seen, detail }
 }
 
-fn judge_client(expected: &ClientExpectation, answers: &[Answered]) -> Judgement {
-    let asked = |Answered { at, answer, .. }: &&Answered| {
+fn judge_client(expected: &ClientExpectation, answers: &[TimedAnswer]) -> Judgement {
+    let asked = |TimedAnswer { at, answer, .. }: &&TimedAnswer| {
         *at == expected.at
             && answer.client == expected.client
             && expected.store.is_none_or(|store| store == answer.request.store)
     };
-    let Some(Answered { at, answer, kdc }) = answers.iter().find(asked) else {
+    let Some(TimedAnswer { at, answer, kdc }) = answers.iter().find(asked) else {
         let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };
     let held = answer.verdict.name() == expected.verdict
         && expected.connect.as_ref().is_none_or(|connect| connect == answer.connect.name())
-        && expected.kdc.as_ref().is_none_or(|wanted| is_of_the_kdc(wanted, kdc));
+        && expected.kdc.as_ref().is_none_or(|wanted| kdc_answer_matches(wanted, kdc));
     let kdc = expected.kdc.as_ref().map(|_| format!("; KDC: {kdc}")).unwrap_or_default();
     let (connect, verdict) = (answer.connect.name(), answer.verdict.name());
     let detail = format!("connect {connect}, {verdict}: {}{kdc}", answer.detail);
     Judgement { text: expected.text.clone(), held, at: Some(*at), detail }
 }
 
-fn is_of_the_kdc(wanted: &str, came: &str) -> bool {
+fn kdc_answer_matches(wanted: &str, came: &str) -> bool {
     let is_refusal = ![words::ALLOWED, words::NOT_ASKED].contains(&came);
     wanted == came || (wanted == words::REFUSED && is_refusal)
 }

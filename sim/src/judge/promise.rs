@@ -1,8 +1,8 @@
-//! Whether what an estate promises holds, at one moment or after the faults of a run.
+//! Checks the estate's promises, in one state or over a run.
 //!
-//! A promise is kept when its conditions hold at its limit, counted from the last fault, and at every later moment
-//! until everything is at rest; one without a limit when they hold once everything has come to rest. What completes
-//! at the very moment of the limit is in time.
+//! A promise is kept if its conditions hold at its time limit, counted from the last fault, and from then on
+//! until the cluster has settled. A promise without a limit must hold once the cluster has settled. Recovery
+//! exactly at the limit is in time.
 
 use crate::decisions::clients;
 use crate::decisions::quiescence::{self, Quiescence};
@@ -19,7 +19,7 @@ use crate::model::time::SimTime;
 use crate::world::World;
 use crate::world::event::Event;
 
-/// Whether everything that is promised holds at this moment.
+/// Whether all conditions of a promise hold in this state.
 pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
     promise.conditions.iter().all(|condition| is_met(estate, world, condition))
 }
@@ -32,31 +32,32 @@ fn is_met(estate: &Estate, world: &World, condition: &Condition) -> bool {
         Condition::Is(expected) => match promised_role(estate, expected) {
             Some(role) => {
                 expected.pattern.node.is_none_or(|node| node == world.groups[role].owner)
-                    && lacking(estate, world, role).is_none()
+                    && first_unavailable_resource(estate, world, role).is_none()
             }
             None => matches(estate, world, expected),
         },
     }
 }
 
-/// The role that is promised to be Online. That is about its clients: its own state is PartialOnline with an address in each
-/// subnet, and Online with a service that hangs.
+/// The role that an expectation promises to be Online. That means usable by clients, which differs from the
+/// role's own state: that is PartialOnline with an address in each subnet, and Online with a hung service.
 fn promised_role(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
         .then_some(role)
 }
 
-fn lacking(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
+fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
     estate.needed_in(role).find(|one| !world.serving(estate, *one))
 }
 
-/// Whether a promise is about a configuration of SSIS that the estate doesn't show. It can be found broken, but not kept.
+/// Whether a promise depends on an SSIS configuration that the estate doesn't show. Such a promise can be
+/// found broken, but never kept.
 pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bool {
     let has_gap = |resource| ssis::gap_on_any_owner(estate, world, resource).is_some();
     promise.conditions.iter().any(|condition| match condition {
         Condition::Can { client, request } => {
-            clients::ask(estate, world, *client, *request).verdict == clients::Verdict::Unknown
+            clients::ask(estate, world, *client, *request).verdict == clients::RequestVerdict::Unknown
                 || estate.intended.iter().any(|intended| has_gap(intended.resource))
         }
         Condition::Is(StateExpectation { subject: Subject::Resource(resource), pattern, .. }) => {
@@ -66,10 +67,10 @@ pub fn rests_on_unknown(estate: &Estate, world: &World, promise: &Promise) -> bo
     })
 }
 
-/// What keeps a promise from holding at this moment, for people.
-pub fn what_instead(estate: &Estate, world: &World, promise: &Promise) -> String {
+/// Describes the conditions of a promise that do not hold in this state.
+pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
     let unmet = promise.conditions.iter().filter(|condition| !is_met(estate, world, condition));
-    let told = unmet.map(|condition| match condition {
+    let descriptions = unmet.map(|condition| match condition {
         Condition::Can { client, request } => {
             let answer = clients::ask(estate, world, *client, *request);
             let name = &estate.clients[*client].name;
@@ -77,36 +78,36 @@ pub fn what_instead(estate: &Estate, world: &World, promise: &Promise) -> String
         }
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
-            let looks_well = |role: &GroupId| world.group_state(estate, *role) == GroupState::Online;
+            let is_online = |role: &GroupId| world.group_state(estate, *role) == GroupState::Online;
             let but = promised_role(estate, expected)
-                .filter(looks_well)
-                .and_then(|role| lacking(estate, world, role))
+                .filter(is_online)
+                .and_then(|role| first_unavailable_resource(estate, world, role))
                 .map_or(String::new(), |one| format!(", but {} does not answer", estate.resources[one].name));
             format!("{name} is {}{but}", state_text(estate, world, expected.subject))
         }
     });
-    told.collect::<Vec<_>>().join("; ")
+    descriptions.collect::<Vec<_>>().join("; ")
 }
 
-/// The faults of a script that a promise can be about.
+/// A summary of the faults in a script, for deciding which promises cover them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Faults {
-    /// How many.
+pub struct ScriptFaults {
+    /// The number of faults.
     pub count: usize,
     /// Whether all of them are losses of nodes.
     pub only_losses: bool,
-    /// When the last one happens.
+    /// The time of the last fault.
     pub last: SimTime,
     /// Whether one of them is the loss of a site.
     pub site_loss: bool,
 }
 
-impl Faults {
-    /// Those of a scenario's script.
-    pub fn of(scenario: &Scenario) -> Faults {
+impl ScriptFaults {
+    /// Summarizes the faults in a scenario's script.
+    pub fn of(scenario: &Scenario) -> ScriptFaults {
         let classes =
             scenario.script.iter().filter_map(|step| Some((step.at, FaultClass::of(&step.action)?)));
-        let mut faults = Faults { count: 0, only_losses: true, last: SimTime::START, site_loss: false };
+        let mut faults = ScriptFaults { count: 0, only_losses: true, last: SimTime::START, site_loss: false };
         for (at, class) in classes {
             faults.count += 1;
             faults.only_losses &= class == FaultClass::Nodes;
@@ -116,7 +117,7 @@ impl Faults {
         faults
     }
 
-    /// Whether a promise is about these faults.
+    /// Whether a promise covers these faults.
     pub fn are_covered_by(self, promise: &Promise) -> bool {
         match self.site_loss {
             true => promise.after.site_loss && self.count == 1,
@@ -133,18 +134,18 @@ pub(crate) struct PromiseWatch<'a> {
     pub(crate) position: usize,
     scenario: &'a Scenario,
     limit: Option<SimTime>,
-    /// Whether everything has come to rest after the last fault.
-    rested: bool,
-    /// Since when it does not hold, and what is there instead by now.
+    /// Whether the cluster has settled after the last fault.
+    settled: bool,
+    /// While the promise does not hold: since when, and a description of the current violation.
     missing: Option<(SimTime, String)>,
-    /// The first moment from the limit on at which it did not hold.
+    /// The first violation at or after the time limit, with its description.
     broken: Option<(SimTime, String)>,
 }
 
 impl<'a> PromiseWatch<'a> {
-    /// Those of the estate's promises that cover the faults of a scenario.
+    /// Creates a watch for each promise that covers the faults of a scenario.
     pub(crate) fn of(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
-        let faults = Faults::of(scenario);
+        let faults = ScriptFaults::of(scenario);
         let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by(promise);
         let promises = scenario.estate.promises.iter().enumerate().filter(covers);
         promises
@@ -155,7 +156,7 @@ impl<'a> PromiseWatch<'a> {
                     position,
                     scenario,
                     limit,
-                    rested: false,
+                    settled: false,
                     missing: None,
                     broken: None,
                 }
@@ -163,23 +164,23 @@ impl<'a> PromiseWatch<'a> {
             .collect()
     }
 
-    /// A step has been simulated: what was missing until now was so at least until this moment.
+    /// Updates the watch after a step. A violation in the previous state lasted until now.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         self.settle(world.now);
         self.missing = match holds(estate, world, self.promise) {
             true => None,
             false => {
                 let since = self.missing.take().map_or(world.now, |(since, _)| since);
-                Some((since, what_instead(estate, world, self.promise)))
+                Some((since, describe_violation(estate, world, self.promise)))
             }
         };
-        if self.limit.is_none() && !self.rested && self.is_at_rest(world) {
-            self.rested = true;
+        if self.limit.is_none() && !self.settled && self.is_at_rest(world) {
+            self.settled = true;
             self.broken = self.missing.clone().map(|(_, instead)| (world.now, instead));
         }
     }
 
-    /// Whether the last fault has happened, and nothing that followed it is under way any more.
+    /// Whether the last fault has happened and the cluster has settled since.
     fn is_at_rest(&self, world: &World) -> bool {
         let is_fault = |line: u16| FaultClass::of(&self.scenario.script[usize::from(line)].action).is_some();
         let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_interruption(line));
@@ -188,12 +189,13 @@ impl<'a> PromiseWatch<'a> {
             && !world.queue.has(is_to_come)
     }
 
-    /// A sweep waits for the end of an interruption, and so must the run of its counterexample.
+    /// Whether a script step ends a temporary fault. A sweep waits for that end, so the replay of its
+    /// counterexample must too.
     fn ends_interruption(&self, line: u16) -> bool {
         let (script, cluster) = (&self.scenario.script, &self.scenario.estate.cluster);
         let end = &script[usize::from(line)];
         script.iter().any(|step| {
-            step.action.short_length(cluster).is_some_and(|lasts| step.at + lasts == end.at)
+            step.action.temporary_duration(cluster).is_some_and(|lasts| step.at + lasts == end.at)
                 && step.action.end().as_ref() == Some(&end.action)
         })
     }
@@ -206,11 +208,11 @@ impl<'a> PromiseWatch<'a> {
         }
     }
 
-    /// The run is over.
+    /// Returns the result for the promise at the end of the run.
     pub(crate) fn conclude(mut self, end: SimTime) -> Judgement {
         self.settle(SimTime(u64::MAX));
         let broken = match self.limit {
-            None if !self.rested => self.missing.map(|(since, instead)| (since.max(end), instead)),
+            None if !self.settled => self.missing.map(|(since, instead)| (since.max(end), instead)),
             _ => self.broken,
         };
         let is_open = rests_on_unknown(&self.scenario.estate, &World::new(self.scenario), self.promise);
@@ -228,3 +230,13 @@ impl<'a> PromiseWatch<'a> {
         }
     }
 }
+
+/// Former name of [`ScriptFaults`].
+#[deprecated(note = "renamed: `ScriptFaults`")]
+#[doc(hidden)]
+pub use self::ScriptFaults as Faults;
+
+/// Former name of [`describe_violation`].
+#[deprecated(note = "renamed: `describe_violation`")]
+#[doc(hidden)]
+pub use self::describe_violation as what_instead;

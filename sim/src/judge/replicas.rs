@@ -8,7 +8,7 @@ use crate::model::estate::Estate;
 use crate::model::expectation::{DataLossExpectation, ReplicaExpectation};
 use crate::world::World;
 
-/// A replica, and its last state up to the moment of an expectation.
+/// Tracks the state of a replica up to the time of an expectation.
 pub(super) struct ReplicaWatch<'a> {
     expected: &'a ReplicaExpectation,
     role: Option<ReplicaRole>,
@@ -41,7 +41,7 @@ impl<'a> ReplicaWatch<'a> {
     }
 }
 
-/// Compares the worst loss of the failovers that happened or are waited for.
+/// Checks the expected data loss against the worst of the completed and the still needed failovers.
 pub(super) fn judge_data_loss(expected: &DataLossExpectation, failovers: &[Failover]) -> Judgement {
     let worst = failovers.iter().max_by_key(|failover| failover.loss);
     let loss = worst.map_or(DataLoss::None, |failover| failover.loss);

@@ -1,4 +1,4 @@
-//! What clients can use, by name, so that it is followed from one estate to the next.
+//! Tracks the downtime of workloads by name, so that tracking continues when the estate changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,14 +10,15 @@ use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
 use crate::world::World;
 
-/// Something that clients use.
+/// A resource or service that clients use, identified by name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Workload {
-    /// A resource.
+    /// A cluster resource, by name.
     Resource(String),
-    /// A Windows service, in small letters: on any node, inside or outside the cluster.
+    /// A Windows service by its lowercase name, on any node, inside or outside the cluster.
     Service(String),
-    /// A network name or a SQL Server Agent, beside what its role is there for. The name of the cluster is one too.
+    /// A supporting resource of a role: a network name or a SQL Server Agent. The cluster's own name is one
+    /// too.
     Auxiliary(String),
 }
 
@@ -45,33 +46,33 @@ struct Outages {
     since: Option<SimTime>,
 }
 
-/// The outages of everything that has worked at some time.
+/// The outages of every workload that has been available at some time.
 #[derive(Debug, Clone, Default)]
-pub struct Availability {
+pub struct WorkloadAvailability {
     watched: Arc<Vec<(Workload, Provider)>>,
     works: Vec<bool>,
     outages: BTreeMap<Workload, Outages>,
 }
 
-impl Availability {
-    /// What has worked, still exists and does not work.
+impl WorkloadAvailability {
+    /// The workloads that were available, still exist, and are unavailable now.
     pub fn offline(&self) -> impl Iterator<Item = &Workload> {
         self.outages.iter().filter(|(_, outages)| outages.since.is_some()).map(|(workload, _)| workload)
     }
 
-    /// What works.
+    /// The workloads that are available now.
     pub fn online(&self) -> impl Iterator<Item = &Workload> {
         self.watched.iter().zip(&self.works).filter(|(_, works)| **works).map(|((workload, _), _)| workload)
     }
 
-    /// For how long each was offline in all.
+    /// The total downtime of each workload up to `now`.
     pub fn downtimes(&self, now: SimTime) -> impl Iterator<Item = (&Workload, Millis)> {
         self.outages.iter().map(move |(workload, outages)| {
             (workload, outages.past + now.since(outages.since.unwrap_or(now)))
         })
     }
 
-    /// Looks at the things of this estate from here on.
+    /// Switches to tracking the workloads of this estate.
     pub(super) fn watch(&mut self, estate: &Estate, world: &World) {
         let mut installed: BTreeMap<String, Vec<ServiceId>> = BTreeMap::new();
         for (id, service) in estate.services.pairs() {

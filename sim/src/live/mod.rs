@@ -1,9 +1,10 @@
-//! A simulation without a script: it takes one order after the other, and goes on when the estate changes under it.
+//! An interactive simulation: it takes one command at a time instead of a script, and continues when the
+//! estate changes.
 //!
-//! One more driver of [`crate::engine::step::step`]. A clone is cheap, so whatever may be tried can be tried on one.
+//! It drives [`crate::engine::step::step`]. Clones are cheap, so a command can be tried on a clone first.
 
 mod availability;
-mod carry;
+mod migration;
 
 use std::sync::Arc;
 
@@ -14,7 +15,7 @@ use crate::engine::operator::{script, settings};
 use crate::engine::resources::{health, services};
 use crate::engine::step::{conclude, step_into};
 use crate::history::record::{RecordKind, Step, WindowsEvent};
-use crate::history::telling::sentence;
+use crate::history::record_text::sentence;
 use crate::model::dependency::DependencyExpression;
 use crate::model::effect::Consequence;
 use crate::model::estate::Estate;
@@ -29,15 +30,15 @@ use crate::world::event::Event;
 use crate::world::queue::LAST;
 use crate::world::reason::Reason;
 
-pub use availability::{Availability, Workload};
+pub use availability::{Workload, WorkloadAvailability};
 
-/// A cluster that has not come to rest after so long never will.
-pub const PATIENCE: Millis = Millis::hours(1);
+/// The time after which a cluster that has not settled is taken to never settle.
+pub const SETTLE_TIMEOUT: Millis = Millis::hours(1);
 
 /// An entry in the event log of a node.
 #[derive(Debug, Clone)]
 pub struct LoggedEvent {
-    /// When.
+    /// The simulated time of the entry.
     pub at: SimTime,
     /// The name of the node.
     pub node: String,
@@ -45,52 +46,52 @@ pub struct LoggedEvent {
     pub source: &'static str,
     /// The event id.
     pub id: u16,
-    /// What happened, in our words.
+    /// callboard's description of the event, not Windows' message text.
     pub text: String,
 }
 
-/// An estate and its world, with typical values for every choice.
+/// An interactive simulation of an estate. Every random choice takes its typical outcome.
 #[derive(Debug, Clone)]
 pub struct Simulation {
     scenario: Arc<Scenario>,
     world: World,
-    availability: Availability,
+    availability: WorkloadAvailability,
     log: Option<Vec<LoggedEvent>>,
     transitions: u64,
     quorum_losses: u32,
 }
 
-fn endless(estate: Estate) -> Arc<Scenario> {
+fn scenario_without_time_limit(estate: Estate) -> Arc<Scenario> {
     Arc::new(Scenario { horizon: LAST, ..Scenario::of_nothing(estate) })
 }
 
 impl Simulation {
-    /// The cluster as the estate states it, with its votes counted.
+    /// Starts a simulation in the state that the estate describes, with the initial votes assigned.
     pub fn new(estate: Estate) -> Simulation {
-        let scenario = endless(estate);
+        let scenario = scenario_without_time_limit(estate);
         let mut world = World::unscripted(&scenario);
-        // A role that is found away from its preferred owner stays there: no node has just joined.
+        // A role that starts away from its preferred owner stays there, because no node has just joined.
         world.queue.cancel_all(|event| event == Event::ScenarioStarted);
-        let mut availability = Availability::default();
+        let mut availability = WorkloadAvailability::default();
         availability.watch(&scenario.estate, &world);
         let mut simulation =
             Simulation { scenario, world, availability, log: None, transitions: 0, quorum_losses: 0 };
-        simulation.intervene(&votes::on_scenario_started);
+        simulation.run_handler(&votes::on_scenario_started);
         simulation
     }
 
-    /// The estate in force.
+    /// The current estate.
     pub fn estate(&self) -> &Estate {
         &self.scenario.estate
     }
 
-    /// Its state.
+    /// The current simulation state.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// What clients could use, and when.
-    pub fn availability(&self) -> &Availability {
+    /// The downtime of each workload so far.
+    pub fn availability(&self) -> &WorkloadAvailability {
         &self.availability
     }
 
@@ -104,15 +105,16 @@ impl Simulation {
         self.quorum_losses
     }
 
-    /// What Windows has logged since the last call. Nothing is kept before the first.
+    /// Returns the Windows events logged since the last call. Logging starts with the first call.
     pub fn take_events(&mut self) -> Vec<LoggedEvent> {
         self.log.replace(Vec::new()).unwrap_or_default()
     }
 
-    /// Begins an order or a fault. It must not be a `Set` or an `Interruption`, which belong to a script.
+    /// Starts a command or fault, or returns why it is refused. It must not be a `Set` or an `Interruption`,
+    /// which need a script.
     pub fn order(&mut self, action: &Action) -> Result<(), Reason> {
-        let told = self.intervene(&|cx| script::perform(cx, action));
-        let refused = told
+        let step = self.run_handler(&|cx| script::perform(cx, action));
+        let refused = step
             .records
             .iter()
             .find(|record| matches!(record.what, RecordKind::Refused { verb, .. } if verb == action.verb()));
@@ -122,24 +124,25 @@ impl Simulation {
             .map_or(Ok(()), Err)
     }
 
-    /// `Start-Service`.
+    /// Starts a Windows service, like `Start-Service`.
     pub fn start_service(&mut self, service: ServiceId) -> Result<(), Reason> {
         if self.world.services[service].is_none() {
             if self.estate().services[service].start_type == StartType::Disabled {
                 return Err(Reason::ServiceDisabled);
             }
-            self.intervene(&|cx| services::start_outside_cluster(cx, service, Reason::Script));
+            self.run_handler(&|cx| services::start_outside_cluster(cx, service, Reason::Script));
         }
         Ok(())
     }
 
-    /// `Stop-Service`. To a resource that runs the service, this is a failure.
+    /// Stops a Windows service, like `Stop-Service`. A resource that controls the service treats this as a
+    /// failure.
     pub fn stop_service(&mut self, service: ServiceId) {
         let resource = self.world.services[service].and_then(|running| running.by);
-        self.intervene(&|cx| {
+        self.run_handler(&|cx| {
             services::end(cx, service, Reason::Script);
             if let Some(resource) = resource {
-                health::break_resource(cx, resource);
+                health::mark_crashed(cx, resource);
             }
         });
     }
@@ -155,46 +158,49 @@ impl Simulation {
             .map_or(Ok(()), Err)
     }
 
-    /// Gives things other names, so that [`Simulation::reconfigure`] knows them again. `rename` must change nothing else.
+    /// Renames objects in the current estate, so that [`Simulation::reconfigure`] can match them by name.
+    /// `rename` must change nothing else.
     pub fn rename(&mut self, rename: impl FnOnce(&mut Estate)) {
         rename(&mut Arc::make_mut(&mut self.scenario).estate);
     }
 
-    /// Goes on with another estate. What has the same name keeps its state, its past and what is due for it; what is new
-    /// begins as stated. Registries, checkpoints and files are those of the new estate.
+    /// Continues with another estate. Objects with the same name keep their state, history and scheduled
+    /// events; new ones start as stated. Registries, checkpoints and files come from the new estate.
     pub fn reconfigure(&mut self, estate: Estate) {
-        let votes_change = settings::voting(&self.estate().cluster) != settings::voting(&estate.cluster);
-        let mut scenario = endless(estate);
-        self.world = carry::over(self.estate(), &self.world, Arc::make_mut(&mut scenario));
+        let votes_change =
+            settings::vote_settings(&self.estate().cluster) != settings::vote_settings(&estate.cluster);
+        let mut scenario = scenario_without_time_limit(estate);
+        self.world = migration::migrate_world(self.estate(), &self.world, Arc::make_mut(&mut scenario));
         self.scenario = scenario;
         self.availability.watch(&self.scenario.estate, &self.world);
-        self.intervene(&|cx| {
+        self.run_handler(&|cx| {
             if votes_change && !cx.world.view.is_empty() {
-                votes::weigh(cx, cx.world.view, Reason::SettingChanged);
+                votes::assign(cx, cx.world.view, Reason::SettingChanged);
                 votes::recount(cx, Reason::SettingChanged);
             }
             cx.world.resources.ids().for_each(|resource| health::recheck(cx, resource));
         });
     }
 
-    /// Does what a change of one key does beside its new value, as the verb `set` does. Call it after [`Simulation::reconfigure`].
+    /// Applies the side effects of changing one setting, as the verb `set` does. Call it after
+    /// [`Simulation::reconfigure`].
     pub fn apply_consequence(&mut self, of: Settable, consequence: Consequence) {
-        self.intervene(&|cx| settings::apply_consequence(cx, of, consequence));
+        self.run_handler(&|cx| settings::apply_consequence(cx, of, consequence));
     }
 
-    /// Lets time pass.
+    /// Advances the simulation by `time`.
     pub fn wait(&mut self, time: Millis) {
         self.run(time, &|_| false);
     }
 
-    /// Lets time pass until nothing is under way, at most so long.
+    /// Advances the simulation until the cluster has settled, or by `most` if that comes first.
     pub fn settle(&mut self, most: Millis) {
         self.run(most, &|world| quiescence::of(world) < Quiescence::UnderWay);
     }
 
     fn run(&mut self, most: Millis, is_done: &dyn Fn(&World) -> bool) {
         let end = SimTime(self.world.now.0.saturating_add(most.0)).min(LAST);
-        let mut told = Step::default();
+        let mut step = Step::default();
         for _ in 0..step_limit(self.world.resources.len()) {
             if is_done(&self.world) {
                 return;
@@ -204,27 +210,27 @@ impl Simulation {
                 return;
             }
             let ran = !self.world.view.is_empty();
-            step_into(&self.scenario, &mut self.world, &mut Nominal, &mut told);
-            self.observe(&told, ran);
+            step_into(&self.scenario, &mut self.world, &mut Nominal, &mut step);
+            self.observe(&step, ran);
         }
     }
 
-    fn intervene(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> Step {
-        let (mut told, mut choices, ran) = (Step::default(), Nominal, !self.world.view.is_empty());
-        let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut told);
+    fn run_handler(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> Step {
+        let (mut step, mut choices, ran) = (Step::default(), Nominal, !self.world.view.is_empty());
+        let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut step);
         act(&mut cx);
         conclude(&mut cx);
-        self.observe(&told, ran);
-        told
+        self.observe(&step, ran);
+        step
     }
 
-    fn observe(&mut self, told: &Step, ran: bool) {
+    fn observe(&mut self, step: &Step, ran: bool) {
         let estate = &self.scenario.estate;
         self.transitions += 1;
         self.quorum_losses += u32::from(ran && self.world.view.is_empty());
         self.availability.observe(estate, &self.world);
         let Some(log) = &mut self.log else { return };
-        for record in &told.records {
+        for record in &step.records {
             log.extend(record.events.iter().map(|&WindowsEvent { source, id, node }| LoggedEvent {
                 at: record.at,
                 node: estate.cluster.nodes[node].name.clone(),
@@ -235,3 +241,13 @@ impl Simulation {
         }
     }
 }
+
+/// Former name of [`WorkloadAvailability`].
+#[deprecated(note = "renamed: `WorkloadAvailability`")]
+#[doc(hidden)]
+pub use self::WorkloadAvailability as Availability;
+
+/// Former name of [`SETTLE_TIMEOUT`].
+#[deprecated(note = "renamed: `SETTLE_TIMEOUT`")]
+#[doc(hidden)]
+pub use self::SETTLE_TIMEOUT as PATIENCE;

@@ -1,10 +1,12 @@
-//! Assumptions: named choices where public documentation is silent or contradicts itself (grade M).
+//! Assumptions: named settings for behavior on which Microsoft's documentation is silent or contradicts
+//! itself.
 
 use super::time::Millis;
 
-/// An assumption. Its name in files and reports is [`Assumption::name`].
+/// An undocumented behavior for which the simulator assumes a value. Files and reports use
+/// [`Assumption::name`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "`KNOBS` holds each assumption's meaning")]
+#[allow(missing_docs, reason = "`ASSUMPTIONS` holds each assumption's meaning")]
 pub enum Assumption {
     CheckpointInitialCopy,
     CheckpointSaveLagMs,
@@ -51,23 +53,23 @@ pub struct AssumptionSet(u64);
 
 impl AssumptionSet {
     /// Adds an assumption.
-    pub fn insert(&mut self, knob: Assumption) {
-        self.0 |= 1 << knob as u32;
+    pub fn insert(&mut self, assumption: Assumption) {
+        self.0 |= 1 << assumption as u32;
     }
 
-    /// Adds those of another set.
+    /// Adds all assumptions of another set.
     pub fn extend(&mut self, others: AssumptionSet) {
         self.0 |= others.0;
     }
 
     /// Whether an assumption is in the set.
-    pub fn contains(self, knob: Assumption) -> bool {
-        self.0 >> knob as u32 & 1 == 1
+    pub fn contains(self, assumption: Assumption) -> bool {
+        self.0 >> assumption as u32 & 1 == 1
     }
 
-    /// The assumptions, in the order of the enumeration.
+    /// Iterates over the assumptions in declaration order.
     pub fn iter(self) -> impl Iterator<Item = Assumption> {
-        KNOBS.iter().map(|info| info.knob).filter(move |knob| self.contains(*knob))
+        ASSUMPTIONS.iter().map(|info| info.knob).filter(move |assumption| self.contains(*assumption))
     }
 }
 
@@ -76,38 +78,38 @@ impl AssumptionSet {
 pub enum AllowedValues {
     /// One of these words; the first is the default.
     Words(&'static [&'static str]),
-    /// Milliseconds, with a default.
+    /// Any duration; the field is the default.
     Time(Millis),
 }
 
-/// What is known about an assumption.
+/// One row of the assumption table: name, allowed values and meaning.
 #[derive(Debug, Clone, Copy)]
 pub struct AssumptionInfo {
-    /// The assumption.
+    /// The assumption that this row describes.
     pub knob: Assumption,
-    /// Its name.
+    /// The name used in files and reports.
     pub name: &'static str,
-    /// Its values, default first.
+    /// The allowed values and the default.
     pub domain: AllowedValues,
-    /// The rule it fills a gap of.
+    /// The id of the documented rule that leaves this behavior open.
     pub rule: &'static str,
-    /// What it decides.
+    /// A description for users.
     pub meaning: &'static str,
 }
 
 const BOOL_FALSE: AllowedValues = AllowedValues::Words(&["false", "true"]);
 const BOOL_TRUE: AllowedValues = AllowedValues::Words(&["true", "false"]);
 
-macro_rules! knobs {
-    ($($knob:ident $name:literal $domain:expr, $rule:literal, $meaning:literal;)*) => {
-        /// Every assumption, in the order of the enumeration.
-        pub const KNOBS: &[AssumptionInfo] = &[$(AssumptionInfo {
-            knob: Assumption::$knob, name: $name, domain: $domain, rule: $rule, meaning: $meaning,
+macro_rules! assumption_table {
+    ($($assumption:ident $name:literal $domain:expr, $rule:literal, $meaning:literal;)*) => {
+        /// The table of all assumptions, in declaration order.
+        pub const ASSUMPTIONS: &[AssumptionInfo] = &[$(AssumptionInfo {
+            knob: Assumption::$assumption, name: $name, domain: $domain, rule: $rule, meaning: $meaning,
         }),*];
     };
 }
 
-knobs! {
+assumption_table! {
     CheckpointInitialCopy "checkpoint-initial-copy" AllowedValues::Words(&["owner-at-registration"]), "wsfc:W-CHK-06",
         "which values a new registry checkpoint starts with (those on the owner node)";
     CheckpointSaveLagMs "checkpoint-save-lag-ms" AllowedValues::Time(Millis::ZERO), "wsfc:W-CHK-11",
@@ -185,9 +187,9 @@ knobs! {
 }
 
 impl Assumption {
-    /// What is known about it.
+    /// Returns this assumption's row of [`ASSUMPTIONS`].
     pub fn info(self) -> &'static AssumptionInfo {
-        &KNOBS[self as usize]
+        &ASSUMPTIONS[self as usize]
     }
 
     /// Its name in files and reports.
@@ -195,9 +197,9 @@ impl Assumption {
         self.info().name
     }
 
-    /// The assumption of that name.
+    /// Looks up an assumption by name.
     pub fn named(name: &str) -> Option<Assumption> {
-        KNOBS.iter().find(|info| info.name == name).map(|info| info.knob)
+        ASSUMPTIONS.iter().find(|info| info.name == name).map(|info| info.knob)
     }
 }
 
@@ -211,14 +213,14 @@ impl Default for Assumptions {
             AllowedValues::Words(_) => 0,
             AllowedValues::Time(time) => time.0,
         };
-        Assumptions(KNOBS.iter().map(default).collect())
+        Assumptions(ASSUMPTIONS.iter().map(default).collect())
     }
 }
 
 impl Assumptions {
-    /// Sets an assumption from its text in a file; the error says what would be allowed.
-    pub fn set(&mut self, knob: Assumption, text: &str) -> Result<(), String> {
-        let value = match knob.info().domain {
+    /// Parses and sets the value of an assumption. The error lists the allowed values.
+    pub fn set(&mut self, assumption: Assumption, text: &str) -> Result<(), String> {
+        let value = match assumption.info().domain {
             AllowedValues::Words(words) => words
                 .iter()
                 .position(|word| *word == text)
@@ -226,27 +228,27 @@ impl Assumptions {
                 .ok_or_else(|| format!("one of {}", words.join(", "))),
             AllowedValues::Time(_) => text.parse().map_err(|_| "a number of milliseconds".to_owned()),
         }?;
-        self.0[knob as usize] = value;
+        self.0[assumption as usize] = value;
         Ok(())
     }
 
-    /// The value of an assumption that is a time.
-    pub fn time(&self, knob: Assumption) -> Millis {
-        Millis(self.0[knob as usize])
+    /// The value of an assumption that is a duration.
+    pub fn time(&self, assumption: Assumption) -> Millis {
+        Millis(self.0[assumption as usize])
     }
 
-    /// Whether an assumption that is a word has this value.
-    pub fn is(&self, knob: Assumption, word: &str) -> bool {
-        match knob.info().domain {
-            AllowedValues::Words(words) => words[self.0[knob as usize] as usize] == word,
+    /// Whether an assumption with keyword values is set to `word`.
+    pub fn is(&self, assumption: Assumption, word: &str) -> bool {
+        match assumption.info().domain {
+            AllowedValues::Words(words) => words[self.0[assumption as usize] as usize] == word,
             AllowedValues::Time(_) => false,
         }
     }
 
     /// The value of an assumption as files and reports write it.
-    pub fn text(&self, knob: Assumption) -> String {
-        let value = self.0[knob as usize];
-        match knob.info().domain {
+    pub fn text(&self, assumption: Assumption) -> String {
+        let value = self.0[assumption as usize];
+        match assumption.info().domain {
             AllowedValues::Words(words) => {
                 words[usize::try_from(value).expect("set() stores an index")].to_owned()
             }
@@ -255,19 +257,30 @@ impl Assumptions {
     }
 }
 
-/// The same as [`Assumption`], for programs that know it by this name.
+/// Former name of [`Assumption`].
+#[deprecated(note = "renamed: `Assumption`")]
+#[doc(hidden)]
 pub use self::Assumption as Knob;
 
-/// [`AssumptionInfo`].
+/// Former name of [`AssumptionInfo`].
 #[deprecated(note = "renamed: `AssumptionInfo`")]
+#[doc(hidden)]
 pub type KnobInfo = AssumptionInfo;
 
-/// [`AssumptionSet`].
+/// Former name of [`AssumptionSet`].
 #[deprecated(note = "renamed: `AssumptionSet`")]
+#[doc(hidden)]
 pub type Knobs = AssumptionSet;
 
-/// The same as [`AllowedValues`], for programs that know it by this name.
+/// Former name of [`AllowedValues`].
+#[deprecated(note = "renamed: `AllowedValues`")]
+#[doc(hidden)]
 pub use self::AllowedValues as Domain;
+
+/// Former name of [`ASSUMPTIONS`].
+#[deprecated(note = "renamed: `ASSUMPTIONS`")]
+#[doc(hidden)]
+pub use self::ASSUMPTIONS as KNOBS;
 
 #[cfg(test)]
 mod tests {
@@ -275,14 +288,14 @@ mod tests {
 
     #[test]
     fn the_table_is_in_the_order_of_the_enumeration_and_names_are_unique() {
-        for (index, info) in KNOBS.iter().enumerate() {
+        for (index, info) in ASSUMPTIONS.iter().enumerate() {
             assert_eq!(info.knob as usize, index, "{}", info.name);
             assert_eq!(Assumption::named(info.name), Some(info.knob));
         }
     }
 
     #[test]
-    fn a_knob_takes_its_own_words_and_no_others() {
+    fn an_assumption_accepts_only_its_allowed_values() {
         let mut assumptions = Assumptions::default();
         assert!(assumptions.is(Assumption::OrWait, "settle"));
         assumptions.set(Assumption::OrWait, "first").unwrap();

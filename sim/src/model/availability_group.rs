@@ -8,10 +8,10 @@ use super::service::ServiceKind;
 use super::time::Millis;
 use super::version::SqlVersion;
 
-/// The database of the SSIS catalog.
+/// The name of the SSIS catalog database.
 pub const SSISDB: &str = "SSISDB";
 
-/// An availability group whose replicas the estate states.
+/// A SQL Server availability group whose replicas are listed in the estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AvailabilityGroup {
     /// Its cluster resource.
@@ -20,14 +20,15 @@ pub struct AvailabilityGroup {
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
     pub primary: ReplicaId,
-    /// `DB_FAILOVER` (`ag:AG-17`).
+    /// `DB_FAILOVER`: whether a database that goes offline triggers a failover (`ag:AG-17`).
     pub db_failover: bool,
-    /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT` (`ag:AG-09`).
+    /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`: how many secondaries must confirm each commit
+    /// (`ag:AG-09`).
     pub required_synchronized_secondaries: u8,
     /// The names of its databases, sorted; `None` where the estate does not state them.
     pub databases: Option<Vec<String>>,
-    /// The possible owners of its resource, if the estate states them. They hold until SQL Server sets them (`ag:AG-40`),
-    /// so the resource itself has every node that can ever be one.
+    /// The possible owners of its resource, if the estate lists them. They apply only until SQL Server
+    /// overwrites them (`ag:AG-40`), so the resource itself lists every node that can ever be an owner.
     pub stated_possible_owners: Option<NodeSet>,
 }
 
@@ -45,9 +46,9 @@ pub struct Listener {
     pub resource: ResourceId,
     /// The resource of its availability group.
     pub availability_group: ResourceId,
-    /// `RegisterAllProvidersIP`: whether DNS has the addresses that are offline, too (`ag:AG-81`).
+    /// `RegisterAllProvidersIP`: whether offline addresses are registered in DNS too (`ag:AG-81`).
     pub register_all_providers_ip: bool,
-    /// `HostRecordTTL`: how long clients can keep an address (`ag:AG-82`).
+    /// `HostRecordTTL`: how long clients may cache an address (`ag:AG-82`).
     pub host_record_ttl: Millis,
 }
 
@@ -58,23 +59,27 @@ pub struct Replica {
     pub availability_group: ResourceId,
     /// `replica_server_name`, as the estate writes it.
     pub server_name: String,
-    /// Its instance.
+    /// The SQL Server instance that hosts the replica.
     pub instance: Instance,
-    /// Its modes when a scenario starts.
+    /// The availability and failover modes when a scenario starts.
     pub modes: ReplicaModes,
-    /// `SESSION_TIMEOUT` (`ag:AG-06`).
+    /// `SESSION_TIMEOUT`: how long the primary waits for this replica before it continues without it
+    /// (`ag:AG-06`).
     pub session_timeout: Millis,
-    /// Its state when a scenario starts.
+    /// The synchronization state when a scenario starts.
     pub synchronization_state: SynchronizationState,
-    /// Whether that state was not read, and is the default of its mode.
+    /// Whether the synchronization state was not imported, so that the default for the replica's mode is
+    /// used.
     pub state_is_unknown: bool,
-    /// The time that it needs to catch up; `None` is assumed to be no time (`ag:AG-08`).
+    /// The time that the replica needs to catch up with the primary; `None` is assumed to be zero
+    /// (`ag:AG-08`).
     pub catch_up_time: Option<Millis>,
-    /// Its lag behind the primary when that was measured.
+    /// The measured lag behind the primary, if known.
     pub estimated_data_loss: Option<Millis>,
     /// The service account of its instance, where it is known.
     pub account: Option<String>,
-    /// The permissions that `NT AUTHORITY\SYSTEM` lacks on its instance; `None` is assumed to be none (`ag:AG-90`).
+    /// The permissions that `NT AUTHORITY\SYSTEM` lacks on the instance. If `None`, it is assumed to have
+    /// them all (`ag:AG-90`).
     pub missing_permissions: Option<Vec<SystemPermission>>,
 }
 
@@ -95,27 +100,27 @@ pub enum Instance {
     Clustered(ResourceId),
 }
 
-/// The two modes of a replica.
+/// The availability mode and the failover mode of a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ReplicaModes {
-    /// `AVAILABILITY_MODE`.
+    /// `AVAILABILITY_MODE`: whether commits wait for the replica.
     pub availability: AvailabilityMode,
-    /// `FAILOVER_MODE`.
+    /// `FAILOVER_MODE`: whether the cluster may fail over to the replica by itself.
     pub failover: FailoverMode,
 }
 
 impl ReplicaModes {
-    /// Whether it is `SYNCHRONOUS_COMMIT`.
+    /// Whether the availability mode is `SYNCHRONOUS_COMMIT`.
     pub fn is_synchronous(self) -> bool {
         self.availability == AvailabilityMode::SynchronousCommit
     }
 
-    /// Whether it is `AUTOMATIC`.
+    /// Whether the failover mode is `AUTOMATIC`.
     pub fn is_automatic(self) -> bool {
         self.failover == FailoverMode::Automatic
     }
 
-    /// Whether SQL Server accepts the two together (`ag:AG-04`).
+    /// Whether SQL Server accepts this combination of modes (`ag:AG-04`).
     pub fn is_valid(self) -> bool {
         self.is_synchronous() || !self.is_automatic()
     }
@@ -131,10 +136,10 @@ pub enum ModeChange {
 }
 
 impl ModeChange {
-    /// The keys of the two modes, in the order of the variants.
+    /// The estate file keys of the two modes, in variant order.
     pub const KEYS: [&'static str; 2] = ["availability-mode", "failover-mode"];
 
-    /// The key and the value, as an estate writes them.
+    /// The change as an estate file key and value.
     pub fn key_and_value(self) -> (&'static str, &'static str) {
         match self {
             ModeChange::Availability(mode) => (Self::KEYS[0], mode.name()),
@@ -142,7 +147,7 @@ impl ModeChange {
         }
     }
 
-    /// The modes after the change.
+    /// Returns `modes` with this change applied.
     pub fn apply_to(self, modes: ReplicaModes) -> ReplicaModes {
         match self {
             ModeChange::Availability(availability) => ReplicaModes { availability, ..modes },
@@ -151,19 +156,19 @@ impl ModeChange {
     }
 }
 
-/// The most replicas of one availability group, the primary included (`ag:AG-02`).
+/// The maximum numbers of replicas in one availability group, including the primary (`ag:AG-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplicaLimits {
-    /// In all.
+    /// Maximum replicas in total.
     pub replicas: usize,
-    /// With `SYNCHRONOUS_COMMIT`.
+    /// Maximum replicas with `SYNCHRONOUS_COMMIT`.
     pub synchronous: usize,
-    /// With `AUTOMATIC` failover.
+    /// Maximum replicas with `AUTOMATIC` failover.
     pub automatic: usize,
 }
 
 impl ReplicaLimits {
-    /// The limits of a release; those of the latest where it is not known.
+    /// The limits of a SQL Server release, or of the latest release if it is unknown.
     pub fn of(release: Option<SqlVersion>) -> ReplicaLimits {
         let (replicas, synchronous, automatic) = match release {
             Some(release) if release <= SqlVersion::Sql2012 => (5, 3, 2),
@@ -182,12 +187,12 @@ pub enum FailoverKind {
     Automatic,
     /// A person fails over to a synchronized replica.
     Planned,
-    /// A person allows data loss.
+    /// A person forces the failover and accepts data loss.
     Forced,
 }
 
 impl FailoverKind {
-    /// Its name in answers.
+    /// The name used in output.
     pub fn name(self) -> &'static str {
         match self {
             FailoverKind::Automatic => "automatic",
@@ -200,19 +205,20 @@ impl FailoverKind {
 /// The committed transactions that a failover loses. The order is from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DataLoss {
-    /// None.
+    /// No transaction is lost.
     None,
-    /// The estate does not tell whether the new primary has them all.
+    /// The estate does not say whether the new primary has every transaction.
     Unknown,
-    /// Those that the new primary had not received.
+    /// The transactions that the new primary had not received are lost.
     Possible {
-        /// Its measured lag, plus the simulated time in which the primary worked without it; `None` when it is unknown.
+        /// The replica's measured lag plus the simulated time that the primary ran without it; `None` if
+        /// unknown.
         estimate: Option<Millis>,
     },
 }
 
 impl DataLoss {
-    /// Its name in files and answers.
+    /// The name used in files and output.
     pub fn name(self) -> &'static str {
         match self {
             DataLoss::None => "none",
@@ -222,7 +228,7 @@ impl DataLoss {
     }
 }
 
-/// An enumeration of T-SQL keywords: `Type { Variant "KEYWORD", ... }`.
+/// Defines enums of T-SQL keywords: `Type { Variant "KEYWORD", ... }`.
 macro_rules! keywords {
     ($($(#[$doc:meta])* $type:ident { $($variant:ident $name:literal),* })*) => {$(
         $(#[$doc])*
@@ -248,7 +254,7 @@ keywords! {
     AvailabilityMode { SynchronousCommit "SYNCHRONOUS_COMMIT", AsynchronousCommit "ASYNCHRONOUS_COMMIT" }
     /// Whether the cluster can fail over to a replica, and from it (`ag:AG-04`).
     FailoverMode { Automatic "AUTOMATIC", Manual "MANUAL" }
-    /// The state of the worst database of a replica (`ag:AG-05`).
+    /// The synchronization state of a replica's least synchronized database (`ag:AG-05`).
     SynchronizationState {
         Synchronized "SYNCHRONIZED", Synchronizing "SYNCHRONIZING", NotSynchronizing "NOT SYNCHRONIZING"
     }
@@ -278,7 +284,8 @@ impl Estate {
         self.groups[role].resources.iter().find_map(|resource| self.availability_group(*resource))
     }
 
-    /// The stand-alone instances of SQL Server on a node: its services of the engine that no resource runs.
+    /// The stand-alone SQL Server instances on a node: database engine services that no cluster resource
+    /// controls.
     pub fn instances_on(&self, node: NodeId) -> impl Iterator<Item = ServiceId> {
         self.services_on(node).filter(move |service| {
             let ServiceKind::SqlServer { instance } = &self.services[*service].kind else { return false };
@@ -306,7 +313,7 @@ impl Estate {
         }
     }
 
-    /// The replica of an availability group that can run on a node, a stand-alone one first.
+    /// The replica of an availability group that can run on a node, preferring a stand-alone one.
     pub fn replica_on(&self, group: &AvailabilityGroup, node: NodeId) -> Option<ReplicaId> {
         let there =
             group.replicas.iter().copied().filter(|replica| self.replica_nodes(*replica).contains(node));

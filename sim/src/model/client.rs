@@ -1,27 +1,27 @@
-//! Clients that reach packages through the SSIS service.
+//! Clients that manage packages through the SQL Server Integration Services (SSIS) service.
 
 use super::ids::{NodeId, ResourceId};
 use crate::delegation::hop;
 
-/// Whether a client may do something, as far as the estate tells.
+/// Whether a client has a permission, according to the estate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Access {
-    /// The estate states it.
+    /// The estate grants it to this client.
     Granted,
-    /// The estate states others, not this client.
+    /// The estate grants it only to other clients.
     Denied,
-    /// The estate states nothing.
+    /// The estate does not say who has it.
     NotStated,
 }
 
-/// Rights on a package folder, in the seed's words.
+/// A user's permissions on a package folder, as named in Microsoft's SSIS documentation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Rights {
-    /// `List Folders`.
+    /// `List Folders`: whether the user may list the packages.
     pub list_folders: bool,
-    /// `Read`.
+    /// `Read`: whether the user may open a package.
     pub read: bool,
-    /// `Write`.
+    /// `Write`: whether the user may save a package.
     pub write: bool,
 }
 
@@ -32,32 +32,32 @@ pub struct Client {
     pub name: String,
     /// The client computer.
     pub computer: String,
-    /// That computer, when it is a cluster node.
+    /// The cluster node, if the client computer is one.
     pub node: Option<NodeId>,
-    /// The user.
+    /// The user's account name.
     pub user: String,
-    /// The server name typed in Management Studio, and what it means.
+    /// The server name typed in Management Studio, and what it resolves to.
     pub connects_to: Option<ConnectName>,
-    /// The user's account, and how its credentials travel.
+    /// The user's account and authentication settings.
     pub credentials: hop::Client,
 }
 
-/// What a computer name in Management Studio means.
+/// A server name typed in Management Studio, with what it resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConnectName {
-    /// As written.
+    /// The name as written in the estate.
     pub name: String,
-    /// What answers under it.
+    /// The computer that the name resolves to.
     pub target: NameTarget,
 }
 
-/// What answers under a computer name.
+/// The computer that a server name resolves to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NameTarget {
     /// A node.
     Node(NodeId),
     /// A `Network Name` resource.
     NetworkName(ResourceId),
-    /// The client's own computer, outside the cluster: a local service that is not part of the estate.
+    /// The client's own computer, outside the cluster. Its local SSIS service is not part of the estate.
     Nothing,
 }

@@ -1,13 +1,13 @@
-//! The random choices of a run.
+//! The random choices made during a run.
 
 use super::time::Millis;
 
-/// What is being decided.
+/// A place in the simulation where a random choice is made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Site {
-    /// Where inside its heartbeat period a node crashed (`wsfc:W-HB-02`).
+pub enum ChoicePoint {
+    /// When, within its heartbeat interval, a node crashed (`wsfc:W-HB-02`).
     HeartbeatPhase,
-    /// Which node loses its vote to make the number odd (`wsfc:W-Q-10`).
+    /// Which node loses its vote to make the total odd (`wsfc:W-Q-10`).
     TieBreakerVote,
     /// Which eligible node takes a group (`wsfc:W-PLC-05`, `W-PLC-08`).
     Placement,
@@ -17,49 +17,54 @@ pub enum Site {
     OfflineTime,
     /// How long a node takes to boot.
     NodeBoot,
-    /// Whether a group whose owner is lost is failed over without help.
+    /// Whether a group whose owner is lost fails over without an administrator.
     Failover,
-    /// How long it takes until somebody brings a group online by hand.
+    /// How long an administrator takes to bring a group online.
     ManualRestart,
-    /// Whether a restart in place works.
+    /// Whether a restart on the same node succeeds.
     Restart,
 }
 
-impl Site {
-    /// Every site, with its name in files.
-    pub const NAMED: [(&'static str, Site); 9] = [
-        ("heartbeat-phase", Site::HeartbeatPhase),
-        ("tie-breaker-vote", Site::TieBreakerVote),
-        ("placement", Site::Placement),
-        ("online-time", Site::OnlineTime),
-        ("offline-time", Site::OfflineTime),
-        ("node-boot", Site::NodeBoot),
-        ("failover", Site::Failover),
-        ("manual-restart", Site::ManualRestart),
-        ("restart", Site::Restart),
+impl ChoicePoint {
+    /// Every choice point, with its name in files.
+    pub const NAMED: [(&'static str, ChoicePoint); 9] = [
+        ("heartbeat-phase", ChoicePoint::HeartbeatPhase),
+        ("tie-breaker-vote", ChoicePoint::TieBreakerVote),
+        ("placement", ChoicePoint::Placement),
+        ("online-time", ChoicePoint::OnlineTime),
+        ("offline-time", ChoicePoint::OfflineTime),
+        ("node-boot", ChoicePoint::NodeBoot),
+        ("failover", ChoicePoint::Failover),
+        ("manual-restart", ChoicePoint::ManualRestart),
+        ("restart", ChoicePoint::Restart),
     ];
 
-    /// Its name in files.
+    /// The name used in scenario files.
     pub fn name(self) -> &'static str {
         let named = Self::NAMED.iter().find(|(_, site)| *site == self);
         named.expect("every site has a name").0
     }
 }
 
-/// One decision that was taken.
+/// The outcome of one random choice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Decision {
-    /// An option of a pick.
-    Picked(Site, usize),
-    /// A duration.
-    Lasted(Site, Millis),
+    /// The option with this index was picked.
+    Picked(ChoicePoint, usize),
+    /// This duration was drawn.
+    Lasted(ChoicePoint, Millis),
 }
 
-/// A decision that a scenario states, instead of the typical outcome.
+/// An outcome that a scenario fixes with `[[choice]]`, instead of the typical one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Chosen {
-    /// Its number among all decisions of the run, from 0.
+    /// The zero-based position among all random choices of the run.
     pub number: usize,
-    /// What was decided.
+    /// The outcome to use.
     pub decision: Decision,
 }
+
+/// Former name of [`ChoicePoint`].
+#[deprecated(note = "renamed: `ChoicePoint`")]
+#[doc(hidden)]
+pub use self::ChoicePoint as Site;

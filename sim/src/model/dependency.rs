@@ -1,33 +1,33 @@
-//! Dependency expressions (`wsfc:W-DEP-01`): an AND of parts, each one resource or an OR list.
+//! Resource dependency expressions: an AND of terms, each one resource or an OR list (`wsfc:W-DEP-01`).
 
 use super::ids::ResourceId;
 
-/// What a resource needs before it can be online. No part: nothing.
+/// The resources that must be online before a resource can start. An empty expression is always true.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct DependencyExpression {
-    /// All must hold.
+    /// The AND terms.
     pub parts: Vec<DependencyPart>,
 }
 
-/// One term of the AND: at least one of the providers.
+/// One AND term: at least one of its resources must be online.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DependencyPart {
-    /// Never empty; one provider is a plain AND term.
+    /// The alternatives. Never empty; a single one is a plain dependency.
     pub any_of: Vec<ResourceId>,
 }
 
 impl DependencyExpression {
-    /// Whether the expression is true when exactly the resources with `online` are online (`wsfc:W-DEP-03`).
+    /// Evaluates the expression, given which resources are online (`wsfc:W-DEP-03`).
     pub fn satisfied(&self, online: impl Fn(ResourceId) -> bool) -> bool {
         self.parts.iter().all(|part| part.any_of.iter().any(|provider| online(*provider)))
     }
 
-    /// Every provider named, in the order of the expression.
+    /// Every resource that the expression names, in order.
     pub fn providers(&self) -> impl Iterator<Item = ResourceId> {
         self.parts.iter().flat_map(|part| part.any_of.iter().copied())
     }
 
-    /// The terms that offer a choice.
+    /// The terms with more than one alternative.
     pub fn alternatives(&self) -> impl Iterator<Item = &DependencyPart> {
         self.parts.iter().filter(|part| part.any_of.len() > 1)
     }

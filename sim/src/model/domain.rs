@@ -1,4 +1,5 @@
-//! The domain of an estate: what is stated of its accounts, and, once somebody asks, all that is known of them.
+//! The Active Directory domain of an estate: its stated accounts, and the full directory derived from them on
+//! demand.
 
 use std::sync::OnceLock;
 
@@ -7,7 +8,7 @@ use crate::delegation::directory::Directory;
 use crate::delegation::encryption::EncTypes;
 use crate::delegation::policy::DomainPolicy;
 
-/// The domain of the estate.
+/// The Active Directory domain of the estate.
 #[derive(Debug, Clone, Default)]
 pub struct Domain {
     /// Its DNS name; without one, hosts have short names only.
@@ -19,24 +20,24 @@ pub struct Domain {
     known: OnceLock<Known>,
 }
 
-/// What the estate states of an account.
+/// The Active Directory attributes that the estate gives for an account.
 #[derive(Debug, Clone, Default)]
 pub struct StatedAccount {
-    /// `sAMAccountName`.
+    /// `sAMAccountName`: the logon name of the account.
     pub name: String,
-    /// What it is, when stated.
+    /// The account type, if stated.
     pub kind: Option<AccountKind>,
-    /// The bits of `userAccountControl` beside those of the kind.
+    /// The `userAccountControl` flags, other than those for the account type.
     pub flags: UserAccountControl,
-    /// `servicePrincipalName`, when stated.
+    /// `servicePrincipalName`: the account's Kerberos service names, if stated.
     pub spns: Option<Vec<String>>,
-    /// `msDS-AllowedToDelegateTo`.
+    /// `msDS-AllowedToDelegateTo`: the services that the account may call in a user's name.
     pub allowed_to_delegate_to: Vec<String>,
-    /// `msDS-AllowedToActOnBehalfOfOtherIdentity`.
+    /// `msDS-AllowedToActOnBehalfOfOtherIdentity`: the accounts that may call this one in a user's name.
     pub allowed_to_act: Vec<String>,
     /// Member of Protected Users.
     pub protected: bool,
-    /// The other groups it is stated to be in.
+    /// The other groups that the account is a member of.
     pub groups: Vec<String>,
     /// `msDS-SupportedEncryptionTypes`, when stated; 0 means that it is not set.
     pub enc_types: Option<EncTypes>,
@@ -46,27 +47,27 @@ pub struct StatedAccount {
     pub token_groups_readable: Option<bool>,
 }
 
-/// Everything that is known of the accounts.
+/// The stated and the implied accounts of a domain.
 #[derive(Debug, Clone, Default)]
 pub struct Known {
-    /// The accounts: those that are stated, and those that every domain has of nodes, names and users.
+    /// The stated accounts, plus the default ones for nodes, network names and users.
     pub directory: Directory,
-    /// What the estate does not state and is taken to be so, in sentences.
+    /// Sentences that describe what was assumed where the estate is silent.
     pub assumed: Vec<String>,
 }
 
 impl Domain {
-    /// A domain with some stated accounts.
+    /// Creates a domain with the given accounts.
     pub fn new(dns_name: Option<String>, stated: Vec<StatedAccount>) -> Self {
         Domain { dns_name, stated, policy: DomainPolicy::default(), known: OnceLock::new() }
     }
 
-    /// All that is known, made by `make` when nobody has asked before.
+    /// Returns the full directory, calling `make` to build it on first use.
     pub fn known(&self, make: impl FnOnce() -> Known) -> &Known {
         self.known.get_or_init(make)
     }
 
-    /// The estate has changed: what was known is made again.
+    /// Discards the cached directory. Call it after the estate has changed.
     pub fn forget(&mut self) {
         self.known = OnceLock::new();
     }

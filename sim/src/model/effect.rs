@@ -3,19 +3,20 @@
 /// When a new value of a setting takes effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Effect {
-    /// It counts from now on, and nothing has to restart.
+    /// The value applies immediately, and nothing has to restart.
     AtOnce,
     /// Windows stores it (code 5024), and the resource reads it when it next comes online.
     NextStart,
     /// The change takes the resource offline, and nothing starts it again.
     StopsResource,
-    /// The simulation goes on with the new value, but does not know what the change itself interrupts.
+    /// The simulation continues with the new value, but does not model any interruption that the change
+    /// causes.
     #[default]
     NotSimulated,
 }
 
 impl Effect {
-    /// Whether the resource has to be offline once before the new value counts.
+    /// Whether the resource must go offline once before the new value applies.
     pub fn needs_restart(self) -> bool {
         matches!(self, Effect::NextStart | Effect::StopsResource)
     }
@@ -31,11 +32,11 @@ pub enum Maintained {
     PossibleOwners,
 }
 
-/// What a change of a setting does, beside giving it another value.
+/// The side effects of changing a setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Consequence {
     /// When the value takes effect.
     pub effect: Effect,
-    /// The property whose running value it replaces, even if the estate has had the new value all along.
+    /// The property whose runtime value is overwritten, even if the estate already had the new value.
     pub replaces: Option<Maintained>,
 }

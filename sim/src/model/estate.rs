@@ -1,4 +1,4 @@
-//! The whole estate.
+//! The estate: the static description of a cluster and everything around it.
 
 use std::cmp::Reverse;
 
@@ -21,76 +21,78 @@ use super::transfer::Transfer;
 use super::unknown::UnknownFact;
 use super::version::SqlVersion;
 
-/// Everything a run reads and never changes.
+/// A cluster with its roles, services, files and clients. A run reads it and never changes it.
 #[derive(Debug, Clone)]
 pub struct Estate {
-    /// Its name.
+    /// The name of the estate.
     pub name: String,
-    /// The release of SQL Server whose SSIS service is meant.
+    /// The SQL Server release of the SSIS service.
     pub sql_server: Option<SqlVersion>,
     /// The cluster and its nodes.
     pub cluster: Cluster,
-    /// Groups, by name.
+    /// The groups (clustered roles), sorted by name.
     pub groups: IdVec<GroupId, Group>,
     /// Every group but the core group, highest priority first.
     pub by_priority: Vec<GroupId>,
     /// Groups that are virtual machines.
     pub virtual_machines: Vec<GroupId>,
-    /// Group sets, by name; none below 2016.
+    /// The group sets, sorted by name; empty below 2016.
     pub group_sets: IdVec<GroupSetId, GroupSet>,
     /// Enabled affinity rules; none below 2022.
     pub affinity_rules: Vec<AffinityRule>,
-    /// Resources, by name.
+    /// The cluster resources, sorted by name.
     pub resources: IdVec<ResourceId, Resource>,
-    /// Services of every node, node by node.
+    /// The Windows services of all nodes, sorted by node.
     pub services: IdVec<ServiceId, Service>,
-    /// Clients, by name.
+    /// The SSIS clients, sorted by name.
     pub clients: IdVec<ClientId, Client>,
-    /// Registry value names that matter.
+    /// The names of the registry values that the simulation tracks.
     pub entries: IdVec<EntryId, Entry>,
-    /// Registry data that appear anywhere.
+    /// The interned contents of all registry values.
     pub data: IdVec<DataId, String>,
-    /// What each registry datum means as the path of a configuration file; `None` for an empty one.
+    /// Each registry string, resolved as the path of a configuration file; `None` for an empty string.
     pub configuration_paths: IdVec<DataId, Option<FilePath>>,
-    /// Checkpoints the scenario starts with, then those it adds.
+    /// The registry checkpoints that exist at the start, followed by those that the script adds.
     pub checkpoints: IdVec<CheckpointId, Checkpoint>,
-    /// Files that exist or may come to exist.
+    /// The files that exist at the start or that the script creates.
     pub files: IdVec<FileId, File>,
     /// Each file's content when the scenario starts.
     pub file_contents: IdVec<FileId, Option<ContentId>>,
-    /// Every configuration that any file can hold; the first is the built-in defaults.
+    /// Every SSIS configuration that a file can hold. The first is the built-in default.
     pub contents: IdVec<ContentId, ServiceConfig>,
-    /// Where packages can be.
+    /// The folders and msdb databases that can hold SSIS packages.
     pub stores: IdVec<StoreId, Store>,
-    /// Package names.
+    /// The names of the SSIS packages.
     pub packages: IdVec<PackageId, String>,
-    /// The registry values that locate a service's configuration, per service: first one that exists wins.
+    /// For each service, the registry values that can point to its configuration file. The first that exists
+    /// is used.
     pub configuration_entries: IdVec<ServiceId, Vec<EntryId>>,
     /// The file an SSIS service falls back to when the registry has no entry (event 274).
     pub default_files: IdVec<ServiceId, Option<FileId>>,
-    /// What right means, per clustered SSIS service.
+    /// The intended configuration of each clustered SSIS service.
     pub intended: Vec<Intended>,
-    /// What it takes to carry a package between SSIS and msdb.
+    /// The cost of transferring a package between SSIS and msdb.
     pub transfer: Transfer,
-    /// What it promises.
+    /// The availability guarantees that the estate claims.
     pub promises: Vec<Promise>,
-    /// Named choices where documentation is silent.
+    /// The values used for undocumented behavior.
     pub assumptions: Assumptions,
-    /// What the domain holds of the accounts that matter.
+    /// The Active Directory domain and its relevant accounts.
     pub domain: Domain,
-    /// How often things break.
+    /// Failure rates and repair times, for sampling.
     pub rates: Rates,
-    /// The instance that SSIS services outside the cluster should serve, where the estate says so.
+    /// The SQL Server instance that non-clustered SSIS services should use, if the estate names one.
     pub stand_alone_sql: Option<SqlTarget>,
-    /// What was not read.
+    /// The settings that could not be imported from the real cluster.
     pub unknown: Vec<UnknownFact>,
     /// The availability groups whose replicas are stated, in the order of their resources.
     pub availability_groups: Vec<AvailabilityGroup>,
-    /// Their replicas, group by group.
+    /// The replicas of all availability groups, sorted by group.
     pub replicas: IdVec<ReplicaId, Replica>,
     /// The listeners of all availability groups, with or without replicas.
     pub listeners: Vec<Listener>,
-    /// The availability groups with neither replicas nor possible owners: nothing says where they may go.
+    /// The availability groups with neither replicas nor possible owners, whose failover targets are
+    /// therefore unknown.
     pub unplaced_availability_groups: Vec<ResourceId>,
 }
 
@@ -121,12 +123,12 @@ impl Estate {
             .filter(|resource| matches!(self.resources[*resource].kind, ResourceKind::NetworkName { .. }))
     }
 
-    /// What right means for a resource, if it is a clustered SSIS service.
+    /// The intended configuration of a resource, if it is a clustered SSIS service.
     pub fn intended(&self, resource: ResourceId) -> Option<&Intended> {
         self.intended.iter().find(|intended| intended.resource == resource)
     }
 
-    /// Whether everything that depends on a resource names alternatives to it (`wsfc:W-DEP-06`).
+    /// Whether a resource is only ever one of several OR alternatives for its dependents (`wsfc:W-DEP-06`).
     pub fn is_alternative(&self, resource: ResourceId) -> bool {
         let alone = |dependent: &ResourceId| {
             self.resources[*dependent].depends_on.parts.iter().any(|part| part.any_of == [resource])
@@ -135,8 +137,8 @@ impl Estate {
         if dependents.is_empty() { self.may_be_alternative(resource) } else { !dependents.iter().any(alone) }
     }
 
-    /// Whether an address is that of another subnet than its role starts in, for a name that is online. Windows shows it as
-    /// Offline, and starts it when the role comes to its subnet.
+    /// Whether an IP address is the standby address of an online network name: it is in another subnet than
+    /// the role's owner node. Windows shows it as Offline, and starts it when the role moves to that subnet.
     pub fn is_standby_address(&self, resource: ResourceId) -> bool {
         let address = &self.resources[resource];
         let ResourceKind::IpAddress { network: Some(network) } = address.kind else { return false };
@@ -145,7 +147,8 @@ impl Estate {
             && address.dependents.iter().any(|name| self.resources[*name].starts_online)
     }
 
-    /// Where the dependencies were not read, addresses in different networks are taken for those of one name.
+    /// If a role's dependencies were not imported, its addresses in different networks are assumed to be
+    /// alternatives for one name.
     fn may_be_alternative(&self, resource: ResourceId) -> bool {
         let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);
         let is_address = |kind: &ResourceKind| matches!(kind, ResourceKind::IpAddress { .. });
@@ -159,8 +162,8 @@ impl Estate {
             && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
-    /// The resources that must work for clients to use a role. They need neither each address of a name that has several, nor
-    /// an agent or other helper of a database that the estate has switched off.
+    /// The resources that must work for clients to use a role. This excludes alternative addresses, and
+    /// helpers of a database (such as its agent) that the estate keeps offline.
     pub fn needed_in(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
         let members = &self.groups[role].resources;
         let is_switched_off = |one: ResourceId| {
@@ -172,8 +175,8 @@ impl Estate {
         members.iter().copied().filter(move |one| !self.is_alternative(*one) && !is_switched_off(*one))
     }
 
-    /// What a resource cannot be online without, from its own provider down to `provider`; empty when it can be
-    /// online without that one.
+    /// The dependency path from `dependent` (exclusive) down to `provider`. It is empty if `dependent` can be
+    /// online without `provider`.
     pub fn requirement(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
         let mut by: IdVec<ResourceId, Option<ResourceId>> = self.resources.iter().map(|_| None).collect();
         by[provider] = Some(provider);
@@ -213,7 +216,8 @@ impl Estate {
         matches!(self.services[service].kind, ServiceKind::Ssis(_))
     }
 
-    /// The configuration a content stands for: its own when valid, no folders when unknown, else the built-in defaults.
+    /// The effective configuration for a file content: the content itself if valid, no folders if unknown,
+    /// and the built-in defaults if invalid.
     pub fn configuration(&self, content: ContentId) -> &Configuration {
         static NO_FOLDERS: Configuration =
             Configuration { stop_executing_packages_on_shutdown: true, folders: Vec::new() };

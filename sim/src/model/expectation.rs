@@ -1,4 +1,4 @@
-//! What a scenario file promises about its run.
+//! The expectations that a scenario file has of its run.
 
 use super::availability_group::{ReplicaRole, SynchronizationState};
 use super::estate::Estate;
@@ -6,110 +6,110 @@ use super::ids::NodeSet;
 use super::ids::{ClientId, GroupId, NodeId, ReplicaId, ResourceId};
 use super::time::{Millis, SimTime};
 
-/// An event that a node logs.
+/// An expectation that a node logs a Windows event.
 #[derive(Debug, Clone)]
 pub struct EventExpectation {
-    /// Its number.
+    /// The event id.
     pub id: u16,
-    /// Who logs it.
+    /// The node that must log it.
     pub node: NodeId,
-    /// The earliest and the latest moment.
+    /// The period in which it must be logged.
     pub window: std::ops::RangeInclusive<SimTime>,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// The dynamic weights.
+/// An expectation about the quorum votes at the end of a run.
 #[derive(Debug, Clone)]
 pub struct VotesExpectation {
     /// The nodes that have a vote.
     pub nodes: NodeSet,
-    /// Whether the witness has one.
+    /// Whether the witness has a vote.
     pub witness: bool,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// The `[expect]` table.
+/// The `[expect]` table of a scenario file.
 #[derive(Debug, Clone, Default)]
 pub struct Expectations {
-    /// What was expected of the validation. It was judged before the run, and counts in its verdict.
+    /// Expected validator findings. They are checked before the run, and count toward its verdict.
     pub findings: Vec<JudgedFinding>,
-    /// States at the end.
+    /// Expected states at the end of the run.
     pub last: Vec<StateExpectation>,
-    /// States reached in time.
+    /// Expected states at given times.
     pub by: Vec<TimedExpectation>,
-    /// States that never occur.
+    /// States that must never occur.
     pub never: Vec<StateExpectation>,
-    /// Answers to clients.
+    /// Expected results of client requests.
     pub clients: Vec<ClientExpectation>,
-    /// Interruptions.
+    /// Expected outages.
     pub outages: Vec<OutageExpectation>,
-    /// What happens to the estate's promises.
+    /// Whether the estate's promises are expected to be kept.
     pub promises: Option<PromisesExpectation>,
-    /// Windows events.
+    /// Expected Windows events.
     pub events: Vec<EventExpectation>,
-    /// Who has a vote at the end.
+    /// Expected quorum votes at the end of the run.
     pub votes: Option<VotesExpectation>,
-    /// States of replicas.
+    /// Expected states of replicas.
     pub replicas: Vec<ReplicaExpectation>,
-    /// The worst data loss of any failover.
+    /// The expected worst data loss of any failover.
     pub data_loss: Option<DataLossExpectation>,
 }
 
-/// The state of a replica.
+/// An expectation about the state of a replica.
 #[derive(Debug, Clone)]
 pub struct ReplicaExpectation {
-    /// Which.
+    /// The replica to check.
     pub replica: ReplicaId,
-    /// Its role, when stated.
+    /// The expected role, if any.
     pub role: Option<ReplicaRole>,
-    /// Its synchronization state, when stated.
+    /// The expected synchronization state, if any.
     pub synchronization_state: Option<SynchronizationState>,
-    /// When; `None` is the end.
+    /// The time to check at; `None` is the end of the run.
     pub at: Option<SimTime>,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// The data that the failovers of a run can lose.
+/// An expectation about the data that the failovers of a run can lose.
 #[derive(Debug, Clone)]
 pub struct DataLossExpectation {
-    /// A name of [`super::availability_group::DataLoss`].
+    /// The expected [`DataLoss::name`](super::availability_group::DataLoss::name).
     pub loss: &'static str,
-    /// Its estimate, when stated.
+    /// The expected estimate of the loss, if any.
     pub estimate: Option<Millis>,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// An expectation of a finding, and whether it held.
+/// An expectation about a validator finding, with its result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JudgedFinding {
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
-    /// Whether it held.
+    /// Whether the expectation was met.
     pub held: bool,
-    /// What was found.
+    /// A description of the actual findings.
     pub detail: String,
 }
 
-/// What a scenario expects of the promises that cover its faults.
+/// The expected result of the promises that cover a scenario's faults.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PromisesExpectation {
-    /// Each of them is kept.
+    /// All promises are kept.
     Kept,
-    /// One of them is broken.
+    /// At least one promise is broken.
     Broken,
 }
 
 impl PromisesExpectation {
-    /// Its words in files.
+    /// Each value, with its keyword in scenario files.
     pub const NAMED: [(&'static str, PromisesExpectation); 2] =
         [("kept", PromisesExpectation::Kept), ("broken", PromisesExpectation::Broken)];
 }
 
-/// A thing with a state.
+/// A node, group or resource whose state can be checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     /// A node.
@@ -121,7 +121,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// Its name.
+    /// The name of the node, group or resource.
     pub fn name(self, estate: &Estate) -> &str {
         match self {
             Subject::Node(node) => &estate.cluster.nodes[node].name,
@@ -131,53 +131,53 @@ impl Subject {
     }
 }
 
-/// A state as an expectation words it: `Online@N2`, `Online (wrong-file)`, `Failed`.
+/// An expected state, such as `Online@N2`, `Online (wrong-file)` or `Failed`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatePattern {
     /// Microsoft's state name.
     pub state: String,
-    /// The node it must be on, when stated.
+    /// The expected owner node, if any.
     pub node: Option<NodeId>,
-    /// For a clustered SSIS service that is Online: which configuration.
+    /// The expected configuration of a clustered SSIS service that is Online.
     pub configuration: ConfigurationPattern,
-    /// For a node: its status, when stated.
+    /// The expected status of a node, if any.
     pub status: Option<&'static str>,
 }
 
-/// What an expectation says of the configuration in force.
+/// The configuration that an SSIS service is expected to run with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConfigurationPattern {
-    /// `Online`: as intended.
+    /// `Online`: the intended configuration.
     AsIntended,
-    /// `Online (wrong configuration)`: anything else.
+    /// `Online (wrong configuration)`: any but the intended one.
     Wrong,
-    /// `Online (wrong-file)` and its like: exactly this.
+    /// `Online (wrong-file)` and similar: exactly this kind of configuration.
     Exactly(&'static str),
-    /// `Online (any configuration)`.
+    /// `Online (any configuration)`: the configuration is not checked.
     Any,
 }
 
-/// A subject in a state.
+/// An expectation that a node, group or resource is in a state.
 #[derive(Debug, Clone)]
 pub struct StateExpectation {
-    /// Of what.
+    /// The object to check.
     pub subject: Subject,
-    /// Which state.
+    /// The expected state.
     pub pattern: StatePattern,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// A subject that takes a state at a moment.
+/// An expectation that an object is in a state at a given time.
 #[derive(Debug, Clone)]
 pub struct TimedExpectation {
-    /// What, and which state.
+    /// The object and its expected state.
     pub what: StateExpectation,
-    /// When.
+    /// The time constraint.
     pub when: When,
 }
 
-/// A moment, or a limit.
+/// The time constraint of a [`TimedExpectation`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum When {
     /// The state begins at exactly this moment.
@@ -188,32 +188,32 @@ pub enum When {
     Between(SimTime, SimTime),
 }
 
-/// An answer to a client's request.
+/// An expectation about the result of a client's request.
 #[derive(Debug, Clone)]
 pub struct ClientExpectation {
-    /// When the request was made.
+    /// The time of the request.
     pub at: SimTime,
-    /// By whom.
+    /// The client that makes the request.
     pub client: ClientId,
-    /// Which of several requests of that moment: its store, when stated.
+    /// The package store, to tell apart several requests at the same time.
     pub store: Option<super::scenario::StoreName>,
-    /// The verdict.
+    /// The name of the expected result.
     pub verdict: String,
-    /// The outcome of the connection, when stated.
+    /// The expected result of connecting, if any.
     pub connect: Option<String>,
-    /// What the KDC does, in a word, when stated; `refused` is any refusal.
+    /// The expected answer of the Kerberos KDC, if any; `refused` matches every refusal.
     pub kdc: Option<String>,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
 
-/// An interruption of a resource.
+/// An expectation about the outage of a resource.
 #[derive(Debug, Clone)]
 pub struct OutageExpectation {
-    /// Of what.
+    /// The resource to check.
     pub resource: ResourceId,
-    /// When it begins and ends; `None` for "no outage at all".
+    /// The expected start and end; `None` expects no outage.
     pub interval: Option<(SimTime, Option<SimTime>)>,
-    /// As the file words it.
+    /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }

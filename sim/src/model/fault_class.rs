@@ -1,11 +1,11 @@
-//! Classes of faults: which lines of a script something goes wrong by itself with, rather than by an operator.
+//! Classes of faults. A fault is a script step that represents a failure, not an administrator's command.
 
 use super::scenario::{Action, Fault};
 
 /// A class of faults, as a sweep selects them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FaultClass {
-    /// A node loses power: a loss.
+    /// A node loses power.
     Nodes,
     /// A resource fails.
     Resources,
@@ -15,9 +15,9 @@ pub enum FaultClass {
     Hangs,
     /// A node loses its path to a disk, or a file system is damaged.
     Disks,
-    /// Another host answers under an address.
+    /// Another host uses the same IP address.
     Addresses,
-    /// A cluster network is cut, or a node from all of them.
+    /// A cluster network is cut, or a node is cut off from all networks.
     Networks,
     /// The witness cannot be reached.
     Witness,
@@ -28,7 +28,7 @@ pub enum FaultClass {
 }
 
 impl FaultClass {
-    /// Every class but the loss of a site. Programs rely on its length.
+    /// Every class except [`FaultClass::Sites`]. The length is part of the public API.
     pub const ALL: [FaultClass; 9] = [
         FaultClass::Nodes,
         FaultClass::Resources,
@@ -63,28 +63,28 @@ impl FaultClass {
         }
     }
 
-    /// The class of that name.
+    /// Looks up a class by name.
     pub fn named(name: &str) -> Option<FaultClass> {
         Self::WITH_SITES.into_iter().find(|class| class.name() == name)
     }
 
-    /// The rules that say what such a fault is.
+    /// The ids of the documented rules that describe a fault.
     pub fn rules(action: &Action) -> &'static [&'static str] {
         match action {
             Action::Fault(Fault::ClusterServiceHang(_)) | Action::ClusterServiceKill(_) => {
                 &["wsfc:W-NODE-12"]
             }
-            action => Self::stated(action).map_or(&[], |(_, rules)| rules),
+            action => Self::from_verb_table(action).map_or(&[], |(_, rules)| rules),
         }
     }
 
-    /// The class of what goes wrong with an action; `None` for what an operator or a client does.
+    /// The class of a fault; `None` for an action of an administrator or client.
     pub fn of(action: &Action) -> Option<FaultClass> {
-        Self::stated(action).map(|(class, _)| class)
+        Self::from_verb_table(action).map(|(class, _)| class)
     }
 
-    /// What the verb table says of an action that is a fault; the end of one is none.
-    fn stated(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
+    /// Looks up the class and rules of a fault in the verb table. The end of a fault is not a fault.
+    fn from_verb_table(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
         if matches!(action, Action::FaultEnds(_)) { None } else { action.verb().info().fault }
     }
 }

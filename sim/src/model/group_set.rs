@@ -1,4 +1,4 @@
-//! Group sets and affinity rules: what groups have to do with each other.
+//! Group sets and affinity rules: the start order and placement of groups relative to each other.
 
 use super::ids::{GroupId, GroupSetId};
 use super::time::Millis;
@@ -6,21 +6,21 @@ use super::time::Millis;
 /// A group set, 2016 and later: it starts after the sets it depends on (`wsfc:W-START-09`).
 #[derive(Debug, Clone)]
 pub struct GroupSet {
-    /// Its name.
+    /// The name of the set.
     pub name: String,
-    /// Its groups, by name.
+    /// The groups in the set, sorted by name.
     pub groups: Vec<GroupId>,
     /// The sets that must be ready before it starts.
     pub providers: Vec<GroupSetId>,
-    /// `StartupSetting`: what a group must have reached.
+    /// `StartupSetting`: the state in which a group counts as started.
     pub startup_setting: StartupSetting,
-    /// `StartupCount`: how many of its groups must have reached it, at most all of them.
+    /// `StartupCount`: how many groups must have started for the set to be ready; at most all of them.
     pub startup_count: usize,
-    /// `StartupDelay`: what passes between that and readiness.
+    /// `StartupDelay`: the wait after enough groups have started, until the set is ready.
     pub startup_delay: Millis,
 }
 
-/// `StartupSetting`.
+/// `StartupSetting`: the state in which a group of a set counts as started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StartupSetting {
     /// The group has begun to come online.
@@ -32,13 +32,13 @@ pub enum StartupSetting {
 /// An affinity rule that is enabled, 2022 and later (`wsfc:W-PLC-11`).
 #[derive(Debug, Clone)]
 pub struct AffinityRule {
-    /// What it asks for.
+    /// Whether the groups are kept together or apart.
     pub kind: AffinityKind,
-    /// Of these groups, by name.
+    /// The groups that the rule applies to, sorted by name.
     pub groups: Vec<GroupId>,
 }
 
-/// What an affinity rule asks for. A fault domain is a site here.
+/// The placement that an affinity rule requires. A fault domain is a site here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are Microsoft's words")]
 pub enum AffinityKind {

@@ -1,14 +1,14 @@
-//! Small `Copy` names of things, and vectors indexed by them.
+//! Typed ids, and vectors and sets indexed by them.
 
 use std::fmt;
 use std::marker::PhantomData;
 use std::ops::{Index, IndexMut};
 
-/// A name of a thing that lives in an [`IdVec`].
+/// A typed index into an [`IdVec`].
 pub trait Id: Copy + Eq + Ord {
     /// The position in the vector.
     fn index(self) -> usize;
-    /// The id of a position.
+    /// The id for a position in the vector.
     fn from_index(index: usize) -> Self;
 }
 
@@ -47,21 +47,21 @@ ids! {
     ServiceId
     /// A client.
     ClientId
-    /// A registry value's name: key and value name, the same on every node.
+    /// The name of a registry value (key and value name), which is the same on every node.
     EntryId
     /// Interned registry data.
     DataId
-    /// A registry checkpoint that a scenario can have.
+    /// A registry checkpoint that exists at some time in a scenario.
     CheckpointId
     /// A file on one volume.
     FileId
     /// Interned content of a service configuration file.
     ContentId
-    /// A place that holds packages.
+    /// A folder or msdb database that holds SSIS packages.
     StoreId
-    /// A package's name.
+    /// An SSIS package.
     PackageId
-    /// One of a scenario's estates: the first, or one that a changed property led to.
+    /// A version of a scenario's estate: the initial one, or one after a property change.
     EstateId
     /// A replica of an availability group.
     ReplicaId
@@ -80,12 +80,12 @@ impl<I: Id, T> IdVec<I, T> {
         Self::from_vec(Vec::new())
     }
 
-    /// Takes over a vector; position `i` becomes id `i`.
+    /// Wraps a vector; position `i` becomes id `i`.
     pub fn from_vec(items: Vec<T>) -> Self {
         IdVec { items, index: PhantomData }
     }
 
-    /// Appends and names the new item.
+    /// Appends an item and returns its id.
     pub fn push(&mut self, item: T) -> I {
         self.items.push(item);
         I::from_index(self.items.len() - 1)
@@ -96,7 +96,7 @@ impl<I: Id, T> IdVec<I, T> {
         self.items.len()
     }
 
-    /// Whether there is none.
+    /// Whether the vector has no items.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
@@ -111,7 +111,7 @@ impl<I: Id, T> IdVec<I, T> {
         self.items.iter()
     }
 
-    /// Every item, to be changed, in id order.
+    /// Mutable references to the items, in id order.
     pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
         self.items.iter_mut()
     }
@@ -170,12 +170,12 @@ impl<I, T: fmt::Debug> fmt::Debug for IdVec<I, T> {
 pub struct NodeSet(u64);
 
 impl NodeSet {
-    /// The largest cluster Windows supports.
+    /// The maximum number of nodes in a Windows cluster.
     pub const CAPACITY: usize = 64;
-    /// No node.
+    /// The empty set.
     pub const EMPTY: NodeSet = NodeSet(0);
 
-    /// One node.
+    /// The set that contains only `node`.
     pub fn of(node: NodeId) -> NodeSet {
         NodeSet(1 << node.index())
     }
@@ -190,17 +190,17 @@ impl NodeSet {
         self.0 |= 1 << node.index();
     }
 
-    /// Takes a node out.
+    /// Removes a node.
     pub fn remove(&mut self, node: NodeId) {
         self.0 &= !(1 << node.index());
     }
 
-    /// How many nodes.
+    /// The number of nodes in the set.
     pub fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -220,13 +220,13 @@ impl NodeSet {
         NodeSet(self.0 & !other.0)
     }
 
-    /// Ascending node ids.
+    /// Iterates over the nodes in ascending order.
     pub fn iter(self) -> NodeSetIter {
         NodeSetIter(self)
     }
 }
 
-/// The nodes of a set that are still to come.
+/// An iterator over the nodes of a [`NodeSet`].
 #[derive(Debug, Clone, Copy)]
 pub struct NodeSetIter(NodeSet);
 

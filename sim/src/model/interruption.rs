@@ -1,11 +1,11 @@
-//! Faults that end by themselves.
+//! Temporary faults: how each one ends, and how long it lasts in a sweep.
 
 use super::cluster::Cluster;
 use super::time::Millis;
 use super::verb::{Action, Fault, StartKind};
 
 impl Action {
-    /// What ends a fault; `None` for what is over at once.
+    /// The action that ends this fault; `None` for an action without a duration.
     pub fn end(&self) -> Option<Action> {
         match self {
             Action::NodePowerOff(node) => Some(Action::NodeStart { node: *node, how: StartKind::Normal }),
@@ -17,9 +17,9 @@ impl Action {
         }
     }
 
-    /// How long a sweep lets a fault last that can end by itself. All but a frozen machine end before a heartbeat threshold is
-    /// reached.
-    pub(crate) fn short_length(&self, cluster: &Cluster) -> Option<Millis> {
+    /// The duration that a sweep gives this fault when it is temporary. All but a frozen machine end before a
+    /// heartbeat threshold is reached.
+    pub(crate) fn temporary_duration(&self, cluster: &Cluster) -> Option<Millis> {
         let length = match self {
             Action::Fault(Fault::NodeHang(_)) => return Some(Millis::seconds(30)),
             // Long enough to miss one renewal of the reservation.

@@ -1,6 +1,5 @@
-//! What an estate and a scenario mean. Right by construction: names are ids, ranges are checked,
-//! dependencies have no cycle. Nothing here changes during a run, and nothing here imports from
-//! the rest of the crate.
+//! The static model of estates and scenarios. It is valid by construction: names are resolved to ids, ranges
+//! are checked, and dependencies have no cycles. Nothing here changes during a run.
 
 pub mod assumptions;
 pub mod availability_group;

@@ -1,4 +1,4 @@
-//! Cluster networks: the routes that heartbeats take, and where clients come in (`wsfc.md` sections 2 and 12.3).
+//! Cluster networks, which carry heartbeats and client traffic (`wsfc:W-HB-01`, `W-IP-01`).
 
 use super::ids::{NetworkId, NodeId, NodeSet};
 use super::object::Object;
@@ -6,55 +6,55 @@ use super::object::Object;
 /// A cluster network.
 #[derive(Debug, Clone)]
 pub struct Network {
-    /// Its name.
+    /// The name of the network.
     pub name: String,
-    /// `Role`: what it carries (`wsfc:W-IP-01`).
+    /// `Role`: the traffic that the network carries (`wsfc:W-IP-01`).
     pub role: NetworkRole,
     /// The nodes that have an adapter in it.
     pub nodes: NodeSet,
 }
 
-/// `Role` of a cluster network.
+/// The `Role` of a cluster network: the traffic that it carries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NetworkRole {
     /// 0: the cluster does not use it.
     None,
     /// 1: heartbeats and cluster traffic only.
     ClusterOnly,
-    /// 3: also clients.
+    /// 3: cluster traffic and clients.
     ClusterAndClient,
 }
 
-/// One route between two nodes (`wsfc:W-HB-01`): over a network that both are in, or, where they share none, routed.
+/// A heartbeat route between two nodes: over a shared network, or routed if they share none (`wsfc:W-HB-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Route {
-    /// The network; `None` for the routed way between nodes that share none.
+    /// The shared network; `None` for a routed connection.
     pub via: Option<NetworkId>,
     /// The node with the lower id.
     pub a: NodeId,
-    /// The other one.
+    /// The node with the higher id.
     pub b: NodeId,
 }
 
-/// What `network-cut` cuts and `network-heal` heals.
+/// The links that `network-cut` disconnects or `network-heal` reconnects.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reach {
-    /// Everything there is to heal.
+    /// Every link that is cut. It applies only to healing.
     Everything,
-    /// A whole network: a switch.
+    /// A whole network, as when a switch fails.
     Network(NetworkId),
-    /// The adapters of a node, in one network or in all: its cables.
+    /// The adapters of one node, as when its cables are pulled.
     Adapters {
-        /// The node.
+        /// The node whose adapters are affected.
         node: NodeId,
         /// The network; `None` for all.
         on: Option<NetworkId>,
     },
-    /// What lies between two sides, in one network or in all.
+    /// The links between two sets of nodes.
     Between {
         /// The nodes of one side.
         these: NodeSet,
-        /// The nodes of the other.
+        /// The nodes of the other side.
         those: NodeSet,
         /// The network; `None` for every route between them.
         on: Option<NetworkId>,
@@ -62,7 +62,7 @@ pub enum Reach {
 }
 
 impl Reach {
-    /// The one thing that is cut, or the two sides.
+    /// The network, node or pair of node sets that the cut applies to.
     pub fn object(&self) -> Object {
         match *self {
             Reach::Network(network) | Reach::Between { on: Some(network), .. } => Object::Network(network),

@@ -1,8 +1,8 @@
-//! The things of an estate, of any kind.
+//! A reference to any object of an estate.
 
 use super::ids::*;
 
-/// A thing of an estate.
+/// A reference to an object of an estate, of any kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
 pub enum Object {

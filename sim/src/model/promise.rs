@@ -1,31 +1,31 @@
-//! What an estate promises, and after which faults.
+//! Promises: availability guarantees that an estate claims, and the faults that they cover.
 
 use super::expectation::StateExpectation;
 use super::ids::ClientId;
 use super::scenario::Request;
 use super::time::Millis;
 
-/// A promise: conditions that hold again in time, after some faults.
+/// An availability guarantee: conditions that must hold again within a time limit after certain faults.
 #[derive(Debug, Clone)]
 pub struct Promise {
-    /// As people say it, made from the keys of the file.
+    /// A sentence that describes the promise, built from the keys in the file.
     pub text: String,
-    /// What must hold, all of it.
+    /// The conditions that must all hold.
     pub conditions: Vec<Condition>,
-    /// The limit, counted from the last fault; `None` is once everything has come to rest.
+    /// The time limit after the last fault; `None` means once the cluster has settled.
     pub within: Option<Millis>,
-    /// After what.
+    /// The faults that the promise covers.
     pub after: After,
 }
 
-/// What must hold.
+/// One condition of a [`Promise`].
 #[derive(Debug, Clone)]
 pub enum Condition {
     /// A client's request is allowed.
     Can {
-        /// Who asks.
+        /// The client that makes the request.
         client: ClientId,
-        /// For what.
+        /// The request that must succeed.
         request: Request,
     },
     /// A group or resource is in a state.
@@ -35,18 +35,18 @@ pub enum Condition {
 /// The faults after which a promise is to hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct After {
-    /// As files write it.
+    /// The keyword in estate files.
     pub word: &'static str,
-    /// Only losses of nodes, or any fault.
+    /// Whether only node losses are covered, rather than any fault.
     pub only_losses: bool,
-    /// The most of them; `None` is as many as are simulated.
+    /// The maximum number of faults covered; `None` is unlimited.
     pub most: Option<usize>,
-    /// Whether it is about the loss of one site and nothing else. No other promise covers that.
+    /// Whether it covers exactly the loss of one site. No other promise covers that.
     pub site_loss: bool,
 }
 
 impl After {
-    /// Every value but the loss of a site. Programs rely on its length.
+    /// Every value except `site-loss`. The length is part of the public API.
     pub const ALL: [After; 6] = [
         After { word: "any-one-loss", only_losses: true, most: Some(1), site_loss: false },
         After { word: "any-two-losses", only_losses: true, most: Some(2), site_loss: false },
@@ -62,12 +62,13 @@ impl After {
         [a, b, c, d, e, f, After { word: "site-loss", only_losses: false, most: Some(1), site_loss: true }]
     };
 
-    /// The value of that name.
+    /// Looks up a value by its keyword.
     pub fn named(word: &str) -> Option<After> {
         Self::WITH_SITES.into_iter().find(|after| after.word == word)
     }
 
-    /// Whether a promise covers this many faults, of which none is the loss of a site. It never covers zero.
+    /// Whether a sequence of this many faults is covered, given that none is a site loss. Zero faults are
+    /// never covered.
     pub fn covers(self, faults: usize, only_losses: bool) -> bool {
         !self.site_loss
             && faults > 0

@@ -4,82 +4,82 @@ use super::ids::PackageId;
 use super::scenario::{Action, ServiceTarget};
 use super::time::{Millis, Timing};
 
-/// A probability in millionths, so that a draw of it is a draw among whole weights.
+/// A probability in millionths, so that it can be drawn with integer weights.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Chance(u32);
 
 impl Chance {
-    /// It always comes so.
+    /// Probability 1.
     pub const CERTAIN: Chance = Chance(Self::WHOLE);
     /// One, in millionths.
     pub const WHOLE: u32 = 1_000_000;
 
-    /// So many millionths; `None` for more than one.
+    /// Creates a probability from millionths; `None` if it exceeds 1.
     pub fn of_millionths(millionths: u32) -> Option<Chance> {
         (millionths <= Self::WHOLE).then_some(Chance(millionths))
     }
 
-    /// The weights of yes and no.
+    /// The integer weights of success and failure.
     pub fn weights(self) -> [u32; 2] {
         [self.0, Self::WHOLE - self.0]
     }
 }
 
-/// What the estate states of its failures and repairs.
+/// The failure rates and repair times of an estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rates {
-    /// What fails, in the order of the file: nodes first.
+    /// The recurring failures in file order, those of nodes first.
     pub failures: Vec<Failure>,
-    /// How many repairs are done at once; `None` for as many as are needed.
+    /// The number of repairs that can run at the same time; `None` is unlimited.
     pub crews: Option<u32>,
-    /// How likely a group whose owner is lost is failed over without help.
+    /// The probability that a group whose owner is lost fails over without an administrator.
     pub coverage: Chance,
-    /// How long it takes until somebody brings such a group online.
+    /// The time until an administrator brings a group online that did not fail over.
     pub manual_restart: Timing,
-    /// How likely a failed resource that is restarted in place comes online.
+    /// The probability that restarting a failed resource on the same node succeeds.
     pub restart_success: Chance,
     /// Recurring packages, in the order of the file.
     pub package_runs: Vec<PackageRuns>,
 }
 
-/// A package that is run again and again through the SSIS service (`ssis:D-02`).
+/// A package that runs on a schedule through the SSIS service (`ssis:D-02`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PackageRuns {
-    /// The service, or the resource whose service it is.
+    /// The SSIS service, or the resource that controls it.
     pub service: ServiceTarget,
-    /// The package.
+    /// The package to run.
     pub package: PackageId,
-    /// From one start to the next, whether or not the one before has finished.
+    /// The time between starts, whether or not the previous run has finished.
     pub every: Timing,
     /// How long a run takes.
     pub lasts: Timing,
 }
 
-/// Something that fails again and again, and is repaired again and again.
+/// A recurring failure, with its rate and repair time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failure {
-    /// What it is called where causes are ranked.
+    /// The name under which reports list it as a cause of downtime.
     pub name: String,
-    /// What happens: of one moment.
+    /// The faults that it causes, all at the same time.
     pub strikes: Vec<Action>,
-    /// What undoes it, where anything does.
+    /// The actions that repair those faults, for faults that need a repair.
     pub mends: Vec<Action>,
-    /// From its last repair to its next failure.
+    /// The time from the last repair to the next failure.
     pub mttf: Timing,
-    /// From its failure, or from the moment a crew is free, until it is repaired. What is over at once has none.
+    /// The repair time, counted from when a crew is free; `None` if no repair is needed.
     pub mttr: Option<Timing>,
-    /// How what fails together is repaired.
+    /// Whether its faults are repaired together or one by one.
     pub repair: Repair,
 }
 
-/// How what fails together is repaired.
+/// How the faults of one [`Failure`] are repaired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Repair {
-    /// In one go; until then the failure does not come again.
+    /// One repair fixes all faults, and the failure does not recur until then.
     #[default]
     Together,
-    /// Each thing by itself: what is down already is passed over, and what broke does not fail alone before it is repaired. The
-    /// failure may come again meanwhile.
+    /// Each fault has its own repair, and the failure may recur meanwhile. It skips targets that are already
+    /// down, and a target cannot fail on its own until it is repaired.
     Each,
 }
 

@@ -2,7 +2,7 @@
 
 use super::ids::{DataId, EntryId, ResourceId};
 
-/// What a registry value holds: `None` where the value does not exist. Indexed by `EntryId`.
+/// The content of each registry value; `None` where the value does not exist.
 pub type Values = super::ids::IdVec<EntryId, Option<DataId>>;
 
 /// The name of a registry value, relative to `HKEY_LOCAL_MACHINE`.
@@ -14,7 +14,8 @@ pub struct Entry {
     pub value: String,
 }
 
-/// A key replicated with a resource (`wsfc:W-CHK-01`).
+/// A registry checkpoint: a key that the cluster restores on each node where its resource starts
+/// (`wsfc:W-CHK-01`).
 #[derive(Debug, Clone)]
 pub struct Checkpoint {
     /// The resource it belongs to.

@@ -1,4 +1,4 @@
-//! Resources: what is brought online, by type.
+//! Cluster resources, with their types and policies.
 
 use std::sync::Arc;
 
@@ -8,10 +8,10 @@ use super::ids::{CheckpointId, GroupId, IdVec, NetworkId, NodeId, NodeSet, Resou
 use super::service::NetworkIdentity;
 use super::time::{Millis, Timing};
 
-/// A resource with its policies (`wsfc.md` sections 5 to 7).
+/// A cluster resource with its restart, health check and timeout policies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Resource {
-    /// Its name.
+    /// The name of the resource.
     pub name: String,
     /// Its type and private properties.
     pub kind: ResourceKind,
@@ -21,46 +21,51 @@ pub struct Resource {
     pub group: GroupId,
     /// The nodes it may run on; every node when no list is set (`wsfc:W-PLC-02`).
     pub possible_owners: NodeSet,
-    /// What must be online first.
+    /// The resources that must be online first.
     pub depends_on: DependencyExpression,
-    /// The resources that name this one as a provider.
+    /// The resources that depend on this one.
     pub dependents: Vec<ResourceId>,
-    /// `RestartAction` (`wsfc:W-RST-01`, `W-RST-02`).
+    /// `RestartAction`: whether a failure leads to a restart and to a failover (`wsfc:W-RST-01`, `W-RST-02`).
     pub restart_action: RestartAction,
-    /// `RestartThreshold` (`wsfc:W-RST-03`).
+    /// `RestartThreshold`: the maximum restarts on one node per restart period (`wsfc:W-RST-03`).
     pub restart_threshold: u32,
-    /// `RestartPeriod`.
+    /// `RestartPeriod`: the period in which restarts count toward the threshold.
     pub restart_period: Millis,
-    /// `RestartDelay`.
+    /// `RestartDelay`: the wait between a failure and the restart.
     pub restart_delay: Millis,
-    /// `RetryPeriodOnFailure`; `None` is "never" (`wsfc:W-RST-09`).
+    /// `RetryPeriodOnFailure`: the wait until a resource that was left Failed is tried again; `None` is never
+    /// (`wsfc:W-RST-09`).
     pub retry_period_on_failure: Option<Millis>,
-    /// `PendingTimeout`, from 10 ms: the longest silence of a pending call (`wsfc:W-RES-04`).
+    /// `PendingTimeout`, at least 10 ms: the longest time that a pending call may go without reporting
+    /// progress (`wsfc:W-RES-04`).
     pub pending_timeout: Millis,
-    /// `DeadlockTimeout`, from 1 s: after this a call that has not returned is a deadlock (`wsfc:W-HP-06`).
+    /// `DeadlockTimeout`, at least 1 s: a call that has not returned after this time is a deadlock
+    /// (`wsfc:W-HP-06`).
     pub deadlock_timeout: Millis,
     /// How often the DLL reports progress while a call is pending; `None`: not at all (`wsfc:W-RES-04`).
     pub reports_progress_every: Option<Millis>,
-    /// `LooksAlivePollInterval` (`wsfc:W-HP-01`); `None` where the DLL detects failures by itself
-    /// (`wsfc:W-HP-03`).
+    /// `LooksAlivePollInterval`: the time between basic health checks (`wsfc:W-HP-01`); `None` if the DLL
+    /// detects failures by itself (`wsfc:W-HP-03`).
     pub looks_alive_poll_interval: Option<Millis>,
-    /// `IsAlivePollInterval` (`wsfc:W-HP-01`).
+    /// `IsAlivePollInterval`: the time between thorough health checks (`wsfc:W-HP-01`).
     pub is_alive_poll_interval: Millis,
-    /// `SeparateMonitor` (`wsfc:W-HP-07`).
+    /// `SeparateMonitor`: whether its DLL runs in a monitor process of its own (`wsfc:W-HP-07`).
     pub separate_monitor: bool,
-    /// `MaintenanceMode` (`wsfc:W-RES-14`).
+    /// `MaintenanceMode`: whether and how health checks are suspended (`wsfc:W-RES-14`).
     pub maintenance_mode: MaintenanceMode,
-    /// Locked: an operator cannot bring it online, take it offline or move it (`wsfc:W-RES-13`).
+    /// Whether it is locked, so that an administrator cannot bring it online, take it offline or move it
+    /// (`wsfc:W-RES-13`).
     pub locked: bool,
-    /// `EmbeddedFailureAction`, 0 to 2: carried, it means something for virtual machines only (`wsfc:W-HP-10`).
+    /// `EmbeddedFailureAction`, 0 to 2. It is stored only, because it applies only to virtual machines
+    /// (`wsfc:W-HP-10`).
     pub embedded_failure_action: u8,
-    /// What it needs of its node while it is online.
+    /// The CPU and memory that it uses on its node while online.
     pub load: Units,
-    /// From the Online call to Online.
+    /// The time that it takes to come online.
     pub online_time: Timing,
-    /// From the Offline call to Offline.
+    /// The time that it takes to go offline.
     pub offline_time: Timing,
-    /// Whether one of the two is a default of ours rather than stated of the resource or its type.
+    /// Whether the online or offline time is a built-in default, not stated for the resource or its type.
     pub times_are_assumed: bool,
     /// Whether it is online when the scenario starts.
     pub starts_online: bool,
@@ -68,17 +73,19 @@ pub struct Resource {
     pub starts_failed: bool,
     /// A configuration error that makes every Online call fail.
     pub defect: Option<Defect>,
-    /// Its addresses, DNS names and volumes that other resources have too.
+    /// The IP addresses, DNS names and volumes that it shares with other resources.
     pub shared_identifiers: Vec<SharedIdentifier>,
     /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
     pub persistent_state: bool,
     /// Whether it refuses planned moves while it is online (`wsfc:W-MOVE-03`).
     pub vetoes_moves: bool,
-    /// The registry keys replicated with it when the scenario starts.
+    /// Its registry checkpoints when the scenario starts.
     pub checkpoints: Vec<CheckpointId>,
-    /// Whether its restart policy is the default that setup gives an Agent (`wsfc:W-SQL-06`).
+    /// Whether its restart policy is the assumed default that setup gives a SQL Server Agent
+    /// (`wsfc:W-SQL-06`).
     pub restart_action_is_assumed: bool,
-    /// `LeaseTimeout` of an availability group.
+    /// `LeaseTimeout`: the timeout of the lease between SQL Server and the cluster. Only an availability
+    /// group has one.
     pub lease_timeout: Option<Millis>,
     /// The health check of an availability group with replicas, which watches the instance of the primary (`ag:AG-20`).
     pub primary_health: Option<SqlHealth>,
@@ -101,12 +108,13 @@ pub enum Defect {
     NameOfCluster,
 }
 
-/// An identifier that several resources state, and that only one of them can hold at a time.
+/// An address, DNS name or volume that several resources are configured with, but only one can hold at a
+/// time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SharedIdentifier {
-    /// What it is.
+    /// The kind of identifier.
     pub kind: IdentifierKind,
-    /// Every resource that states it, ascending.
+    /// The resources that are configured with it, in ascending order.
     pub users: Arc<[ResourceId]>,
 }
 
@@ -121,100 +129,101 @@ pub enum IdentifierKind {
     Volume,
 }
 
-/// `RestartAction`.
+/// `RestartAction`: the cluster's response when a resource fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RestartAction {
     /// 0: leave it Failed.
     DontRestart,
-    /// 1: restart here, never fail the group over.
+    /// 1: restart it on the same node, and never fail the group over.
     RestartNoNotify,
-    /// 2: restart here, then fail the group over.
+    /// 2: restart it on the same node, then fail the group over.
     RestartNotify,
 }
 
-/// `MaintenanceMode`, in Microsoft's order (`wsfc:W-RES-14`).
+/// `MaintenanceMode` of a resource, in Microsoft's order (`wsfc:W-RES-14`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum MaintenanceMode {
-    /// 0: none.
+    /// 0: not in maintenance.
     #[default]
     Off,
-    /// 1: what health checks find is ignored.
+    /// 1: health check failures are ignored.
     HealthIgnored,
-    /// 2: offline inside, shown unchanged.
+    /// 2: the resource is offline internally, but its reported state does not change.
     OfflineInside,
-    /// 3: released, the node does without it.
+    /// 3: the resource is released, and the node no longer uses it.
     Released,
 }
 
-/// A type with its private properties.
+/// The type of a resource, with its private properties.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ResourceKind {
-    /// `Generic Service` (`wsfc.md` section 12.1).
+    /// `Generic Service`: a Windows service that the cluster starts and stops.
     GenericService {
-        /// `ServiceName`.
+        /// `ServiceName`: the name of the Windows service.
         service_name: String,
-        /// That service on each node; `None` where it is not installed.
+        /// The service on each node; `None` where it is not installed.
         installed: IdVec<NodeId, Option<ServiceId>>,
         /// The network name whose identity the service sees, when `UseNetworkName` is 1 and the
         /// resource depends on one (`wsfc:W-GS-06`).
         network_name: Option<ResourceId>,
     },
-    /// `Physical Disk` (`wsfc.md` section 12.2).
+    /// `Physical Disk`: a clustered disk.
     PhysicalDisk,
-    /// `IP Address`.
+    /// `IP Address`: an address that moves with its group.
     IpAddress {
         /// `Network`: the cluster network its address is in; `None` where the estate does not tell (`wsfc:W-IP-01`).
         network: Option<NetworkId>,
     },
-    /// `Network Name`.
+    /// `Network Name`: a DNS name that moves with its group.
     NetworkName {
         /// The name clients use.
         dns_name: String,
     },
     /// `SQL Server`: a failover cluster instance.
     SqlServer {
-        /// `VirtualServerName`.
+        /// `VirtualServerName`: the server name that clients connect to.
         virtual_server_name: String,
         /// `InstanceName`; `MSSQLSERVER` is the default instance.
         instance_name: String,
-        /// What its health check looks at.
+        /// The settings of its health check.
         health: SqlHealth,
-        /// As whom it runs.
+        /// The identity that it has on the network.
         identity: NetworkIdentity,
-        /// The TCP port that its clients use; without one they come by its instance's name.
+        /// The TCP port that clients use. Without one, they connect by instance name.
         tcp_port: Option<u16>,
     },
-    /// `SQL Server Agent`.
+    /// `SQL Server Agent`: the job scheduler of a failover cluster instance.
     SqlServerAgent,
-    /// A witness, or a type that is carried without behavior of its own.
+    /// A witness, or a type without simulated behavior of its own.
     Other,
 }
 
 /// The health check of a failover cluster instance (`wsfc:W-SQL-01`, `W-SQL-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SqlHealth {
-    /// `HealthCheckTimeout`, from 15 s. Results of `sp_server_diagnostics` are a third of it apart.
+    /// `HealthCheckTimeout`, at least 15 s. `sp_server_diagnostics` reports at a third of this interval.
     pub health_check_timeout: Millis,
-    /// `FailureConditionLevel`, 0 to 5.
+    /// `FailureConditionLevel`, 0 to 5. A higher level treats more kinds of problems as failures.
     pub failure_condition_level: u8,
-    /// What `sp_server_diagnostics` says of each component.
+    /// The component errors that `sp_server_diagnostics` reports.
     pub components: Components,
 }
 
-/// The components of `sp_server_diagnostics` whose errors can count; `true` is an error. A warning never counts,
-/// nor does anything about `io_subsystem` and `events` (`wsfc:W-SQL-02`).
+/// The `sp_server_diagnostics` components whose errors can fail the resource; `true` is an error. Warnings,
+/// `io_subsystem` and `events` never do (`wsfc:W-SQL-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Components {
-    /// `system`, from level 3.
+    /// An error in `system`, which counts from failure condition level 3.
     pub system: bool,
-    /// `resource`, from level 4.
+    /// An error in `resource`, which counts from failure condition level 4.
     pub resource: bool,
-    /// `query_processing`, at level 5.
+    /// An error in `query_processing`, which counts at failure condition level 5.
     pub query_processing: bool,
 }
 
 impl Components {
-    /// The first component whose error counts at a level, with the level it counts from.
+    /// The first component whose error fails the resource at this failure condition level, with the lowest
+    /// level at which it does.
     pub fn error_at(self, level: u8) -> Option<(&'static str, u8)> {
         let errors = [
             (self.system, "system", 3),
@@ -229,23 +238,30 @@ impl Components {
 }
 
 impl SqlHealth {
-    /// Between two results of `sp_server_diagnostics`, whole milliseconds.
+    /// The time between two results of `sp_server_diagnostics`, rounded down to milliseconds.
     pub fn repeat_interval(self) -> Millis {
         Millis(self.health_check_timeout.0 / 3)
     }
 }
 
 impl Resource {
-    /// The longest silence of a pending call before Terminate (`wsfc:W-RES-05`).
+    /// How long a pending call may go without progress before the cluster terminates it (`wsfc:W-RES-05`).
     pub fn pending_limit(&self) -> Millis {
         self.pending_timeout.min(self.deadlock_timeout)
     }
 
-    /// Whether a pending call that would take `time` gets there before the watchdog's patience ends. At the limit
-    /// itself the DLL wins (`wsfc:W-RES-04`).
-    pub fn is_patient(&self, time: Millis) -> bool {
+    /// Whether a pending call that takes `time` completes before it times out. A call that ends exactly at
+    /// the limit completes (`wsfc:W-RES-04`).
+    pub fn completes_in_time(&self, time: Millis) -> bool {
         let limit = self.pending_limit();
         time <= limit || self.reports_progress_every.is_some_and(|every| every <= limit)
+    }
+
+    /// Former name of [`Self::completes_in_time`].
+    #[deprecated(note = "renamed: `completes_in_time`")]
+    #[doc(hidden)]
+    pub fn is_patient(&self, time: Millis) -> bool {
+        self.completes_in_time(time)
     }
 
     /// The health check of a failover cluster instance, or of an availability group with replicas.

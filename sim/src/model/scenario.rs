@@ -1,4 +1,4 @@
-//! A scenario: an estate, what happens to it, what is expected of it.
+//! A scenario: an estate, a script of faults and commands, and the expected results.
 
 use super::decision::Chosen;
 use super::estate::Estate;
@@ -10,36 +10,36 @@ pub use super::verb::{
     StopKind, StoreName,
 };
 
-/// Everything one run needs.
+/// The input of one simulation run.
 #[derive(Debug, Clone)]
 pub struct Scenario {
-    /// A sentence that can be true or false.
+    /// A one-sentence claim about the result.
     pub title: String,
     /// The estate, with the scenario's changes applied.
     pub estate: Estate,
-    /// What changed properties make of the estate: the same things, with the same ids.
+    /// The versions of the estate after the script's property changes. They have the same objects and ids.
     pub later: Vec<Estate>,
-    /// What happens, in order of time.
+    /// The faults and commands, sorted by time.
     pub script: Vec<ScriptStep>,
     /// Fixed outcomes of random choices; all others are typical.
     pub choices: Vec<Chosen>,
-    /// What is expected.
+    /// The expected results.
     pub expect: Expectations,
-    /// Nothing after this moment is simulated.
+    /// The time limit: nothing after it is simulated.
     pub horizon: SimTime,
 }
 
-/// One line of the script.
+/// An action of the script, with its time.
 #[derive(Debug, Clone)]
 pub struct ScriptStep {
-    /// When.
+    /// The time of the action.
     pub at: SimTime,
-    /// What.
+    /// The fault or command.
     pub action: Action,
 }
 
 impl Scenario {
-    /// An estate to which nothing happens.
+    /// Creates a scenario with an empty script and no expectations.
     pub fn of_nothing(estate: Estate) -> Scenario {
         Scenario {
             title: String::new(),
@@ -52,7 +52,7 @@ impl Scenario {
         }
     }
 
-    /// An estate of the scenario; the first is the one it starts with.
+    /// Returns a version of the scenario's estate. Id 0 is the initial one.
     pub fn in_force(&self, estate: EstateId) -> &Estate {
         match estate.index() {
             0 => &self.estate,

@@ -6,26 +6,28 @@ use super::version::SqlVersion;
 /// The short name of the Cluster service.
 pub const CLUSTER_SERVICE: &str = "ClusSvc";
 
-/// A service as the SCM of one node knows it.
+/// A Windows service installed on one node.
 #[derive(Debug, Clone)]
 pub struct Service {
     /// The node it is installed on.
     pub node: NodeId,
-    /// Short name.
+    /// The service name (not the display name).
     pub name: String,
-    /// What it is.
+    /// SSIS, SQL Server or another service.
     pub kind: ServiceKind,
-    /// When it starts by itself.
+    /// The startup type.
     pub start_type: StartType,
     /// The account it runs under, as the estate writes it; Microsoft's default otherwise.
     pub account: String,
-    /// SCM recovery action "restart the service" and its delay (`wsfc:W-GS-08`).
+    /// The delay of the Service Control Manager's recovery action "restart the service", if it is set
+    /// (`wsfc:W-GS-08`).
     pub recovery: Option<super::time::Millis>,
-    /// Whether it is only taken as installed, because the services of its node were not read.
+    /// Whether the service is only assumed to be installed, because the services of its node were not
+    /// imported.
     pub is_assumed: bool,
 }
 
-/// As whom a service acts on the network (`delegation:D-37`).
+/// The identity that a service has on the network (`delegation:D-37`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NetworkIdentity {
     /// The computer account of the node it runs on.
@@ -35,8 +37,8 @@ pub enum NetworkIdentity {
 }
 
 impl NetworkIdentity {
-    /// Of an account as Windows writes it: LocalSystem, NETWORK SERVICE and accounts of the node itself, such as
-    /// `NT SERVICE\...`, are the machine's.
+    /// Derives the identity from a Windows account name. LocalSystem, NETWORK SERVICE and local accounts such
+    /// as `NT SERVICE\...` map to the computer account.
     pub fn of(account: &str) -> Self {
         let account = account.trim();
         let (domain, name) = match account.split_once('\\') {
@@ -62,7 +64,7 @@ impl NetworkIdentity {
         }
     }
 
-    /// The account, for a process on a node of that name.
+    /// The account name for a process that runs on `node`.
     pub fn on(&self, node: &str) -> String {
         match self {
             NetworkIdentity::Machine => format!("{node}$"),
@@ -71,7 +73,7 @@ impl NetworkIdentity {
     }
 }
 
-/// What a service is, derived from its name.
+/// The kind of a Windows service, derived from its name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceKind {
     /// The Integration Services service of a release.
@@ -81,11 +83,11 @@ pub enum ServiceKind {
         /// The instance's name.
         instance: String,
     },
-    /// Anything else.
+    /// Any other service.
     Other,
 }
 
-/// SCM start type.
+/// The startup type of a Windows service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StartType {
     /// Starts at boot.

@@ -1,4 +1,4 @@
-//! The SSIS service's configuration, and the intended one.
+//! The configuration of the SSIS service, actual and intended.
 
 use super::ids::{ContentId, FileId, ResourceId, ServiceId, StoreId};
 use super::ids::{IdVec, NodeId};
@@ -7,71 +7,72 @@ use super::storage::FolderPath;
 /// A service configuration file, parsed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ServiceConfig {
-    /// The service takes it.
+    /// A configuration that the service accepts.
     Valid(Configuration),
-    /// Not well-formed, or not what the service expects: event 273 and built-in defaults.
+    /// A malformed or invalid file. The service logs event 273 and uses its built-in defaults.
     Invalid {
-        /// Why.
+        /// A description of the error.
         reason: String,
     },
     /// The estate does not say what the file holds, or whether it exists.
     Unknown,
 }
 
-/// `DtsServiceConfiguration`.
+/// The `DtsServiceConfiguration` element of an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Configuration {
-    /// `StopExecutingPackagesOnShutdown`.
+    /// `StopExecutingPackagesOnShutdown`: whether running packages stop with the service.
     pub stop_executing_packages_on_shutdown: bool,
-    /// `TopLevelFolders`, in order.
+    /// `TopLevelFolders`: the package folders that clients see, in order.
     pub folders: Vec<TopLevelFolder>,
 }
 
-/// One `Folder`.
+/// A `Folder` element of an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TopLevelFolder {
-    /// `Name`.
+    /// `Name`: the folder name that clients see.
     pub name: String,
-    /// Where its packages are.
+    /// The location of the folder's packages.
     pub store: FolderStore,
 }
 
 /// Where a top-level folder's packages are.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FolderStore {
-    /// `SqlServerFolder`.
+    /// `SqlServerFolder`: the packages are in the msdb database of an instance.
     SqlServer {
-        /// `ServerName`, as written.
+        /// `ServerName`: the SQL Server instance, as written in the file.
         server_name: String,
-        /// The instance it means when the service sees each node's own name.
+        /// The instance that the name resolves to on each node, when the service sees the node's own name.
         on_node: IdVec<NodeId, SqlTarget>,
-        /// The instance it means when the service sees a network name (`UseNetworkName`).
+        /// The instance that the name resolves to when the service sees a network name instead
+        /// (`UseNetworkName`).
         on_network_name: Vec<(ResourceId, SqlTarget)>,
     },
-    /// `FileSystemFolder`.
+    /// `FileSystemFolder`: the packages are files in a folder.
     FileSystem {
-        /// `StorePath`, as written.
+        /// `StorePath`: the folder's path, as written in the file.
         store_path: String,
-        /// The folder it means; `None` when the path can mean nothing (empty).
+        /// The folder that the path resolves to; `None` for an empty path.
         folder: Option<FolderPath>,
     },
 }
 
-/// The instance a `ServerName` reaches.
+/// The SQL Server instance that a `ServerName` resolves to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SqlTarget {
     /// A failover cluster instance, by its virtual server name.
     Clustered {
         /// The `SQL Server` resource.
         resource: ResourceId,
-        /// Its msdb.
+        /// The instance's msdb package store.
         store: StoreId,
     },
     /// A stand-alone instance on a node.
     Local {
-        /// The engine's service.
+        /// The database engine service.
         service: ServiceId,
-        /// Its msdb.
+        /// The instance's msdb package store.
         store: StoreId,
     },
     /// No instance of the estate has that name.
@@ -79,7 +80,7 @@ pub enum SqlTarget {
 }
 
 impl SqlTarget {
-    /// Its msdb.
+    /// The instance's msdb package store, if the instance exists.
     pub fn store(self) -> Option<StoreId> {
         match self {
             SqlTarget::Clustered { store, .. } | SqlTarget::Local { store, .. } => Some(store),
@@ -88,27 +89,27 @@ impl SqlTarget {
     }
 }
 
-/// What right means for one clustered SSIS service, with how it was found.
+/// The configuration that a clustered SSIS service is meant to use.
 #[derive(Debug, Clone)]
 pub struct Intended {
     /// The SSIS resource.
     pub resource: ResourceId,
-    /// The configuration file; `None` when nothing in the estate tells.
+    /// The configuration file; `None` if the estate does not imply one.
     pub configuration_file: Option<FileId>,
     /// The instance that holds msdb.
     pub sql: Option<SqlTarget>,
     /// The package folder.
     pub store: Option<StoreId>,
-    /// `stated` or how each part was derived, for people.
+    /// For users: `stated`, or an explanation of how each part was derived.
     pub derivation: String,
 }
 
-/// The content the service uses when it has no readable file (`ssis.md` section 3).
+/// The `ServerName` that the SSIS service uses when it has no readable configuration file.
 pub const BUILT_IN_SERVER_NAME: &str = ".";
 /// The store path the service uses when it has no readable file.
 pub const BUILT_IN_STORE_PATH: &str = r"..\Packages";
 
-/// The interned built-in defaults; lowering puts them first.
+/// The id of the built-in default configuration, which is always first in `Estate::contents`.
 pub fn built_in_defaults() -> ContentId {
     super::ids::Id::from_index(0)
 }

@@ -12,12 +12,12 @@ pub enum ResourceState {
 }
 
 impl ResourceState {
-    /// Whether a call into the resource DLL is under way.
+    /// Whether the resource is coming online or going offline.
     pub fn is_pending(self) -> bool {
         matches!(self, ResourceState::OnlinePending | ResourceState::OfflinePending)
     }
 
-    /// Microsoft's name.
+    /// The state's name in Windows.
     pub fn name(self) -> &'static str {
         match self {
             ResourceState::Offline => "Offline",
@@ -29,7 +29,7 @@ impl ResourceState {
     }
 }
 
-/// Group states (`wsfc:W-GRP-01`), derived, never stored.
+/// The state of a group, derived from the states of its resources (`wsfc:W-GRP-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum GroupState {
@@ -41,7 +41,7 @@ pub enum GroupState {
 }
 
 impl GroupState {
-    /// Microsoft's name.
+    /// The state's name in Windows.
     pub fn name(self) -> &'static str {
         match self {
             GroupState::Online => "Online",
@@ -52,7 +52,7 @@ impl GroupState {
         }
     }
 
-    /// The precedence of `wsfc:W-GRP-01`.
+    /// Derives the state of a group from those of its resources, with the precedence of `wsfc:W-GRP-01`.
     pub fn of(resources: impl Iterator<Item = ResourceState>) -> GroupState {
         let seen = resources.fold(0_u8, |seen, state| seen | 1 << state as u8);
         let any = |state: ResourceState| seen & 1 << state as u8 != 0;
@@ -71,7 +71,7 @@ impl GroupState {
     }
 }
 
-/// Node states (`wsfc:W-NODE-01`), derived, never stored.
+/// The state of a node, derived from cluster membership (`wsfc:W-NODE-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum NodeState {
@@ -82,7 +82,7 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// Microsoft's name.
+    /// The state's name in Windows.
     pub fn name(self) -> &'static str {
         match self {
             NodeState::Up => "Up",
@@ -93,7 +93,7 @@ impl NodeState {
     }
 }
 
-/// The status of a node (`wsfc:W-NODE-02`).
+/// The `StatusInformation` of a node, which supplements its state (`wsfc:W-NODE-02`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 #[allow(missing_docs, reason = "the variants are Microsoft's names")]
 pub enum NodeStatus {
@@ -119,7 +119,7 @@ impl NodeStatus {
         NodeStatus::AvoidPlacement,
     ];
 
-    /// Microsoft's name.
+    /// The status's name in Windows.
     pub fn name(self) -> &'static str {
         match self {
             NodeStatus::Normal => "Normal",

@@ -6,7 +6,7 @@ use super::ids::{FileId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreI
 /// Where a file or folder lives.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Volume {
-    /// A disk that every start of the node has.
+    /// A local disk of this node, which is always available to it.
     Local(NodeId),
     /// A clustered disk: reachable on the node where the resource is online (`wsfc:W-DISK-01`).
     Disk(ResourceId),
@@ -14,26 +14,27 @@ pub enum Volume {
     Share,
 }
 
-/// A file that exists or may come to exist.
+/// A file that exists at the start or that the script creates.
 #[derive(Debug, Clone)]
 pub struct File {
-    /// Its volume.
+    /// The volume that holds the file.
     pub volume: Volume,
     /// Its path, as first written.
     pub path: String,
 }
 
-/// What a path means on each node. A path on a clustered disk is one file; a local path is one per node.
+/// A resolved path. On a clustered disk it is one file or folder; a local path is a different one on each
+/// node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Located<I> {
-    /// The same thing wherever the path is used.
+    /// The same file or folder from every node.
     Shared(I),
-    /// One per node.
+    /// A different file or folder on each node.
     PerNode(IdVec<NodeId, I>),
 }
 
 impl<I: Copy> Located<I> {
-    /// What the path means on a node.
+    /// The file or folder that the path refers to on a node.
     pub fn on(&self, node: NodeId) -> I {
         match self {
             Located::Shared(thing) => *thing,
@@ -42,15 +43,15 @@ impl<I: Copy> Located<I> {
     }
 }
 
-/// The meaning of a file path.
+/// A resolved file path.
 pub type FilePath = Located<FileId>;
-/// The meaning of a folder path.
+/// A resolved folder path.
 pub type FolderPath = Located<StoreId>;
 
-/// A place that holds packages.
+/// A folder or msdb database that holds SSIS packages.
 #[derive(Debug, Clone)]
 pub struct Store {
-    /// What it is.
+    /// The kind and location of the store.
     pub kind: StoreKind,
     /// The packages in it when the scenario starts.
     pub packages: Vec<PackageId>,
@@ -61,11 +62,11 @@ pub struct Store {
 pub enum StoreKind {
     /// A folder.
     Folder {
-        /// Its volume.
+        /// The volume that holds the folder.
         volume: Volume,
-        /// Its path.
+        /// The folder's path.
         path: String,
-        /// Whether the estate shows it.
+        /// Whether the estate lists the folder as existing.
         exists: bool,
         /// Each client's rights on it; `None` where the estate states no permissions.
         rights: Vec<Option<Rights>>,

@@ -1,4 +1,4 @@
-//! Simulated time: integer milliseconds, never a float, never a clock.
+//! Simulated time, in integer milliseconds. It never uses floats or the system clock.
 
 use std::fmt;
 use std::ops::{Add, Sub};
@@ -8,30 +8,31 @@ use std::ops::{Add, Sub};
 pub struct Millis(pub u64);
 
 impl Millis {
-    /// No time.
+    /// A duration of zero.
     pub const ZERO: Millis = Millis(0);
 
-    /// Whole seconds.
+    /// Creates a duration from seconds.
     pub const fn seconds(seconds: u64) -> Millis {
         Millis(seconds * 1000)
     }
 
-    /// Whole minutes.
+    /// Creates a duration from minutes.
     pub const fn minutes(minutes: u64) -> Millis {
         Millis(minutes * 60_000)
     }
 
-    /// Whole hours.
+    /// Creates a duration from hours.
     pub const fn hours(hours: u64) -> Millis {
         Millis(hours * 3_600_000)
     }
 
-    /// This length `times` over, saturating.
+    /// Multiplies the duration, saturating on overflow.
     pub const fn times(self, times: u64) -> Millis {
         Millis(self.0.saturating_mul(times))
     }
 
-    /// For people: `32.6 s`, `60 s`, `15 min`, `1 h 5 s`. Nothing is rounded. Programs read the `Display` form.
+    /// Formats the duration for people, without rounding: `32.6 s`, `60 s`, `15 min`, `1 h 5 s`. Programs
+    /// read the `Display` form.
     pub fn spoken(self) -> String {
         let seconds = |time: Millis| time.to_string().replace('s', " s");
         if self <= Millis::minutes(1) {
@@ -77,11 +78,11 @@ impl fmt::Display for Millis {
     }
 }
 
-/// A moment: milliseconds since the start of the scenario.
+/// A point in simulated time, in milliseconds since the start of the scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct SimTime(pub u64);
 
-/// Told to a hasher as nothing else is, a signed number, so that one that keeps everything can tell moments apart.
+/// Hashes as an `i64`, which no other state does, so that the sweep's state encoder can recognize timestamps.
 impl std::hash::Hash for SimTime {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         state.write_i64(self.0.cast_signed());
@@ -92,7 +93,7 @@ impl SimTime {
     /// The start of every scenario.
     pub const START: SimTime = SimTime(0);
 
-    /// How long after `earlier` this is; zero when it is not after.
+    /// The time since `earlier`, or zero if `earlier` is later.
     pub fn since(self, earlier: SimTime) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
     }
@@ -123,14 +124,14 @@ impl fmt::Display for SimTime {
     }
 }
 
-/// A duration as an estate states it.
+/// A fixed or random duration, as given in an estate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Timing {
-    /// Always the same.
+    /// A fixed duration.
     Fixed(Millis),
-    /// Anything between the two, both included; the typical value is the middle.
+    /// Uniformly distributed between two bounds, inclusive. The typical value is the midpoint.
     Uniform(Millis, Millis),
-    /// Memoryless with this mean; the typical value is the mean.
+    /// Exponentially distributed with this mean, which is also the typical value.
     Exponential(Millis),
 }
 
@@ -143,34 +144,39 @@ impl Timing {
         }
     }
 
-    /// What can be said of how long something took without having watched it.
-    pub fn usual(self) -> Usual {
-        Usual { time: self.nominal(), varies: !matches!(self, Timing::Fixed(_)) }
+    /// Summarizes the duration for messages that do not know the drawn value.
+    pub fn usual(self) -> TypicalDuration {
+        TypicalDuration { time: self.nominal(), varies: !matches!(self, Timing::Fixed(_)) }
     }
 }
 
-/// The typical value of a duration, and whether it is another one each time.
+/// The typical value of a duration, and whether the duration is random.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Usual {
+pub struct TypicalDuration {
     /// The typical value.
     pub time: Millis,
-    /// Whether it is drawn again each time.
+    /// Whether the duration is drawn at random each time.
     pub varies: bool,
 }
 
-impl fmt::Display for Usual {
+impl fmt::Display for TypicalDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let on_average = if self.varies { " on average" } else { "" };
         write!(f, "{}{on_average}", self.time.spoken())
     }
 }
 
+/// Former name of [`TypicalDuration`].
+#[deprecated(note = "renamed: `TypicalDuration`")]
+#[doc(hidden)]
+pub use self::TypicalDuration as Usual;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn times_read_as_an_operator_says_them() {
+    fn display_uses_seconds_below_one_hour() {
         let shown = |ms| Millis(ms).to_string();
         assert_eq!(shown(41_600), "41.6s");
         assert_eq!(shown(0), "0s");

@@ -1,38 +1,38 @@
-//! What it takes to carry a package between the SSIS service and msdb.
+//! The cost of transferring a package between the SSIS service and msdb.
 
 use super::time::Millis;
 
-/// A figure, and whether the estate states it.
+/// A number from the estate, or a default in its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Figure {
-    /// The figure.
+    /// The stated or default number.
     pub value: u64,
-    /// Whether it is a default of ours.
+    /// Whether the value is the built-in default.
     pub assumed: bool,
 }
 
 impl Figure {
-    /// What an estate states, else a default.
+    /// Uses the stated value if there is one, and the default otherwise.
     pub fn or_assumed(stated: Option<u64>, default: u64) -> Figure {
         Figure { value: stated.unwrap_or(default), assumed: stated.is_none() }
     }
 }
 
-/// `[transfer]`.
+/// The `[transfer]` table of an estate: package size and network speed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transfer {
-    /// Bytes of a package.
+    /// The size of a package in bytes.
     pub package_size: Figure,
-    /// Bits per second between two nodes.
+    /// The bandwidth between two nodes in bits per second.
     pub link_speed: Figure,
-    /// Questions and answers of one load or save.
+    /// The number of network round trips for one load or save.
     pub round_trips: Figure,
-    /// Milliseconds of one question and its answer.
+    /// The time of one round trip in milliseconds.
     pub round_trip_time: Figure,
 }
 
 impl Transfer {
-    /// What one package costs between two computers: its bytes at the speed of the link, and the round trips.
+    /// The time to transfer one package between two computers, including the round trips.
     pub fn time(&self) -> Millis {
         let bits = u128::from(self.package_size.value) * 8;
         let on_the_link = (bits * 1000).div_ceil(u128::from(self.link_speed.value.max(1)));

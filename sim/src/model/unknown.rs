@@ -1,20 +1,21 @@
-//! Facts that an estate says were not read. The simulation goes on as if the key were left out; answers say so.
+//! Settings that could not be imported from the real cluster. The simulation uses their defaults, and the
+//! output says so.
 
 use super::estate::Estate;
 use super::ids::GroupId;
 use super::object::Object;
 
-/// A key whose value nobody knows.
+/// A setting whose real value is unknown because it was not imported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnknownFact {
-    /// Whose key it is.
+    /// The object that has the setting.
     pub of: Object,
-    /// The key, as an estate writes it.
+    /// The setting's key in estate files.
     pub key: &'static str,
 }
 
 impl UnknownFact {
-    /// The role that it is about, if it is about one.
+    /// The role that the setting belongs to, if any.
     pub fn role(&self, estate: &Estate) -> Option<GroupId> {
         match self.of {
             Object::Group(role) => Some(role),

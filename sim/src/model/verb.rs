@@ -1,5 +1,5 @@
-//! The one verb table: what a scenario's script, a `what-if` and a sweep can do. A verb with its arguments is an
-//! [`Action`].
+//! The table of verbs: the faults and commands that scripts, what-ifs and sweeps can use. A verb with its
+//! arguments is an [`Action`].
 
 use super::availability_group::ModeChange;
 use super::effect::Consequence;
@@ -9,7 +9,7 @@ use super::network::Reach;
 use super::object::Object;
 use super::time::Millis;
 
-/// What a verb's `target` names.
+/// The kind of object that a verb's `target` names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TargetKind {
     /// No target.
@@ -36,39 +36,40 @@ pub enum TargetKind {
     Site,
 }
 
-/// What is known about a verb.
+/// One row of the verb table: name, arguments and meaning.
 #[derive(Debug, Clone, Copy)]
 pub struct VerbInfo {
-    /// The verb.
+    /// The verb that this row describes.
     pub verb: Verb,
     /// Its name in files.
     pub name: &'static str,
-    /// What its target is.
+    /// The kind of object that it applies to.
     pub target: TargetKind,
-    /// Further keys it needs.
+    /// The keys that are required besides `target`.
     pub required: &'static [&'static str],
-    /// Further keys it takes.
+    /// The optional keys.
     pub optional: &'static [&'static str],
-    /// What it does.
+    /// A description for users.
     pub meaning: &'static str,
-    /// For what goes wrong by itself: its class, and the rules that say what such a fault is.
+    /// For a fault: its class, and the ids of the rules that describe it.
     pub fault: Option<(FaultClass, &'static [&'static str])>,
 }
 
-/// `Verb "name" target-kind [required], [optional], "meaning", fault-class [rules];`
+/// Defines [`Verb`] and [`VERBS`] from rows of the form
+/// `Verb "name" target-kind [required], [optional], "meaning", fault-class [rules];`.
 macro_rules! verbs {
     (@fault) => { None };
     (@fault $class:ident $rules:expr) => { Some((FaultClass::$class, &$rules)) };
     ($($verb:ident $name:literal $target:ident $required:expr, $optional:expr, $meaning:literal
         $(, $class:ident $rules:expr)?;)*) => {
-        /// A verb.
+        /// A fault or command of a script, without its arguments.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
         pub enum Verb {
             $($verb,)*
         }
 
-        /// Every verb, in the order of the enumeration.
+        /// The table of all verbs, in declaration order.
         pub const VERBS: &[VerbInfo] = &[$(VerbInfo {
             verb: Verb::$verb, name: $name, target: TargetKind::$target,
             required: &$required, optional: &$optional, meaning: $meaning,
@@ -154,12 +155,12 @@ verbs! {
 }
 
 impl Verb {
-    /// What is known about it.
+    /// Returns this verb's row of [`VERBS`].
     pub fn info(self) -> &'static VerbInfo {
         &VERBS[self as usize]
     }
 
-    /// The verb of that name.
+    /// Looks up a verb by name.
     pub fn named(name: &str) -> Option<Verb> {
         VERBS.iter().find(|info| info.name == name).map(|info| info.verb)
     }
@@ -231,9 +232,10 @@ pub enum Action {
     },
     Set(Setting),
     ClusterServiceKill(NodeId),
-    /// The first side of a [`Reach::Between`] stops hearing the second, which still hears it.
+    /// A one-way cut: the first side of a [`Reach::Between`] stops receiving from the second, but not the
+    /// reverse.
     OneWayCut(Reach),
-    /// A fault with its end, as one line: what a sweep tries.
+    /// A temporary fault that ends by itself after `lasts`. Sweeps use it.
     Interruption {
         fault: Box<Action>,
         lasts: Millis,
@@ -248,7 +250,8 @@ pub enum Action {
         availability_group: ResourceId,
         node: NodeId,
     },
-    /// `set` of a mode of the replica on a node. The modes are in the world, so no other estate comes into force.
+    /// `set` of a mode of the replica on a node. Modes are part of the simulation state, so the estate does
+    /// not change.
     ModifyReplica {
         availability_group: ResourceId,
         node: NodeId,
@@ -258,22 +261,23 @@ pub enum Action {
     SiteLoss(SiteId),
 }
 
-/// A property of a running cluster gets another value: another estate comes into force.
+/// A change of a property on the running cluster, which switches the simulation to another version of the
+/// estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Setting {
-    /// Of what.
+    /// The object that has the property.
     pub of: Settable,
     /// The property, as files name it.
     pub property: String,
     /// Its new value, as the file writes it.
     pub value: String,
-    /// Which estate follows on which, for every one that can be in force when the line is simulated.
+    /// Maps each estate version that can be current before the change to the version after it.
     pub next: Vec<(EstateId, EstateId)>,
-    /// What the change does beside that.
+    /// The side effects of the change.
     pub consequence: Consequence,
 }
 
-/// What has properties.
+/// An object whose properties can be changed with `set`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
 pub enum Settable {
@@ -286,18 +290,18 @@ pub enum Settable {
 /// How a node's Cluster service is started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum StartKind {
-    /// `Start-ClusterNode`.
+    /// A plain `Start-ClusterNode`: joins a cluster, or forms one with a majority.
     #[default]
     Normal,
-    /// `-ForceQuorum`: whatever its votes (`wsfc:W-Q-21`).
+    /// `-ForceQuorum`: forms the cluster regardless of votes (`wsfc:W-Q-21`).
     ForceQuorum,
-    /// `-PreventQuorum`: to join, never to form (`wsfc:W-Q-22`).
+    /// `-PreventQuorum`: joins a running cluster, but never forms one (`wsfc:W-Q-22`).
     PreventQuorum,
-    /// `-ClearQuarantine`: its quarantine ends first (`wsfc:W-NODE-10`).
+    /// `-ClearQuarantine`: ends the node's quarantine first (`wsfc:W-NODE-10`).
     ClearQuarantine,
 }
 
-/// Something that goes wrong and stays wrong, for ever or until its end.
+/// A fault that persists until a later step ends it, if any does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "`VERBS` holds each verb's meaning")]
 pub enum Fault {
@@ -313,7 +317,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// What it is about, and the node on which it is, where it names one besides.
+    /// The object that the fault affects, and the node if the fault names one as well.
     pub fn target(self) -> (Object, Option<NodeId>) {
         match self {
             Fault::ServiceHang(service) => (service.object(), None),
@@ -326,7 +330,7 @@ impl Fault {
         }
     }
 
-    /// The verb it came from.
+    /// The script verb for this fault.
     pub fn verb(self) -> Verb {
         match self {
             Fault::ServiceHang(_) | Fault::ClusterServiceHang(_) => Verb::ServiceHang,
@@ -352,7 +356,7 @@ pub enum StopKind {
     Reboot,
 }
 
-/// What happens to drained groups when their node is resumed (`wsfc:W-DRAIN-03`).
+/// Whether drained groups return when their node is resumed (`wsfc:W-DRAIN-03`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResumeFailback {
     /// They stay where they are.
@@ -372,7 +376,7 @@ impl ResumeFailback {
     ];
 }
 
-/// A service, by the resource that runs it or by itself.
+/// A Windows service, identified directly or by the resource that controls it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceTarget {
     /// The service or process behind a resource, on its owner node.
@@ -381,18 +385,18 @@ pub enum ServiceTarget {
     Service(ServiceId),
 }
 
-/// What a client asks of the SSIS service.
+/// A client's request to the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Request {
     /// List, load or save.
     pub action: RequestAction,
-    /// Which kind of store.
+    /// The kind of package store to use.
     pub store: StoreName,
-    /// Which package.
+    /// The package, if the request names one.
     pub package: Option<PackageId>,
 }
 
-/// What is done with a package.
+/// The operation of a client's [`Request`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are plain words")]
 pub enum RequestAction {
@@ -401,12 +405,12 @@ pub enum RequestAction {
     Save,
 }
 
-/// The store a client names: a kind of top-level folder.
+/// The kind of package store that a client asks for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StoreName {
-    /// `SqlServerFolder`.
+    /// The msdb database of SQL Server (`SqlServerFolder`).
     Msdb,
-    /// `FileSystemFolder`.
+    /// A folder in the file system (`FileSystemFolder`).
     FileSystem,
 }
 
@@ -420,7 +424,7 @@ impl ServiceTarget {
 }
 
 impl Settable {
-    /// The thing itself.
+    /// Converts to a general [`Object`].
     pub fn object(self) -> Object {
         match self {
             Settable::Cluster => Object::Cluster,
@@ -432,7 +436,7 @@ impl Settable {
 }
 
 impl Action {
-    /// What it is done to, and the node on which it is done where it names one besides.
+    /// The object that the action applies to, and the node if the action names one as well.
     pub fn target(&self) -> (Object, Option<NodeId>) {
         match *self {
             Action::NodePowerOff(node)
@@ -472,7 +476,7 @@ impl Action {
         }
     }
 
-    /// The verb it came from.
+    /// The script verb for this action.
     pub fn verb(&self) -> Verb {
         match self {
             Action::NodePowerOff(_) => Verb::NodePowerOff,

@@ -1,10 +1,10 @@
-//! Releases of Windows Server and SQL Server, and what follows from them.
+//! Releases of Windows Server and SQL Server, with their features and defaults.
 
 use std::fmt;
 
 use super::time::Millis;
 
-/// A release of Windows Server; order is age.
+/// A release of Windows Server, ordered from oldest to newest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the variants are the release names")]
 pub enum WindowsVersion {
@@ -44,13 +44,13 @@ impl WindowsVersion {
         Self::ALL[self as usize].1
     }
 
-    /// Whether votes follow membership by default (`wsfc:W-Q-05`).
+    /// Whether dynamic quorum is on by default (`wsfc:W-Q-05`).
     pub fn has_dynamic_quorum(self) -> bool {
         self >= WindowsVersion::Ws2012
     }
 
-    /// Whether the witness votes only when the nodes' votes are even, and the last two voters are kept
-    /// apart (`wsfc:W-Q-09`, `W-Q-11`, `W-Q-12`).
+    /// Whether the release has a dynamic witness, which votes only when the node votes are even, and a tie
+    /// breaker for the last two voters (`wsfc:W-Q-09`, `W-Q-11`, `W-Q-12`).
     pub fn has_dynamic_witness(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
@@ -60,7 +60,8 @@ impl WindowsVersion {
         self >= WindowsVersion::Ws2012R2
     }
 
-    /// Whether a partition started by force makes another one stop when they meet (`wsfc:W-Q-23`).
+    /// Whether a partition started with forced quorum makes the other partition stop when they reconnect
+    /// (`wsfc:W-Q-23`).
     pub fn resolves_forced_partitions(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
@@ -70,12 +71,13 @@ impl WindowsVersion {
         self >= WindowsVersion::Ws2012
     }
 
-    /// Whether there are sites, group sets, `ColdStartSetting`, isolation and quarantine (`wsfc.md` section 16).
+    /// Whether the release has sites, group sets, `ColdStartSetting`, node isolation and quarantine.
     pub fn has_sites(self) -> bool {
         self >= WindowsVersion::Ws2016
     }
 
-    /// Whether a hung Cluster service is ended instead of the machine stopped by default (`wsfc:W-NODE-12`).
+    /// Whether, by default, Windows terminates a hung Cluster service instead of stopping the machine
+    /// (`wsfc:W-NODE-12`).
     pub fn ends_hung_service(self) -> bool {
         self >= WindowsVersion::Ws2019
     }
@@ -85,7 +87,7 @@ impl WindowsVersion {
         self >= WindowsVersion::Ws2022
     }
 
-    /// The largest `SameSubnetThreshold` and `CrossSubnetThreshold` (`wsfc.md` section 2).
+    /// The maximum values of `SameSubnetThreshold` and `CrossSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn most_missed_heartbeats(self) -> (u32, u32) {
         match self {
             WindowsVersion::Ws2008 => (10, 10),
@@ -94,7 +96,7 @@ impl WindowsVersion {
         }
     }
 
-    /// Default of `SameSubnetThreshold` (`wsfc:W-HB-01`, table of section 2).
+    /// Default of `SameSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn same_subnet_threshold(self) -> u64 {
         match self {
             v if v >= WindowsVersion::Ws2019 => 20,
@@ -103,7 +105,7 @@ impl WindowsVersion {
         }
     }
 
-    /// Default of `CrossSubnetThreshold` (`wsfc:W-HB-01`, table of section 2).
+    /// Default of `CrossSubnetThreshold` (`wsfc:W-HB-01`).
     pub fn cross_subnet_threshold(self) -> u64 {
         if self >= WindowsVersion::Ws2016 { 20 } else { 5 }
     }
@@ -125,7 +127,7 @@ impl fmt::Display for WindowsVersion {
     }
 }
 
-/// A release of SQL Server; order is age.
+/// A release of SQL Server, ordered from oldest to newest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the variants are the release names")]
 pub enum SqlVersion {
@@ -141,10 +143,10 @@ pub enum SqlVersion {
     Sql2025,
 }
 
-/// The words that belong to one release (`ssis.md` section 2).
+/// The SSIS service name, registry key and other strings of one SQL Server release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Literals {
-    /// Whose words these are.
+    /// The release that this row describes.
     pub version: SqlVersion,
     /// The name an estate uses.
     pub name: &'static str,
@@ -154,7 +156,8 @@ pub struct Literals {
     pub service_name: &'static str,
     /// The key that locates the configuration file, relative to HKLM.
     pub configuration_key: &'static str,
-    /// Whether the registry key follows the pattern of earlier releases and is not confirmed. The names are confirmed.
+    /// Whether the registry key is extrapolated from earlier releases and unconfirmed. The other names are
+    /// confirmed.
     pub by_pattern: bool,
     /// The source of the service's events in the Application log: `SQLISService130`.
     pub event_source: &'static str,
@@ -178,7 +181,7 @@ macro_rules! literals {
     };
 }
 
-/// Every release, oldest first.
+/// The SSIS names of every SQL Server release, oldest first.
 pub const LITERALS: [Literals; 10] = [
     Literals {
         version: SqlVersion::Sql2005,
@@ -211,7 +214,7 @@ impl SqlVersion {
         self.literals().name[..4].parse().expect("every name begins with a year")
     }
 
-    /// Its words.
+    /// Returns this release's row of [`LITERALS`].
     pub fn literals(self) -> &'static Literals {
         LITERALS.iter().find(|row| row.version == self).expect("every release has a row")
     }
@@ -221,13 +224,13 @@ impl SqlVersion {
         format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Binn\MsDtsSrvr.ini.xml", self.literals().number)
     }
 
-    /// The folder that the default `..\Packages` means.
+    /// The folder that the default store path `..\Packages` resolves to.
     pub fn default_packages_folder(self) -> String {
         format!(r"{PROGRAM_FILES}\Microsoft SQL Server\{}\DTS\Packages", self.literals().number)
     }
 }
 
-/// What `%ProgramFiles%` stands for on a node.
+/// The expansion of `%ProgramFiles%` on a node.
 pub const PROGRAM_FILES: &str = r"C:\Program Files";
 
 /// Releases whose SSIS service has this short name, ignoring case; 2008 and 2008 R2 share one.

@@ -1,25 +1,25 @@
-//! What a tally says, and how sure it is.
+//! Estimates and confidence intervals computed from the totals of sampled runs.
 
 use crate::model::time::Millis;
 use crate::sample::moments::Moments;
 use crate::sample::tally::{Tally, WorkTally};
 
-/// How sure an interval is to hold the truth.
+/// The confidence level of an interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Confidence {
-    /// 90 %.
+    /// 90 % confidence.
     P90,
-    /// 95 %.
+    /// 95 % confidence.
     #[default]
     P95,
-    /// 99 %.
+    /// 99 % confidence.
     P99,
-    /// 99.9 %.
+    /// 99.9 % confidence.
     P999,
 }
 
 impl Confidence {
-    /// As a share of one.
+    /// The level as a fraction, such as 0.95.
     pub fn share(self) -> f64 {
         match self {
             Confidence::P90 => 0.90,
@@ -29,7 +29,7 @@ impl Confidence {
         }
     }
 
-    /// The quantile of the normal distribution for both sides.
+    /// The two-sided critical value of the normal distribution.
     pub fn normal(self) -> f64 {
         match self {
             Confidence::P90 => 1.644_853_626_951,
@@ -39,7 +39,8 @@ impl Confidence {
         }
     }
 
-    /// The quantile of Student's distribution, by its expansion in powers of the inverse of the degrees of freedom.
+    /// The two-sided critical value of Student's t-distribution, by its series in the inverse of the degrees
+    /// of freedom.
     pub fn student(self, freedom: f64) -> f64 {
         let z = self.normal();
         let s = z * z;
@@ -54,7 +55,7 @@ impl Confidence {
     }
 }
 
-/// A figure with the interval that holds the truth as surely as was asked.
+/// An estimate with its confidence interval.
 #[derive(Debug, Clone, Copy, PartialEq)]
 #[allow(missing_docs, reason = "the fields are plain words")]
 pub struct Interval {
@@ -63,22 +64,22 @@ pub struct Interval {
     pub high: f64,
 }
 
-/// The share of time in which what is watched was lacking: its mean over runs, with the spread between them.
-/// Without any interruption the upper end is that of the share of runs with one.
+/// Estimates the fraction of time that the service was unavailable, as the mean over runs with its confidence
+/// interval. If no run had an outage, the upper bound is that of [`share_with_outage`].
 pub fn unavailability(tally: &Tally, length: Millis, parts: u16, confidence: Confidence) -> Option<Interval> {
     if tally.lives == 0 || length == Millis::ZERO {
         return None;
     }
     let whole = length.0 as f64 * f64::from(parts);
     if tally.down.sum == 0 {
-        return Some(Interval { mean: 0.0, low: 0.0, high: flawed(tally, confidence)?.high });
+        return Some(Interval { mean: 0.0, low: 0.0, high: share_with_outage(tally, confidence)?.high });
     }
     let lost = mean(&tally.down, tally.lives, whole, confidence);
     Some(Interval { high: lost.high.min(1.0), ..lost })
 }
 
-/// How many runs of a package are lost in so many milliseconds, from runs of a length: at most those that started.
-/// Without any the upper end is that of the share of runs with one.
+/// Estimates how many executions of a package are lost per period `per`, from runs of `length`. It never
+/// exceeds the number that started. If none was lost, the upper bound comes from Wilson's interval.
 pub fn lost_runs(
     tally: &Tally,
     work: &WorkTally,
@@ -94,18 +95,18 @@ pub fn lost_runs(
     Interval { high: lost.high.min(started), ..lost }
 }
 
-/// The mean of a figure over runs, as a share of a whole, with the spread between them; never below nothing.
-fn mean(figure: &Moments, lives: u64, whole: f64, confidence: Confidence) -> Interval {
-    let mean = figure.sum as f64 / lives as f64 / whole;
-    let half = match lives {
+/// The mean of a value over runs, divided by `whole`, with its confidence interval clamped at zero.
+fn mean(figure: &Moments, runs: u64, whole: f64, confidence: Confidence) -> Interval {
+    let mean = figure.sum as f64 / runs as f64 / whole;
+    let half = match runs {
         1 => f64::INFINITY,
-        _ => confidence.student(lives as f64 - 1.0) * (figure.variance(lives) / lives as f64).sqrt() / whole,
+        _ => confidence.student(runs as f64 - 1.0) * (figure.variance(runs) / runs as f64).sqrt() / whole,
     };
     Interval { mean, low: (mean - half).max(0.0), high: mean + half }
 }
 
-/// The share of runs with an interruption: Wilson's interval.
-pub fn flawed(tally: &Tally, confidence: Confidence) -> Option<Interval> {
+/// Estimates the fraction of runs with at least one outage, with Wilson's score interval.
+pub fn share_with_outage(tally: &Tally, confidence: Confidence) -> Option<Interval> {
     (tally.lives > 0).then(|| wilson(tally.lives - tally.flawless, tally.lives, confidence))
 }
 
@@ -118,10 +119,15 @@ fn wilson(hits: u64, of: u64, confidence: Confidence) -> Interval {
     Interval { mean, low: (centre - half).max(0.0), high: (centre + half).min(1.0) }
 }
 
+/// Former name of [`share_with_outage`].
+#[deprecated(note = "renamed: `share_with_outage`")]
+#[doc(hidden)]
+pub use self::share_with_outage as flawed;
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sample::tally::{LifeTally, LifeWork};
+    use crate::sample::tally::{PackageCounts, RunTally};
 
     /// Published quantiles: 95 %, 99 % and 99.9 % for 10 and 30 degrees of freedom.
     #[test]
@@ -140,45 +146,45 @@ mod tests {
     }
 
     #[test]
-    fn lives_that_are_all_alike_leave_no_doubt_and_one_life_leaves_all() {
-        let life = LifeTally { down: 50, outages: vec![(Millis(50), None)], ..LifeTally::default() };
+    fn identical_runs_give_an_exact_interval_and_one_run_gives_the_widest() {
+        let run = RunTally { down: 50, outages: vec![(Millis(50), None)], ..RunTally::default() };
         let mut tally = Tally::of_nothing(0, 0);
-        tally.add(&life);
+        tally.add(&run);
         let one = unavailability(&tally, Millis(1000), 1, Confidence::P95).unwrap();
         assert_eq!((one.mean, one.low, one.high), (0.05, 0.0, 1.0));
-        tally.add(&life);
+        tally.add(&run);
         let two = unavailability(&tally, Millis(1000), 1, Confidence::P95).unwrap();
         assert_eq!((two.mean, two.low, two.high), (0.05, 0.05, 0.05));
     }
 
     #[test]
     fn lost_runs_are_counted_by_time_and_never_more_than_started() {
-        let lives = |lost: &[u64]| {
+        let runs = |lost: &[u64]| {
             let mut tally = Tally::of_nothing(0, 1);
             for lost in lost {
-                let work = LifeWork { started: 10, lost: *lost, ..LifeWork::default() };
-                tally.add(&LifeTally { work: vec![work], ..LifeTally::default() });
+                let work = PackageCounts { started: 10, lost: *lost, ..PackageCounts::default() };
+                tally.add(&RunTally { work: vec![work], ..RunTally::default() });
             }
             let found = lost_runs(&tally, &tally.work[0], (Millis(1000), Millis(2000)), Confidence::P95);
             (found.mean, found.low, found.high)
         };
-        assert_eq!(lives(&[3, 3, 3]), (6.0, 6.0, 6.0));
-        assert_eq!(lives(&[3]), (6.0, 0.0, 20.0), "one life tells nothing of the spread");
-        let (mean, low, high) = lives(&[0; 10]);
+        assert_eq!(runs(&[3, 3, 3]), (6.0, 6.0, 6.0));
+        assert_eq!(runs(&[3]), (6.0, 0.0, 20.0), "one life tells nothing of the spread");
+        let (mean, low, high) = runs(&[0; 10]);
         assert_eq!((mean, low), (0.0, 0.0));
         assert!((high - 2.0 * 0.2775).abs() < 1e-3, "Wilson's upper end of none in ten: {high}");
-        let (mean, low, high) = lives(&[2, 4]);
+        let (mean, low, high) = runs(&[2, 4]);
         let half = 2.0 * 12.706;
         assert!(mean == 6.0 && low == 0.0 && (high - f64::min(6.0 + half, 20.0)).abs() < 1e-9, "{high}");
     }
 
     #[test]
-    fn wilsons_interval_is_that_of_the_textbook() {
+    fn wilson_interval_matches_published_values() {
         let mut tally = Tally::of_nothing(0, 0);
-        let flawed_life = LifeTally { down: 1, outages: vec![(Millis(1), None)], ..LifeTally::default() };
-        (0..1).for_each(|_| tally.add(&flawed_life));
-        (0..9).for_each(|_| tally.add(&LifeTally::default()));
-        let share = flawed(&tally, Confidence::P95).unwrap();
+        let run_with_outage = RunTally { down: 1, outages: vec![(Millis(1), None)], ..RunTally::default() };
+        (0..1).for_each(|_| tally.add(&run_with_outage));
+        (0..9).for_each(|_| tally.add(&RunTally::default()));
+        let share = share_with_outage(&tally, Confidence::P95).unwrap();
         assert!((share.low - 0.0179).abs() < 5e-4 && (share.high - 0.4042).abs() < 5e-4, "{share:?}");
     }
 }

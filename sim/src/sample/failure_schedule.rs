@@ -1,4 +1,4 @@
-//! What breaks and what is repaired, and when.
+//! Schedules the random failures and repairs of a sampled run.
 
 use std::collections::VecDeque;
 
@@ -6,185 +6,188 @@ use rand_chacha::ChaCha12Rng;
 
 use crate::model::rates::{Rates, Repair};
 use crate::model::time::{Millis, SimTime, Timing};
-use crate::sample::length::draw;
+use crate::sample::durations::draw;
 use crate::sample::sampled_estate::{FailureEffect, SampledEstate};
 
-/// The state of everything that fails.
+/// The pending failures and repairs of one run, and the components that are down.
 #[derive(Clone)]
 pub(crate) struct FailureSchedule<'a> {
-    study: &'a SampledEstate,
+    sampled: &'a SampledEstate,
     rates: &'a Rates,
-    /// When each failure happens or is repaired next: the soonest is last.
+    /// The next occurrence or repair of each failure, sorted with the soonest last.
     due: Vec<(SimTime, u32, NextChange)>,
-    /// How many failures hold down each thing that failures do.
-    held: Vec<u32>,
-    /// Which of these things broke together with others and is repaired by itself.
+    /// The number of active failures per effect.
+    active_failures: Vec<u32>,
+    /// For each effect, whether a multi-part failure caused it and it has its own pending repair.
     broken: Vec<bool>,
     crews: Option<u32>,
     waiting: VecDeque<(u32, NextChange)>,
-    weights: Weights,
+    weights: LikelihoodRatio,
 }
 
-/// What comes next of a failure.
+/// The next event of a recurring failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum NextChange {
-    Strikes,
-    /// All that it did, in one go.
-    IsMended,
-    /// One of the things it did, by a repair of its own.
-    PartIsMended(u16),
+    Occurs,
+    /// The repair of all its effects at once.
+    IsRepaired,
+    /// The separate repair of the effect with this index.
+    PartIsRepaired(u16),
 }
 
-/// A failure or a repair.
+/// One occurrence or repair of a recurring failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureOrRepair {
-    /// Which failure.
+    /// The index of the failure in the estate's rates.
     pub(crate) failure: u32,
-    /// Whether it happens; otherwise it is repaired.
+    /// Whether the failure occurs, rather than being repaired.
     pub(crate) strikes: bool,
 }
 
 impl<'a> FailureSchedule<'a> {
-    /// Everything works.
-    pub(crate) fn new(study: &'a SampledEstate, random: &mut ChaCha12Rng) -> FailureSchedule<'a> {
-        let rates = &study.scenario.estate.rates;
-        let mut nature = FailureSchedule {
-            study,
+    /// Creates a schedule in which everything works, and draws the first time of each failure.
+    pub(crate) fn new(sampled: &'a SampledEstate, random: &mut ChaCha12Rng) -> FailureSchedule<'a> {
+        let rates = &sampled.scenario.estate.rates;
+        let mut schedule = FailureSchedule {
+            sampled,
             rates,
             due: Vec::with_capacity(rates.failures.len()),
-            held: vec![0; study.kinds],
-            broken: vec![false; study.kinds],
+            active_failures: vec![0; sampled.kinds],
+            broken: vec![false; sampled.kinds],
             crews: rates.crews,
             waiting: VecDeque::new(),
-            weights: Weights::default(),
+            weights: LikelihoodRatio::default(),
         };
         for failure in 0..rates.failures.len() {
-            nature.becomes_whole(SimTime::START, failure as u32, random);
+            schedule.on_repaired(SimTime::START, failure as u32, random);
         }
-        nature
+        schedule
     }
 
-    /// When something happens next.
+    /// The time of the next failure or repair.
     pub(crate) fn next(&self) -> SimTime {
         self.due.last().map_or(SimTime(u64::MAX), |(at, ..)| *at)
     }
 
-    /// What happens next, and the lines of the script that are to be simulated at that moment; nothing where all that
-    /// would break is broken.
+    /// Processes the next failure or repair, and passes the script steps to simulate to the callback. Returns
+    /// `None` if everything that it would break is already broken.
     pub(crate) fn advance(
         &mut self,
         random: &mut ChaCha12Rng,
-        mut play: impl FnMut(u16),
+        mut schedule_step: impl FnMut(u16),
     ) -> Option<FailureOrRepair> {
-        let (at, failure, turn) = self.due.pop()?;
-        self.weights.pass(at, turn == NextChange::Strikes, failure, self.rates);
-        let study = self.study;
-        let kinds = &study.failures[failure as usize].strikes;
-        let happens = match turn {
-            NextChange::Strikes => self.strike(at, failure, random, play),
-            NextChange::IsMended => {
-                kinds.iter().for_each(|kind| self.release(*kind, &mut play));
-                self.becomes_whole(at, failure, random);
+        let (at, failure, change) = self.due.pop()?;
+        self.weights.advance_to(at, change == NextChange::Occurs, failure, self.rates);
+        let sampled = self.sampled;
+        let kinds = &sampled.failures[failure as usize].strikes;
+        let happens = match change {
+            NextChange::Occurs => self.occur(at, failure, random, schedule_step),
+            NextChange::IsRepaired => {
+                kinds.iter().for_each(|kind| self.deactivate_effect(*kind, &mut schedule_step));
+                self.on_repaired(at, failure, random);
                 self.free_a_crew(at, random);
                 true
             }
-            NextChange::PartIsMended(part) => {
+            NextChange::PartIsRepaired(part) => {
                 let kind = kinds[usize::from(part)];
                 self.broken[kind.number] = false;
-                self.release(kind, &mut play);
+                self.deactivate_effect(kind, &mut schedule_step);
                 self.free_a_crew(at, random);
                 true
             }
         };
-        happens.then_some(FailureOrRepair { failure, strikes: turn == NextChange::Strikes })
+        happens.then_some(FailureOrRepair { failure, strikes: change == NextChange::Occurs })
     }
 
-    /// Whether anything changed. A target with its own repair cannot fail again before that repair; a failure with a
-    /// joint repair keeps its targets down regardless of other failures.
-    fn strike(
+    /// Applies a failure, and returns whether anything changed. A target with its own repair cannot fail
+    /// again before that repair; a failure with a joint repair keeps its targets down regardless of other
+    /// failures.
+    fn occur(
         &mut self,
         at: SimTime,
         failure: u32,
         random: &mut ChaCha12Rng,
-        mut play: impl FnMut(u16),
+        mut schedule_step: impl FnMut(u16),
     ) -> bool {
-        let kinds = &self.study.failures[failure as usize].strikes;
+        let kinds = &self.sampled.failures[failure as usize].strikes;
         let info = &self.rates.failures[failure as usize];
         let each = info.repair == Repair::Each && info.mttr.is_some();
         let mut strikes = false;
         for (part, kind) in kinds.iter().enumerate() {
-            let is_down = if each { self.held[kind.number] > 0 } else { self.broken[kind.number] };
+            let is_down = if each { self.active_failures[kind.number] > 0 } else { self.broken[kind.number] };
             if is_down && (each || kinds.len() == 1) {
                 continue;
             }
             strikes = true;
-            self.hold(*kind, &mut play);
+            self.activate_effect(*kind, &mut schedule_step);
             if each {
                 self.broken[kind.number] = true;
-                self.queue_repair(at, (failure, NextChange::PartIsMended(part as u16)), random);
+                self.queue_repair(at, (failure, NextChange::PartIsRepaired(part as u16)), random);
             }
         }
         if strikes && info.mttr.is_some() && !each {
-            self.queue_repair(at, (failure, NextChange::IsMended), random);
+            self.queue_repair(at, (failure, NextChange::IsRepaired), random);
         } else {
-            self.becomes_whole(at, failure, random);
+            self.on_repaired(at, failure, random);
         }
         strikes
     }
 
-    fn hold(&mut self, kind: FailureEffect, play: &mut impl FnMut(u16)) {
-        let is_held = self.held[kind.number] > 0;
-        if kind.mend.is_some() {
-            self.held[kind.number] += 1;
+    fn activate_effect(&mut self, kind: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
+        let is_held = self.active_failures[kind.number] > 0;
+        if kind.repair.is_some() {
+            self.active_failures[kind.number] += 1;
         }
         if !is_held {
-            play(kind.strike);
+            schedule_step(kind.fault);
         }
     }
 
-    fn release(&mut self, kind: FailureEffect, play: &mut impl FnMut(u16)) {
-        self.held[kind.number] -= 1;
-        if let Some(line) = kind.mend.filter(|_| self.held[kind.number] == 0) {
-            play(line);
+    fn deactivate_effect(&mut self, kind: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
+        self.active_failures[kind.number] -= 1;
+        if let Some(line) = kind.repair.filter(|_| self.active_failures[kind.number] == 0) {
+            schedule_step(line);
         }
     }
 
-    fn becomes_whole(&mut self, at: SimTime, failure: u32, random: &mut ChaCha12Rng) {
-        self.weights.becomes_whole(failure, self.rates);
-        let lasts = self.weights.hasten(self.rates.failures[failure as usize].mttf);
+    fn on_repaired(&mut self, at: SimTime, failure: u32, random: &mut ChaCha12Rng) {
+        self.weights.on_repaired(failure, self.rates);
+        let lasts = self.weights.accelerate(self.rates.failures[failure as usize].mttf);
         let lasts = draw(lasts, random);
-        self.expect((at + lasts, failure, NextChange::Strikes));
+        self.insert_due((at + lasts, failure, NextChange::Occurs));
     }
 
     /// Whether nothing is broken.
-    pub(crate) fn is_whole(&self) -> bool {
-        self.due.iter().all(|(.., turn)| *turn == NextChange::Strikes) && self.waiting.is_empty()
+    pub(crate) fn all_repaired(&self) -> bool {
+        self.due.iter().all(|(.., change)| *change == NextChange::Occurs) && self.waiting.is_empty()
     }
 
     /// Multiplies the failure rates from now on and redraws the next failure times.
-    pub(crate) fn hasten(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
-        self.weights.pass(now, false, 0, self.rates);
-        // What was scheduled ahead has already been weighed.
+    pub(crate) fn accelerate(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
+        self.weights.advance_to(now, false, 0, self.rates);
+        // The time up to the last scheduled event is already included in the likelihood ratio.
         let now = now.max(self.weights.until);
         self.weights.factor = factor;
-        let whole = self.due.iter().filter(|(.., turn)| *turn == NextChange::Strikes);
-        self.weights.whole = whole.map(|(_, failure, _)| Weights::rate(*failure, self.rates)).sum();
+        let working_rate = self.due.iter().filter(|(.., change)| *change == NextChange::Occurs);
+        self.weights.working_rate =
+            working_rate.map(|(_, failure, _)| LikelihoodRatio::rate(*failure, self.rates)).sum();
         let (strikes, others): (Vec<_>, Vec<_>) =
-            self.due.iter().partition(|(.., turn)| *turn == NextChange::Strikes);
+            self.due.iter().partition(|(.., change)| *change == NextChange::Occurs);
         self.due = others;
-        for (_, failure, turn) in strikes {
-            let lasts = draw(self.weights.hasten(self.rates.failures[failure as usize].mttf), random);
-            self.expect((now + lasts, failure, turn));
+        for (_, failure, change) in strikes {
+            let lasts = draw(self.weights.accelerate(self.rates.failures[failure as usize].mttf), random);
+            self.insert_due((now + lasts, failure, change));
         }
     }
 
-    /// How likely all that has happened is, beside how likely it was made.
+    /// The likelihood ratio of the run up to `now`: its probability under the true rates over that under the
+    /// accelerated ones.
     pub(crate) fn weight(&mut self, now: SimTime) -> f64 {
-        self.weights.pass(now, false, 0, self.rates);
+        self.weights.advance_to(now, false, 0, self.rates);
         self.weights.logarithm.exp()
     }
 
-    fn expect(&mut self, due: (SimTime, u32, NextChange)) {
+    fn insert_due(&mut self, due: (SimTime, u32, NextChange)) {
         let place = self.due.partition_point(|other| *other > due);
         self.due.insert(place, due);
     }
@@ -208,53 +211,54 @@ impl<'a> FailureSchedule<'a> {
         }
     }
 
-    fn begin_repair(&mut self, at: SimTime, (failure, turn): (u32, NextChange), random: &mut ChaCha12Rng) {
+    fn begin_repair(&mut self, at: SimTime, (failure, change): (u32, NextChange), random: &mut ChaCha12Rng) {
         let mttr = self.rates.failures[failure as usize].mttr.expect("only what can be repaired is");
         let lasts = draw(mttr, random);
-        self.expect((at + lasts, failure, turn));
+        self.insert_due((at + lasts, failure, change));
     }
 }
 
-/// What accelerated failures weigh: the likelihood of what happened under the true rates, over that under the accelerated ones.
+/// The importance sampling weight of a run: its likelihood under the true failure rates over that under the
+/// accelerated ones.
 #[derive(Debug, Clone)]
-struct Weights {
+struct LikelihoodRatio {
     factor: f64,
     /// The total true failure rate per millisecond of all working components, while rates are accelerated.
-    whole: f64,
+    working_rate: f64,
     until: SimTime,
     logarithm: f64,
 }
 
-impl Default for Weights {
+impl Default for LikelihoodRatio {
     fn default() -> Self {
-        Weights { factor: 1.0, whole: 0.0, until: SimTime::START, logarithm: 0.0 }
+        LikelihoodRatio { factor: 1.0, working_rate: 0.0, until: SimTime::START, logarithm: 0.0 }
     }
 }
 
-impl Weights {
+impl LikelihoodRatio {
     fn rate(failure: u32, rates: &Rates) -> f64 {
         1.0 / rates.failures[failure as usize].mttf.nominal().0 as f64
     }
 
-    /// Time passes up to a moment at which, perhaps, something happens.
-    fn pass(&mut self, at: SimTime, strikes: bool, failure: u32, rates: &Rates) {
+    /// Updates the ratio for the time up to `at`, and for a failure at that time if one occurs.
+    fn advance_to(&mut self, at: SimTime, strikes: bool, failure: u32, rates: &Rates) {
         if self.factor != 1.0 {
-            self.logarithm += (self.factor - 1.0) * self.whole * at.since(self.until).0 as f64;
+            self.logarithm += (self.factor - 1.0) * self.working_rate * at.since(self.until).0 as f64;
             if strikes {
                 self.logarithm -= self.factor.ln();
-                self.whole -= Self::rate(failure, rates);
+                self.working_rate -= Self::rate(failure, rates);
             }
         }
         self.until = self.until.max(at);
     }
 
-    fn becomes_whole(&mut self, failure: u32, rates: &Rates) {
+    fn on_repaired(&mut self, failure: u32, rates: &Rates) {
         if self.factor != 1.0 {
-            self.whole += Self::rate(failure, rates);
+            self.working_rate += Self::rate(failure, rates);
         }
     }
 
-    fn hasten(&self, mttf: Timing) -> Timing {
+    fn accelerate(&self, mttf: Timing) -> Timing {
         match mttf {
             Timing::Exponential(mean) if self.factor != 1.0 => {
                 Timing::Exponential(Millis((mean.0 as f64 / self.factor).round().max(1.0) as u64))

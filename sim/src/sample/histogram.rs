@@ -1,94 +1,96 @@
-//! How long interruptions lasted, in classes that are never wider than a hundredth of their length.
+//! A histogram of outage durations, with logarithmic buckets that are at most 1 % wide.
 
 use crate::model::time::Millis;
 
-/// Below this every length is a class of its own; above, each doubling has as many classes.
-const FINE: u64 = 128;
+/// Buckets per doubling of the duration. Below this many milliseconds, each duration has its own bucket.
+const BUCKETS_PER_DOUBLING: u64 = 128;
 
-/// Counts of lengths.
+/// A histogram of durations, accurate to 1 %.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Histogram {
-    /// Of each class, up to the last one that has any.
+    /// The count of each bucket, up to the last one that is not empty.
     counts: Vec<u64>,
     longest: Millis,
 }
 
 impl Histogram {
-    /// Counts a length.
+    /// Adds one duration.
     pub fn add(&mut self, length: Millis) {
-        *self.class(class_of(length.0)) += 1;
+        *self.bucket(bucket_of(length.0)) += 1;
         self.longest = self.longest.max(length);
     }
 
-    fn class(&mut self, class: u16) -> &mut u64 {
-        let class = usize::from(class);
-        if self.counts.len() <= class {
-            self.counts.resize(class + 1, 0);
+    fn bucket(&mut self, bucket: u16) -> &mut u64 {
+        let bucket = usize::from(bucket);
+        if self.counts.len() <= bucket {
+            self.counts.resize(bucket + 1, 0);
         }
-        &mut self.counts[class]
+        &mut self.counts[bucket]
     }
 
-    /// Counts what another has counted.
+    /// Adds all counts of another histogram.
     pub fn merge(&mut self, other: &Histogram) {
-        for (class, count) in other.counts() {
-            *self.class(class) += count;
+        for (bucket, count) in other.counts() {
+            *self.bucket(bucket) += count;
         }
         self.longest = self.longest.max(other.longest);
     }
 
-    /// How many lengths were counted.
+    /// The number of durations added.
     pub fn total(&self) -> u64 {
         self.counts.iter().sum()
     }
 
-    /// The longest, exactly; zero when there was none.
+    /// The exact longest duration; zero if the histogram is empty.
     pub fn longest(&self) -> Millis {
         self.longest
     }
 
-    /// The length that so many per mille of all lengths do not exceed: the end of its class, at most the longest.
-    /// `None` when nothing was counted.
+    /// The duration at a quantile given in per mille: the upper bound of its bucket, capped at the longest
+    /// duration. `None` if the histogram is empty.
     pub fn quantile(&self, per_mille: u64) -> Option<Millis> {
         let total = u128::from(self.total());
         let wanted = (total * u128::from(per_mille)).div_ceil(1000).max(1);
         let mut seen = 0;
-        let class = self.counts().find(|(_, count)| {
+        let bucket = self.counts().find(|(_, count)| {
             seen += u128::from(*count);
             seen >= wanted
         });
-        class.map(|(class, _)| Millis(end_of(class)).min(self.longest))
+        bucket.map(|(bucket, _)| Millis(end_of(bucket)).min(self.longest))
     }
 
-    /// Classes and their counts, ascending: what another process needs to go on counting.
+    /// The nonempty buckets with their counts, in ascending order, for serialization.
     pub fn counts(&self) -> impl Iterator<Item = (u16, u64)> {
         (0..).zip(self.counts.iter().copied()).filter(|(_, count)| *count > 0)
     }
 
-    /// A histogram of these counts; `None` where they make no sense.
+    /// Rebuilds a histogram from [`Histogram::counts`] and the longest duration; `None` if they are
+    /// inconsistent.
     pub fn of(counts: impl IntoIterator<Item = (u16, u64)>, longest: Millis) -> Option<Histogram> {
         let mut histogram = Histogram { counts: Vec::new(), longest };
-        for (class, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
-            *histogram.class(class) = count;
+        for (bucket, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
+            *histogram.bucket(bucket) = count;
         }
-        let last = histogram.counts().last().map(|(class, _)| class);
-        let fits = last.map_or(longest == Millis::ZERO, |last| last == class_of(longest.0));
+        let last = histogram.counts().last().map(|(bucket, _)| bucket);
+        let fits = last.map_or(longest == Millis::ZERO, |last| last == bucket_of(longest.0));
         fits.then_some(histogram)
     }
 }
 
-fn class_of(length: u64) -> u16 {
-    let doublings = (length / FINE).checked_ilog2().map_or(0, |log| log + 1);
+fn bucket_of(length: u64) -> u16 {
+    let doublings = (length / BUCKETS_PER_DOUBLING).checked_ilog2().map_or(0, |log| log + 1);
     let width = doublings.saturating_sub(1);
-    let class = u64::from(doublings) * FINE + (length >> width) % FINE;
-    u16::try_from(class).expect("64 bits double fewer than a hundred times")
+    let bucket = u64::from(doublings) * BUCKETS_PER_DOUBLING + (length >> width) % BUCKETS_PER_DOUBLING;
+    u16::try_from(bucket).expect("64 bits double fewer than a hundred times")
 }
 
-/// The longest length of a class.
-fn end_of(class: u16) -> u64 {
-    let (doublings, place) = (u64::from(class) / FINE, u64::from(class) % FINE);
+/// The longest duration in a bucket.
+fn end_of(bucket: u16) -> u64 {
+    let (doublings, place) =
+        (u64::from(bucket) / BUCKETS_PER_DOUBLING, u64::from(bucket) % BUCKETS_PER_DOUBLING);
     match doublings {
         0 => place,
-        _ => ((FINE + place + 1) << (doublings - 1)).wrapping_sub(1),
+        _ => ((BUCKETS_PER_DOUBLING + place + 1) << (doublings - 1)).wrapping_sub(1),
     }
 }
 
@@ -103,12 +105,12 @@ mod tests {
             .chain([u64::MAX]);
         let mut before = (0, 0);
         for length in lengths {
-            let class = class_of(length);
-            let (low, high) = (if class == 0 { 0 } else { end_of(class - 1) + 1 }, end_of(class));
+            let bucket = bucket_of(length);
+            let (low, high) = (if bucket == 0 { 0 } else { end_of(bucket - 1) + 1 }, end_of(bucket));
             assert!(low <= length && length <= high, "{length}: {low} to {high}");
             assert!(high - low <= length / 100, "{length}: {low} to {high}");
-            assert!(class >= before.1 || length < before.0);
-            before = (length, class);
+            assert!(bucket >= before.1 || length < before.0);
+            before = (length, bucket);
         }
     }
 

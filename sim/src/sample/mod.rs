@@ -1,23 +1,32 @@
-//! Simulated years of an estate, with random failures: how often it fails, for how long, and why.
+//! Monte Carlo simulation of an estate over years of random failures: how often it is down, for how long, and
+//! why.
 //!
-//! A run begins with everything working. [`failure_schedule`] decides when things fail and are repaired, and the engine
-//! simulates the effects. A [`watch`] says what counts as available, [`work`] follows running packages, and a [`tally`]
-//! adds up the results. Tallies are whole numbers, so the order of the runs does not matter.
+//! A run begins with everything working. `failure_schedule` decides when things fail and are repaired, and
+//! the engine simulates the effects. [`watch`] defines what counts as available, `package_runs` tracks
+//! running packages, and [`tally`] adds up the results. Tallies are integers, so the order of the runs does
+//! not matter.
 
+mod durations;
 pub mod estimate;
 mod failure_schedule;
-mod gauge;
 pub mod histogram;
-mod length;
-mod log;
+mod level_tracker;
 mod memo;
 pub mod moments;
+mod outage_recorder;
+mod package_runs;
 pub mod rare;
 pub mod sampled_estate;
 pub mod simulated_run;
 pub mod tally;
 pub mod watch;
-mod work;
 
-// Paths that programs use.
-pub use {sampled_estate as study, simulated_run as life};
+/// Former name of [`sampled_estate`].
+#[deprecated(note = "renamed: `sampled_estate`")]
+#[doc(hidden)]
+pub use self::sampled_estate as study;
+
+/// Former name of [`simulated_run`].
+#[deprecated(note = "renamed: `simulated_run`")]
+#[doc(hidden)]
+pub use self::simulated_run as life;

@@ -1,31 +1,31 @@
-//! A sum and the sum of squares, from which the spread between runs is known.
+//! Running sums from which the mean and variance over runs are computed.
 
-/// Of one figure of many runs.
+/// The sum and the sum of squares of one value over many runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Moments {
-    /// The sum.
+    /// The sum of the values.
     pub sum: u128,
-    /// The sum of the squares.
+    /// The sum of the squared values.
     pub squares: u128,
 }
 
 impl Moments {
-    /// Adds the figure of a run.
+    /// Adds the value of one run.
     pub fn add(&mut self, figure: u64) {
         self.merge(&Moments { sum: figure.into(), squares: u128::from(figure) * u128::from(figure) });
     }
 
-    /// Adds what another has added up.
+    /// Adds the sums of other runs.
     pub fn merge(&mut self, other: &Moments) {
         self.sum += other.sum;
         self.squares += other.squares;
     }
 
-    /// The variance between so many runs, in whole numbers as long as they matter.
-    pub fn variance(&self, lives: u64) -> f64 {
-        let lives = lives as f64;
-        let mean = self.sum as f64 / lives;
-        let squares = self.squares as f64 - lives * mean * mean;
-        (squares / (lives - 1.0)).max(0.0)
+    /// The sample variance, given the number of runs.
+    pub fn variance(&self, runs: u64) -> f64 {
+        let runs = runs as f64;
+        let mean = self.sum as f64 / runs;
+        let squares = self.squares as f64 - runs * mean * mean;
+        (squares / (runs - 1.0)).max(0.0)
     }
 }

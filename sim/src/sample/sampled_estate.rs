@@ -1,4 +1,4 @@
-//! What is sampled: an estate with everything that can break, one line of a script for each.
+//! Prepares an estate for sampling, by turning each possible failure and repair into a script step.
 
 use crate::model::estate::Estate;
 use crate::model::rates::Failure;
@@ -7,51 +7,53 @@ use crate::model::time::{Millis, SimTime};
 use crate::sample::watch::Availability;
 use crate::world::queue;
 
-/// An estate to be sampled.
+/// An estate that is prepared for sampling.
 #[derive(Debug, Clone)]
 pub struct SampledEstate {
-    /// The estate; its script holds what breaks and what repairs it, and nothing of it is due by itself.
+    /// The estate, with a script that lists every failure and repair. The sampler schedules those steps
+    /// itself.
     pub scenario: Scenario,
-    /// What counts as available.
+    /// The definition of availability to measure.
     pub watch: Availability,
-    pub(crate) failures: Vec<Lines>,
+    pub(crate) failures: Vec<FailureEffects>,
     pub(crate) kinds: usize,
 }
 
-/// A failure in lines of the script.
+/// The effects of one recurring failure, as script steps.
 #[derive(Debug, Clone)]
-pub(crate) struct Lines {
+pub(crate) struct FailureEffects {
     pub(crate) strikes: Vec<FailureEffect>,
 }
 
-/// One thing that a failure does.
+/// One fault that a failure causes, with its repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct FailureEffect {
-    /// Which of all the things that failures do; two failures may do the same.
+    /// The index among all distinct effects. Two failures may share an effect.
     pub(crate) number: usize,
-    /// The line that does it.
-    pub(crate) strike: u16,
-    /// The line that undoes it.
-    pub(crate) mend: Option<u16>,
+    /// The index of the script step that causes the fault.
+    pub(crate) fault: u16,
+    /// The index of the script step that repairs it, if it needs one.
+    pub(crate) repair: Option<u16>,
 }
 
 /// Why an estate cannot be sampled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CannotSample {
-    /// Nothing in it fails.
+    /// The estate has no failure rates.
     NothingFails,
-    /// More things fail than a script can name.
+    /// The failures and repairs need this many script steps, which is more than a script can hold.
     TooMuchFails(usize),
-    /// This is not memoryless: its failures cannot be made more frequent and weighed.
+    /// The failure with this index is not exponentially distributed, so importance sampling cannot accelerate
+    /// it.
     NotMemoryless(usize),
-    /// What follows depends on the time of day: no two states are the same.
+    /// The estate's behavior depends on the time of day, so its states never repeat.
     TellsTime,
-    /// A run of that length cannot be told apart from one that is longer.
+    /// A run of this length exceeds the time range of the simulation.
     TooLong(Millis),
 }
 
 impl SampledEstate {
-    /// The runs of an estate, each so long.
+    /// Prepares an estate for runs of the given length.
     pub fn of(estate: &Estate, watch: Availability, length: Millis) -> Result<SampledEstate, CannotSample> {
         if estate.rates.failures.is_empty() {
             return Err(CannotSample::NothingFails);
@@ -59,8 +61,9 @@ impl SampledEstate {
         if length.0 >= queue::LAST.0 {
             return Err(CannotSample::TooLong(length));
         }
-        let mut script = Script::default();
-        let failures: Vec<Lines> = estate.rates.failures.iter().map(|failure| script.of(failure)).collect();
+        let mut script = ScriptBuilder::default();
+        let failures: Vec<FailureEffects> =
+            estate.rates.failures.iter().map(|failure| script.of(failure)).collect();
         if script.lines.len() > usize::from(u16::MAX) {
             return Err(CannotSample::TooMuchFails(script.lines.len()));
         }
@@ -73,58 +76,61 @@ impl SampledEstate {
         Ok(SampledEstate { scenario, watch, failures, kinds: script.kinds.len() })
     }
 
-    /// How long a run is.
+    /// The simulated length of each run.
     pub fn length(&self) -> Millis {
         self.scenario.horizon.since(SimTime::START)
     }
 
-    /// What fails, by its number in causes.
+    /// The names of the failures, in the order of `Tally::causes`.
     pub fn causes(&self) -> impl Iterator<Item = &str> {
         self.scenario.estate.rates.failures.iter().map(|failure| failure.name.as_str())
     }
 }
 
 #[derive(Default)]
-struct Script {
+struct ScriptBuilder {
     lines: Vec<Action>,
     kinds: Vec<FailureEffect>,
 }
 
-impl Script {
-    fn of(&mut self, failure: &Failure) -> Lines {
+impl ScriptBuilder {
+    fn of(&mut self, failure: &Failure) -> FailureEffects {
         let mends = failure.mends.iter().map(Some).chain(std::iter::repeat(None));
-        Lines {
+        FailureEffects {
             strikes: failure
                 .strikes
                 .iter()
                 .zip(mends)
-                .map(|(strike, mend)| self.kind(strike, mend))
+                .map(|(fault, repair)| self.kind(fault, repair))
                 .collect(),
         }
     }
 
-    fn kind(&mut self, strike: &Action, mend: Option<&Action>) -> FailureEffect {
-        let same = |kind: &&FailureEffect| self.lines[usize::from(kind.strike)] == *strike;
+    fn kind(&mut self, fault: &Action, repair: Option<&Action>) -> FailureEffect {
+        let same = |kind: &&FailureEffect| self.lines[usize::from(kind.fault)] == *fault;
         if let Some(known) = self.kinds.iter().find(same) {
             return *known;
         }
-        let strike = self.line(strike);
-        let mend = mend.map(|mend| self.line(mend));
-        let kind = FailureEffect { number: self.kinds.len(), strike, mend };
+        let fault = self.line(fault);
+        let repair = repair.map(|repair| self.line(repair));
+        let kind = FailureEffect { number: self.kinds.len(), fault, repair };
         self.kinds.push(kind);
         kind
     }
 
-    /// A line that is too many is told of once all of them are known.
+    /// Appends a script step and returns its index. An overflow is reported later, once the total is known.
     fn line(&mut self, action: &Action) -> u16 {
         self.lines.push(action.clone());
         u16::try_from(self.lines.len() - 1).unwrap_or(u16::MAX)
     }
 }
 
-/// [`SampledEstate`].
+/// Former name of [`SampledEstate`].
 #[deprecated(note = "renamed: `SampledEstate`")]
+#[doc(hidden)]
 pub type Study = SampledEstate;
 
-/// The same as [`CannotSample`], for programs that know it by this name.
+/// Former name of [`CannotSample`].
+#[deprecated(note = "renamed: `CannotSample`")]
+#[doc(hidden)]
 pub use self::CannotSample as Unfit;

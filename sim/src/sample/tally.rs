@@ -1,78 +1,79 @@
-//! What runs have shown, in whole numbers: in whatever order runs are added, and however many processes share them,
-//! the sums are the same.
+//! The totals of sampled runs. They are integers, so the sums do not depend on the order of the runs or on
+//! how processes share them.
 
 use crate::model::time::Millis;
 use crate::sample::histogram::Histogram;
 use crate::sample::moments::Moments;
 
-/// What one run has shown.
+/// The results of one sampled run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LifeTally {
-    /// How long what is watched was lacking, times how many parts of it were.
+pub struct RunTally {
+    /// The downtime in milliseconds, multiplied by the number of unavailable parts.
     pub down: u64,
-    /// How long of it everything looked well.
+    /// The milliseconds of downtime in which everything was Online, but with a wrong configuration.
     pub looked_well: u64,
-    /// The interruptions: how long each was, and the failure that came last before it.
+    /// Each outage, with its duration and the index of the last failure before it.
     pub outages: Vec<(Millis, Option<u32>)>,
-    /// What happened to each package that was run again and again.
-    pub work: Vec<LifeWork>,
-    /// Steps of the engine.
+    /// The counts for each recurring package.
+    pub work: Vec<PackageCounts>,
+    /// The number of engine steps.
     pub steps: u64,
 }
 
-/// What happened to one package in a run.
+/// The executions of one recurring package in one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct LifeWork {
-    /// Runs that started.
+pub struct PackageCounts {
+    /// The number of executions that started.
     pub started: u64,
-    /// Runs that found no service.
+    /// The number of executions that could not start, because the SSIS service was not running.
     pub refused: u64,
-    /// Runs that were lost.
+    /// The number of executions that were interrupted.
     pub lost: u64,
-    /// How long those had run.
+    /// The total time that the interrupted executions had run, in milliseconds.
     pub lost_time: u64,
 }
 
-/// What many runs have shown.
+/// The totals of many sampled runs.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Tally {
-    /// Runs.
+    /// The number of runs.
     pub lives: u64,
-    /// Runs without an interruption.
+    /// The number of runs without an outage.
     pub flawless: u64,
-    /// [`LifeTally::down`].
+    /// The sum and the sum of squares of [`RunTally::down`].
     pub down: Moments,
-    /// The sum of [`LifeTally::looked_well`].
+    /// The sum of [`RunTally::looked_well`].
     pub looked_well: u128,
-    /// How long interruptions were.
+    /// The distribution of outage durations.
     pub outages: Histogram,
-    /// For each failure, and last for no failure: the number of outages that it caused, and their total length.
+    /// The number and total length of the outages that each failure caused. The last entry is for outages
+    /// without a failure.
     pub causes: Vec<(u64, u128)>,
-    /// What happened to each package.
+    /// The totals for each recurring package.
     pub work: Vec<WorkTally>,
-    /// Steps of the engine.
+    /// The number of engine steps in all runs.
     pub steps: u128,
 }
 
-/// What happened to one package in many runs.
+/// The executions of one recurring package in many runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct WorkTally {
-    /// The sum of [`LifeWork::started`].
+    /// The sum of [`PackageCounts::started`].
     pub started: u128,
-    /// The sum of [`LifeWork::refused`].
+    /// The sum of [`PackageCounts::refused`].
     pub refused: u128,
-    /// [`LifeWork::lost`].
+    /// The sum and the sum of squares of [`PackageCounts::lost`].
     pub lost: Moments,
-    /// The sum of [`LifeWork::lost_time`].
+    /// The sum of [`PackageCounts::lost_time`].
     pub lost_time: u128,
 }
 
 impl WorkTally {
-    fn add(&mut self, life: &LifeWork) {
-        self.started += u128::from(life.started);
-        self.refused += u128::from(life.refused);
-        self.lost.add(life.lost);
-        self.lost_time += u128::from(life.lost_time);
+    fn add(&mut self, run: &PackageCounts) {
+        self.started += u128::from(run.started);
+        self.refused += u128::from(run.refused);
+        self.lost.add(run.lost);
+        self.lost_time += u128::from(run.lost_time);
     }
 
     fn merge(&mut self, other: &WorkTally) {
@@ -84,21 +85,21 @@ impl WorkTally {
 }
 
 impl Tally {
-    /// No runs yet, of an estate in which so many things fail, and so many packages run again and again.
+    /// Creates empty totals for an estate with this many recurring failures and packages.
     pub fn of_nothing(failures: usize, packages: usize) -> Tally {
         let causes = vec![(0, 0); failures + 1];
         Tally { causes, work: vec![WorkTally::default(); packages], ..Tally::default() }
     }
 
-    /// Adds a run.
-    pub fn add(&mut self, life: &LifeTally) {
+    /// Adds the results of one run.
+    pub fn add(&mut self, run: &RunTally) {
         self.lives += 1;
-        self.flawless += u64::from(life.outages.is_empty());
-        self.down.add(life.down);
-        self.looked_well += u128::from(life.looked_well);
-        self.steps += u128::from(life.steps);
-        self.add_outages(&life.outages);
-        self.work.iter_mut().zip(&life.work).for_each(|(work, life)| work.add(life));
+        self.flawless += u64::from(run.outages.is_empty());
+        self.down.add(run.down);
+        self.looked_well += u128::from(run.looked_well);
+        self.steps += u128::from(run.steps);
+        self.add_outages(&run.outages);
+        self.work.iter_mut().zip(&run.work).for_each(|(work, run)| work.add(run));
     }
 
     pub(super) fn add_outages(&mut self, outages: &[(Millis, Option<u32>)]) {
@@ -111,7 +112,7 @@ impl Tally {
         }
     }
 
-    /// Adds what another has added up of the same estate.
+    /// Adds the totals of other runs of the same estate.
     pub fn merge(&mut self, other: &Tally) {
         self.lives += other.lives;
         self.flawless += other.flawless;
@@ -126,3 +127,13 @@ impl Tally {
         self.work.iter_mut().zip(&other.work).for_each(|(work, more)| work.merge(more));
     }
 }
+
+/// Former name of [`RunTally`].
+#[deprecated(note = "renamed: `RunTally`")]
+#[doc(hidden)]
+pub use self::RunTally as LifeTally;
+
+/// Former name of [`PackageCounts`].
+#[deprecated(note = "renamed: `PackageCounts`")]
+#[doc(hidden)]
+pub use self::PackageCounts as LifeWork;

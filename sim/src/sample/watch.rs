@@ -1,35 +1,34 @@
-//! What counts as available.
+//! Definitions of availability for sampling.
 
 use crate::decisions::ssis::{self, Effective};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::{Machine, World};
 
-/// What is watched.
+/// The condition under which a sampled cluster counts as available.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Availability {
-    /// Every one of these resources serves, and whatever reads a configuration reads the intended one.
+    /// All of these resources are working, and each SSIS service among them has its intended configuration.
     Every(Vec<ResourceId>),
-    /// In at least one of these parts every resource does.
+    /// In at least one of these lists, all resources are working with their intended configuration.
     Any(Vec<Vec<ResourceId>>),
     /// The cluster has quorum.
     Quorum,
-    /// The share of the nodes whose machine runs.
+    /// Availability is the fraction of nodes whose machine is running.
     Nodes,
 }
 
-/// How much of what is watched is there.
+/// The availability of the cluster in one state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Level {
-    /// How many of [`Availability::parts`] are lacking.
+    /// The number of unavailable parts, out of [`Availability::parts`].
     pub lacking: u16,
-    /// Whether it looks well and is not: everything is Online, and a service works with another configuration than the
-    /// intended one.
+    /// Whether the outage is hidden: everything is Online, but an SSIS service has a wrong configuration.
     pub looks_well: bool,
 }
 
 impl Availability {
-    /// Into how many equal parts it can lack.
+    /// The number of equal parts that can be unavailable separately.
     pub fn parts(&self, estate: &Estate) -> u16 {
         match self {
             Availability::Nodes => u16::try_from(estate.cluster.nodes.len()).expect("at most 64 nodes"),
@@ -37,13 +36,13 @@ impl Availability {
         }
     }
 
-    /// How much is there.
+    /// Measures the availability in one state.
     pub fn level(&self, estate: &Estate, world: &World) -> Level {
         let whole = Level { lacking: 0, looks_well: false };
         match self {
-            Availability::Every(resources) => of_part(estate, world, resources),
+            Availability::Every(resources) => level_of_resources(estate, world, resources),
             Availability::Any(parts) => {
-                let levels = || parts.iter().map(|part| of_part(estate, world, part));
+                let levels = || parts.iter().map(|part| level_of_resources(estate, world, part));
                 let worst = Level { lacking: 1, looks_well: levels().any(|level| level.looks_well) };
                 levels().find(|level| level.lacking == 0).unwrap_or(worst)
             }
@@ -58,7 +57,7 @@ impl Availability {
     }
 }
 
-fn of_part(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
+fn level_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
     if !resources.iter().all(|resource| world.serving(estate, *resource)) {
         return Level { lacking: 1, looks_well: false };
     }
@@ -68,5 +67,7 @@ fn of_part(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
     Level { lacking: u16::from(looks_well), looks_well }
 }
 
-/// The same as [`Availability`], for programs that know it by this name.
+/// Former name of [`Availability`].
+#[deprecated(note = "renamed: `Availability`")]
+#[doc(hidden)]
 pub use self::Availability as Watch;

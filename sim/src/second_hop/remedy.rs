@@ -5,7 +5,7 @@ use super::follow::{CredentialPathKind, StoreAccess, follow};
 use super::placement::Placement;
 use super::regroup::together;
 use super::target::Target;
-use crate::decisions::clients::{self, Verdict};
+use crate::decisions::clients::{self, RequestVerdict};
 use crate::delegation::hop::Hop;
 use crate::delegation::mode::Mode;
 use crate::delegation::play::play_single;
@@ -46,10 +46,12 @@ pub struct Denied<'a> {
 /// The remedies that work.
 pub fn remedies(denied: Denied<'_>) -> Vec<Remedy> {
     match denied.followed.answer.verdict {
-        Verdict::DeniedDoubleHop => {
+        RequestVerdict::DeniedDoubleHop => {
             [same_group(denied), on_the_host(denied), local_service(denied)].into_iter().flatten().collect()
         }
-        Verdict::DeniedDcom => [grant_access(denied), on_the_host(denied)].into_iter().flatten().collect(),
+        RequestVerdict::DeniedDcom => {
+            [grant_access(denied), on_the_host(denied)].into_iter().flatten().collect()
+        }
         _ => Vec::new(),
     }
 }
@@ -121,7 +123,7 @@ fn local_service(denied: Denied<'_>) -> Option<Remedy> {
 
 fn allowed(followed: &StoreAccess, change: String, side: &str) -> Option<Remedy> {
     let answer = &followed.answer;
-    (answer.verdict == Verdict::Allowed).then(|| Remedy {
+    (answer.verdict == RequestVerdict::Allowed).then(|| Remedy {
         change,
         effect: format!("allowed: {} ({}); {side}", answer.detail, answer.rules.join(", ")),
     })

@@ -1,44 +1,44 @@
-//! Which assumptions matter: the verdicts again, under every combination of the assumptions that decided something.
+//! Finds the assumptions that matter, by repeating a sweep for every combination of those that affected it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::assumptions::{AllowedValues, Assumption, Assumptions};
 
-/// The most combinations.
-pub const MOST_COMBINATIONS: usize = 256;
+/// The maximum number of combinations of assumption values to try.
+pub const MAX_COMBINATIONS: usize = 256;
 
 /// A value for each assumption that is varied.
 pub type Combination = BTreeMap<Assumption, String>;
 
-/// What one sweep says: for each promise whether it is broken, and the assumptions that decided something.
+/// The result of one sweep: the broken promises, and the assumptions that it used.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verdicts {
-    /// For each promise.
+    /// For each promise, whether it is broken.
     pub broken: Vec<bool>,
-    /// The assumptions.
+    /// The assumptions that affected the sweep.
     pub knobs: BTreeSet<Assumption>,
 }
 
-/// What all of them say.
+/// The results of a sweep under all combinations of assumption values.
 #[derive(Debug, Clone, Default)]
 pub struct Varied {
-    /// Every combination that was simulated, with its verdicts.
+    /// Every simulated combination, with whether each promise is broken.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
-    /// The assumptions whose value alone changes a verdict, whatever the others are.
+    /// The assumptions for which changing that value alone changes a verdict in some combination.
     pub that_matter: BTreeSet<Assumption>,
-    /// Combinations that were left out: beyond the limit, or refused as an estate.
+    /// The number of skipped combinations: beyond the limit, or not valid for the estate.
     pub left_out: usize,
 }
 
-/// The values of an assumption that are tried, the stated one first. A time is also tried as none at all and twice as long.
-pub fn values(stated: &Assumptions, knob: Assumption) -> Vec<String> {
-    let own = stated.text(knob);
-    let others: Vec<String> = match knob.info().domain {
+/// The values to try for an assumption, the stated one first. A duration is also tried as zero and doubled.
+pub fn values(stated: &Assumptions, assumption: Assumption) -> Vec<String> {
+    let own = stated.text(assumption);
+    let others: Vec<String> = match assumption.info().domain {
         AllowedValues::Words(words) => words.iter().map(|word| (*word).to_owned()).collect(),
         AllowedValues::Time(_) => {
-            let twice = stated.time(knob).times(2).0;
+            let twice = stated.time(assumption).times(2).0;
             vec!["0".to_owned(), twice.to_string()]
         }
     };
@@ -48,12 +48,12 @@ pub fn values(stated: &Assumptions, knob: Assumption) -> Vec<String> {
     all
 }
 
-/// Simulates every combination of the assumptions that decided something, and of those that do so under other values of
-/// these. `play` gives the verdicts under values; `None` when no estate can have them.
+/// Tries every combination of the assumptions that affected a sweep, including those that matter only under
+/// other values. `simulate` runs the sweep with the changed values, and returns `None` if they are invalid.
 pub fn vary(
     stated: &Assumptions,
     first: &Verdicts,
-    mut play: impl FnMut(&Combination) -> Option<Verdicts>,
+    mut simulate: impl FnMut(&Combination) -> Option<Verdicts>,
 ) -> Varied {
     let mut varied = Varied::default();
     let mut known: BTreeMap<Combination, Option<Vec<bool>>> = BTreeMap::new();
@@ -65,7 +65,7 @@ pub fn vary(
         for combination in &combinations {
             let changed = changes(stated, combination);
             known.entry(changed).or_insert_with_key(|changed| {
-                let verdicts = if changed.is_empty() { Some(first.clone()) } else { play(changed) };
+                let verdicts = if changed.is_empty() { Some(first.clone()) } else { simulate(changed) };
                 found.extend(verdicts.iter().flat_map(|verdicts| verdicts.knobs.iter().copied()));
                 verdicts.map(|verdicts| verdicts.broken)
             });
@@ -78,44 +78,50 @@ pub fn vary(
             }
         }
     }
-    varied.knobs.retain(|knob| values(stated, *knob).len() > 1);
-    varied.that_matter = varied.knobs.iter().copied().filter(|knob| matters(&varied.played, *knob)).collect();
+    varied.knobs.retain(|assumption| values(stated, *assumption).len() > 1);
+    varied.that_matter =
+        varied.knobs.iter().copied().filter(|assumption| matters(&varied.played, *assumption)).collect();
     varied
 }
 
-/// Every combination, the stated one first, up to the limit; and how many there are beyond it.
+/// Lists the combinations up to the limit, the stated one first, and counts those beyond it.
 fn combinations(stated: &Assumptions, knobs: &BTreeSet<Assumption>) -> (Vec<Combination>, usize) {
     let all: Vec<(Assumption, Vec<String>)> =
-        knobs.iter().map(|knob| (*knob, values(stated, *knob))).collect();
+        knobs.iter().map(|assumption| (*assumption, values(stated, *assumption))).collect();
     let count = all.iter().fold(1usize, |count, (_, values)| count.saturating_mul(values.len()));
     let combination = |number: usize| {
         let mut rest = number;
-        let mut take = |(knob, values): &(Assumption, Vec<String>)| {
+        let mut take = |(assumption, values): &(Assumption, Vec<String>)| {
             let value = values[rest % values.len()].clone();
             rest /= values.len();
-            (*knob, value)
+            (*assumption, value)
         };
         all.iter().map(&mut take).collect()
     };
-    let played = count.min(MOST_COMBINATIONS);
+    let played = count.min(MAX_COMBINATIONS);
     ((0..played).map(combination).collect(), count - played)
 }
 
-/// What of a combination is not as the estate states it.
+/// The values of a combination that differ from the estate's.
 fn changes(stated: &Assumptions, combination: &Combination) -> Combination {
-    let differs = |(knob, value): &(&Assumption, &String)| stated.text(**knob) != **value;
-    combination.iter().filter(differs).map(|(knob, value)| (*knob, value.clone())).collect()
+    let differs = |(assumption, value): &(&Assumption, &String)| stated.text(**assumption) != **value;
+    combination.iter().filter(differs).map(|(assumption, value)| (*assumption, value.clone())).collect()
 }
 
 /// Whether two combinations that differ in this assumption alone have different verdicts.
-fn matters(played: &BTreeMap<Combination, Vec<bool>>, knob: Assumption) -> bool {
+fn matters(played: &BTreeMap<Combination, Vec<bool>>, assumption: Assumption) -> bool {
     let mut without: BTreeMap<Combination, &Vec<bool>> = BTreeMap::new();
     played.iter().any(|(combination, broken)| {
         let mut others = combination.clone();
-        others.remove(&knob);
+        others.remove(&assumption);
         without.insert(others, broken).is_some_and(|before| before != broken)
     })
 }
+
+/// Former name of [`MAX_COMBINATIONS`].
+#[deprecated(note = "renamed: `MAX_COMBINATIONS`")]
+#[doc(hidden)]
+pub use self::MAX_COMBINATIONS as MOST_COMBINATIONS;
 
 #[cfg(test)]
 mod tests {
@@ -126,13 +132,13 @@ mod tests {
     }
 
     #[test]
-    fn a_knob_matters_when_it_alone_changes_a_verdict_and_one_that_shows_only_later_is_found() {
+    fn vary_finds_deciding_assumptions_including_those_used_only_later() {
         let stated = Assumptions::default();
         let first = verdicts(false, &[Assumption::CountNodeDown, Assumption::OrWait]);
         let mut played = 0;
         let varied = vary(&stated, &first, |changed| {
             played += 1;
-            // Counting lost nodes breaks the promise, but only where the window is the sliding one.
+            // Counting lost nodes breaks the promise, but only with a sliding window.
             let counts = changed.contains_key(&Assumption::CountNodeDown);
             let sliding = !changed.contains_key(&Assumption::FailoverWindow);
             let more: &[Assumption] = if counts { &[Assumption::FailoverWindow] } else { &[] };
@@ -156,9 +162,9 @@ mod tests {
     fn more_combinations_than_the_limit_are_counted() {
         let stated = Assumptions::default();
         let knobs: BTreeSet<Assumption> =
-            crate::model::assumptions::KNOBS.iter().map(|info| info.knob).collect();
+            crate::model::assumptions::ASSUMPTIONS.iter().map(|info| info.knob).collect();
         let (played, left_out) = combinations(&stated, &knobs);
-        assert_eq!(played.len(), MOST_COMBINATIONS);
+        assert_eq!(played.len(), MAX_COMBINATIONS);
         assert!(left_out > 1000);
     }
 }

@@ -1,6 +1,6 @@
-//! A path that breaks a promise, as a scenario that anybody can simulate again.
+//! Turns a fault sequence that breaks a promise into a scenario that can be replayed.
 
-use super::path::{Path, Start};
+use super::path::{InitialState, Path};
 use super::{Broken, Exploration};
 use crate::model::expectation::{Expectations, PromisesExpectation};
 use crate::model::promise::Promise;
@@ -9,51 +9,53 @@ use crate::model::time::{Millis, SimTime};
 use crate::run::{self, Run};
 use crate::world::choices::Stated;
 
-/// The scenario, and what happens in it.
+/// A scenario that reproduces a broken promise, with its run.
 #[derive(Debug, Clone)]
 pub struct CounterExample {
-    /// The faults with their moments, the random choices, and the promises that are expected to be kept.
+    /// The timed faults, the random choices, and the expectation that the promises are kept.
     pub scenario: Scenario,
-    /// The run: it breaks the promise.
+    /// The run of that scenario, in which the promise is broken.
     pub run: Run,
-    /// When it does.
+    /// The time at which the promise is broken.
     pub broken_at: SimTime,
-    /// What is there instead.
+    /// A description of the state that violates the promise.
     pub instead: String,
 }
 
 impl CounterExample {
-    /// Of what a sweep found.
+    /// Builds and runs the scenario for a promise that a sweep found broken.
     pub fn of(vocabulary: &Scenario, textbook: bool, found: &Exploration, broken: &Broken) -> Self {
         let promise = &vocabulary.estate.promises[broken.breach.promise];
-        let scenario = replayed(vocabulary, textbook, &found.starts, &broken.path, promise, broken.breach.at);
+        let scenario =
+            scenario_from_path(vocabulary, textbook, &found.starts, &broken.path, promise, broken.breach.at);
         let run = run::run(&scenario, &mut Stated::new(&scenario.choices));
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 
-    /// Whether the run breaks the promise, as the sweep says.
+    /// Whether the replayed run breaks the promise, as the sweep found.
     pub fn is_confirmed(&self, promise: &Promise) -> bool {
         let text = format!("promise: {}", promise.text);
         self.run.judgements.iter().any(|judgement| judgement.text == text && !judgement.held)
     }
 }
 
-fn replayed(
+fn scenario_from_path(
     vocabulary: &Scenario,
     textbook: bool,
-    starts: &[Start],
+    starts: &[InitialState],
     path: &Path,
     promise: &Promise,
     broken_at: SimTime,
 ) -> Scenario {
-    let played = path.play(vocabulary, starts, textbook);
-    // The other promises are judged too: each to its limit.
+    let replayed_path = path.replay(vocabulary, starts, textbook);
+    // The other promises are checked too, so run until the longest limit.
     let longest = vocabulary.estate.promises.iter().filter_map(|promise| promise.within).max();
-    let last = played.strikes.last().map_or(SimTime::START, |(at, _)| *at + longest.unwrap_or_default());
+    let last =
+        replayed_path.strikes.last().map_or(SimTime::START, |(at, _)| *at + longest.unwrap_or_default());
     Scenario {
         title: format!("Promised: {}", promise.text),
-        script: played.script(vocabulary),
-        choices: played.chosen,
+        script: replayed_path.script(vocabulary),
+        choices: replayed_path.chosen,
         expect: Expectations { promises: Some(PromisesExpectation::Kept), ..Expectations::default() },
         horizon: last.max(broken_at) + Millis(1),
         ..Scenario::of_nothing(vocabulary.estate.clone())

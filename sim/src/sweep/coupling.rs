@@ -1,11 +1,14 @@
-//! Which roles are coupled: a random outcome of one can change what happens to the other.
+//! Decides which roles are coupled, meaning that a random outcome of one can change what happens to the
+//! other.
 //!
-//! This is the only place that knows. Whoever makes the engine look at a second role while it decides about one adds a link
-//! here; the law `side_by_side` fails otherwise. Three things are deliberately no link:
+//! This module is the only place that lists such links. If you make the engine read a second role while it
+//! decides about one, add a link here; otherwise the test `side_by_side` fails. Three things are deliberately
+//! not links:
 //!
-//! * Priorities, drains and the end of a run only pass on *when* a role is done. `timing.rs` couples those roles in the runs
-//!   in which that time varies.
-//! * The conditions of a promise are broken one by one, so a promise that names several roles doesn't couple them.
+//! * Priorities, drains and the end of a run only pass on *when* a role is done. `timing.rs` couples those
+//!   roles in the runs in which that time varies.
+//! * The conditions of a promise are broken one by one, so a promise that names several roles doesn't couple
+//!   them.
 //! * The cluster doesn't look at load or capacity when it places a role.
 
 use std::collections::BTreeMap;
@@ -20,7 +23,7 @@ use crate::model::scenario::{Action, Fault, Scenario};
 use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
 use crate::model::storage::{StoreKind, Volume};
 
-/// The roles of an estate, divided into sets of coupled ones.
+/// A partition of an estate's roles into sets whose random outcomes can affect each other.
 #[derive(Debug, Clone)]
 pub struct Coupling {
     /// For each role the first role of its set; `None` in the set that every role depends on, which has the core group.
@@ -43,7 +46,7 @@ impl Coupling {
         Coupling::from_links(estate, links, quorum_roles(estate).chain(hung))
     }
 
-    /// The coupling after one more action, which changes no setting.
+    /// The coupling after one more action, which must not change a setting.
     pub fn after(&self, estate: &Estate, action: &Action) -> Coupling {
         let hung = role_with_hung_monitor(estate, action).and_then(|role| self.first[role]);
         let first = self.first.iter().map(|first| first.filter(|first| Some(*first) != hung));
@@ -60,7 +63,7 @@ impl Coupling {
         self.first[role].is_some_and(|first| self.sizes[first] == 1)
     }
 
-    /// The first role of a role's set; `None` if every role depends on that set.
+    /// The representative of a role's set; `None` if every role depends on that set.
     pub(super) fn set_of(&self, role: GroupId) -> Option<GroupId> {
         self.first[role]
     }
@@ -141,14 +144,16 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
     });
     let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
     let ssis = ssis_resources(estate).into_iter().chain(client_resources(estate)).map(role).collect();
-    (sharing(classes).chain(sharing(services)).chain(sharing(registry_values)))
-        .chain(start_order)
-        .chain(hosted_replicas)
-        .chain(identifiers)
-        .chain(affinity)
-        .chain(sql_server_links(estate))
-        .chain([ssis])
-        .collect()
+    (roles_by_shared_item(classes)
+        .chain(roles_by_shared_item(services))
+        .chain(roles_by_shared_item(registry_values)))
+    .chain(start_order)
+    .chain(hosted_replicas)
+    .chain(identifiers)
+    .chain(affinity)
+    .chain(sql_server_links(estate))
+    .chain([ssis])
+    .collect()
 }
 
 /// Availability groups that share an instance of SQL Server, with the role of that instance if it is clustered. Without
@@ -174,12 +179,14 @@ fn sql_server_links(estate: &Estate) -> Vec<Vec<GroupId>> {
         uses.extend(instances.iter().map(|service| (*service, first)));
         links.extend((!instances.is_empty()).then_some(unstated));
     }
-    links.extend(sharing(uses.into_iter()));
+    links.extend(roles_by_shared_item(uses.into_iter()));
     links
 }
 
-/// For each thing, the roles that have it.
-fn sharing<T: Ord>(uses: impl Iterator<Item = (T, GroupId)>) -> impl Iterator<Item = Vec<GroupId>> {
+/// Groups roles by the item that they use.
+fn roles_by_shared_item<T: Ord>(
+    uses: impl Iterator<Item = (T, GroupId)>,
+) -> impl Iterator<Item = Vec<GroupId>> {
     let mut roles: BTreeMap<T, Vec<GroupId>> = BTreeMap::new();
     uses.for_each(|(thing, role)| roles.entry(thing).or_default().push(role));
     roles.into_values()
@@ -216,7 +223,8 @@ fn ssis_resources(estate: &Estate) -> Vec<ResourceId> {
         .collect()
 }
 
-/// The resources that the request of a client passes besides SSIS: network names, instances with msdb, disks with packages.
+/// The resources besides SSIS that a client's request uses: network names, instances with msdb, and disks
+/// with packages.
 fn client_resources(estate: &Estate) -> Vec<ResourceId> {
     if estate.clients.is_empty() {
         return Vec::new();

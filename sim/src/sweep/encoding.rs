@@ -1,7 +1,8 @@
-//! A canonical world as bytes, in parts: equal bytes are equal worlds, and parts that many worlds share are kept once.
+//! Encodes the canonical form of a world as bytes, so that equal bytes mean equivalent states.
 //!
-//! The canonical form is never built: what it would hold is written down as it is met. Times are apart from what they
-//! are about, so that worlds that differ in when things happen share the rest.
+//! The bytes are split into parts, and parts that many worlds share are stored once. The canonical world is
+//! never built; it is encoded on the fly. Timestamps go into separate parts, so that worlds that differ only
+//! in timing share the rest.
 
 use std::hash::{Hash, Hasher};
 
@@ -15,26 +16,26 @@ use crate::world::faults::Faults;
 use crate::world::{GroupSetWorld, StartWait};
 use crate::world::{NodeWorld, ResourceState, ResourceWorld, RunningPackage, World};
 
-/// How many things of a kind make a part.
-const OF_A_PART: usize = 8;
+/// The number of groups or resources in one part.
+const ITEMS_PER_PART: usize = 8;
 
-/// How the worlds of an estate are written down.
+/// An encoder for the worlds of one estate.
 #[derive(Debug, Clone)]
 pub struct Encoding<'a> {
     estate: &'a Estate,
-    /// After how long the health checks of a resource repeat.
-    rhythms: IdVec<ResourceId, Option<Millis>>,
-    tells_time: bool,
+    /// The period after which the health checks of each resource repeat.
+    poll_periods: IdVec<ResourceId, Option<Millis>>,
+    depends_on_time_of_day: bool,
 }
 
-/// Whether what happened before is told.
+/// Whether an encoding includes the times of past events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Past {
-    Told,
-    Left,
+enum HistoryMode {
+    Included,
+    Omitted,
 }
 
-/// A world as bytes: as many parts for every world of an estate.
+/// An encoded world. Every world of an estate has the same number of parts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Encoded {
     bytes: Vec<u8>,
@@ -42,42 +43,46 @@ pub struct Encoded {
 }
 
 impl<'a> Encoding<'a> {
-    /// For the worlds of an estate.
+    /// Creates an encoder for an estate.
     pub fn of(estate: &'a Estate) -> Encoding<'a> {
-        let rhythms = estate.resources.ids().map(|resource| polls::rhythm(estate, resource));
-        Encoding { estate, rhythms: rhythms.collect(), tells_time: canonical::tells_time(estate) }
+        let poll_periods = estate.resources.ids().map(|resource| polls::poll_period(estate, resource));
+        Encoding {
+            estate,
+            poll_periods: poll_periods.collect(),
+            depends_on_time_of_day: canonical::depends_on_time_of_day(estate),
+        }
     }
 
-    /// The canonical form of a world.
+    /// Encodes the canonical form of a world.
     pub fn encode(&self, world: &World) -> Encoded {
-        let (mut parts, ages) = self.present(world);
-        self.past(world, Past::Told, &ages, &mut parts);
+        let (mut parts, ages) = self.encode_current_state(world);
+        self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
         parts.encoded
     }
 
-    /// The same, and once more without its past: of failovers and losses only who had some, of health checks that find
-    /// nothing not when they look.
+    /// Encodes a world twice: in full, and without history. The second keeps only which objects had failovers
+    /// or losses, and drops the phase of health checks that detect nothing.
     pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
-        let (mut parts, ages) = self.present(world);
-        let mut without = Parts { encoded: parts.encoded.clone(), times: None };
-        self.past(world, Past::Told, &ages, &mut parts);
-        self.past(world, Past::Left, &ages, &mut without);
+        let (mut parts, ages) = self.encode_current_state(world);
+        let mut without = PartWriter { encoded: parts.encoded.clone(), times: None };
+        self.encode_history(world, HistoryMode::Included, &ages, &mut parts);
+        self.encode_history(world, HistoryMode::Omitted, &ages, &mut without);
         (parts.encoded, without.encoded)
     }
 
-    /// What is so now, and since when each resource is what it is.
-    fn present(&self, world: &World) -> (Parts, Vec<Age>) {
-        let mut parts = Parts::default();
+    /// Encodes everything but the history, and returns when each resource entered its state.
+    fn encode_current_state(&self, world: &World) -> (PartWriter, Vec<StateAge>) {
+        let mut parts = PartWriter::default();
         self.nodes_and_groups(world, &mut parts);
-        self.rest(world, &mut parts);
+        self.encode_other_fields(world, &mut parts);
         let ages = self.resources(world, &mut parts);
-        due(world, &mut parts);
+        encode_queue(world, &mut parts);
         (parts, ages)
     }
 
-    fn nodes_and_groups(&self, world: &World, parts: &mut Parts) {
+    fn nodes_and_groups(&self, world: &World, parts: &mut PartWriter) {
         for node in world.nodes.iter() {
-            if canonical::remembers(node) {
+            if canonical::has_history(node) {
                 NodeWorld { losses: Vec::new(), ..canonical::without_old_losses(node, world.now) }
                     .hash(parts);
             } else {
@@ -91,8 +96,8 @@ impl<'a> Encoding<'a> {
         }
     }
 
-    /// What is neither a node, a group, a resource nor due.
-    fn rest(&self, world: &World, parts: &mut Parts) {
+    /// Encodes the fields other than nodes, groups, resources and the event queue.
+    fn encode_other_fields(&self, world: &World, parts: &mut PartWriter) {
         // Every field is named, so that a new one is not forgotten.
         let World {
             now,
@@ -137,7 +142,10 @@ impl<'a> Encoding<'a> {
         (estate, view, forced, forming, others, missed, drains).hash(parts);
         (blocked, failbacks, leaving, waited_for, database, votes, before_force).hash(parts);
         (links, networks, witness_reachable, dns_lost, ad_lost, polls).hash(parts);
-        (canonical::witness_lost_at(self.estate, world), self.tells_time.then(|| world.time_of_day()))
+        (
+            canonical::witness_lost_at(self.estate, world),
+            self.depends_on_time_of_day.then(|| world.time_of_day()),
+        )
             .hash(parts);
         waiting.ids().count().hash(parts);
         for (group, wait) in waiting.ids().zip(waiting.values()) {
@@ -148,9 +156,9 @@ impl<'a> Encoding<'a> {
             let GroupSetWorld { reached, ready, timer } = set;
             (reached, ready, timer.is_some()).hash(parts);
         }
-        let restated =
-            |run: RunningPackage| RunningPackage { since: canonical::on_scale(*now, run.since), ..run };
-        running.iter().map(|run| run.map(restated)).collect::<Vec<_>>().hash(parts);
+        let normalized_resource =
+            |run: RunningPackage| RunningPackage { since: canonical::rebase_time(*now, run.since), ..run };
+        running.iter().map(|run| run.map(normalized_resource)).collect::<Vec<_>>().hash(parts);
         if !replication.is_empty() {
             replication.hash(parts);
         }
@@ -159,41 +167,43 @@ impl<'a> Encoding<'a> {
         parts.close();
     }
 
-    /// What each resource is; since when is left to the caller.
-    fn resources(&self, world: &World, parts: &mut Parts) -> Vec<Age> {
+    /// Encodes the state of each resource, and returns when each entered it.
+    fn resources(&self, world: &World, parts: &mut PartWriter) -> Vec<StateAge> {
         let mut ages = Vec::with_capacity(world.resources.len());
         for (number, resource) in world.resources.ids().enumerate() {
-            let state = canonical::restated(self.estate, world, resource, |resource| self.rhythms[resource]);
+            let state = canonical::normalized_resource(self.estate, world, resource, |resource| {
+                self.poll_periods[resource]
+            });
             let is_online = state.state == ResourceState::Online;
-            let is_rhythm = is_online && canonical::is_regular(self.estate, world, resource);
-            ages.push(Age { since: state.since, is_rhythm });
+            let is_only_poll_phase = is_online && canonical::is_on_schedule(self.estate, world, resource);
+            ages.push(StateAge { since: state.since, is_only_poll_phase });
             parts.resource(&state);
             parts.close_after(number + 1 == world.resources.len(), number);
         }
         ages
     }
 
-    /// Who lost its membership, what changed its owner or was restarted, and when; then which resources entered their
-    /// states together, and when they did.
-    fn past(&self, world: &World, past: Past, ages: &[Age], parts: &mut Parts) {
+    /// Encodes the history: membership losses, owner changes and restarts, then which resources entered their
+    /// states at the same time, and those times.
+    fn encode_history(&self, world: &World, past: HistoryMode, ages: &[StateAge], parts: &mut PartWriter) {
         let (mut failovers, mut restarts) = (world.failovers.clone(), world.restarts.clone());
-        if past == Past::Left {
+        if past == HistoryMode::Omitted {
             failovers.ids().collect::<Vec<_>>().hash(parts);
             failovers = Sparse::default();
         }
         canonical::forget_histories(self.estate, world.now, &mut failovers, &mut restarts);
-        parts.apart(|parts| (failovers, restarts).hash(parts));
+        parts.write_with_separate_times(|parts| (failovers, restarts).hash(parts));
         for (node, state) in world.nodes.pairs().filter(|(_, node)| !node.losses.is_empty()) {
             let counting = canonical::without_old_losses(state, world.now).losses;
-            if past == Past::Left || !counting.is_empty() {
-                (node, (past == Past::Told).then_some(counting)).hash(parts);
+            if past == HistoryMode::Omitted || !counting.is_empty() {
+                (node, (past == HistoryMode::Included).then_some(counting)).hash(parts);
             }
         }
         parts.close();
         let mut times: Vec<SimTime> = Vec::new();
         let mut last = 0;
         for (number, age) in ages.iter().enumerate() {
-            let since = if past == Past::Left && age.is_rhythm { NOW } else { age.since };
+            let since = if past == HistoryMode::Omitted && age.is_only_poll_phase { NOW } else { age.since };
             if times.get(last) != Some(&since) {
                 last = times.iter().position(|time| *time == since).unwrap_or_else(|| {
                     times.push(since);
@@ -208,55 +218,55 @@ impl<'a> Encoding<'a> {
     }
 }
 
-/// Since when a resource is what it is.
+/// The time at which a resource entered its state.
 #[derive(Debug, Clone, Copy)]
-struct Age {
+struct StateAge {
     since: SimTime,
-    /// Whether that is nothing but where its health checks are in their rhythm.
-    is_rhythm: bool,
+    /// Whether that time matters only as the phase of its health checks.
+    is_only_poll_phase: bool,
 }
 
-/// What is due, in its order, then when.
-fn due(world: &World, parts: &mut Parts) {
+/// Encodes the scheduled events in order, and their times as a separate part.
+fn encode_queue(world: &World, parts: &mut PartWriter) {
     let due = world.queue.find(|_| true);
     due.iter().for_each(|(_, event)| event.hash(parts));
     parts.close();
-    due.iter().for_each(|(at, _)| canonical::on_scale(world.now, *at).hash(parts));
+    due.iter().for_each(|(at, _)| canonical::rebase_time(world.now, *at).hash(parts));
     parts.close();
 }
 
 impl Encoded {
-    /// What it takes of memory, in bytes.
+    /// The memory used, in bytes.
     pub(super) fn size(&self) -> usize {
         self.bytes.capacity() + self.ends.capacity() * size_of::<u32>()
     }
 
-    /// Adds something else that tells states apart.
+    /// Appends a part with further data that distinguishes states.
     pub fn add(&mut self, part: &impl Hash) {
-        let mut parts = Parts { encoded: std::mem::take(self), times: None };
+        let mut parts = PartWriter { encoded: std::mem::take(self), times: None };
         part.hash(&mut parts);
         parts.close();
         *self = parts.encoded;
     }
 
-    /// The parts.
+    /// Iterates over the bytes of each part.
     pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
         let starts = std::iter::once(0).chain(self.ends.iter().copied());
         starts.zip(&self.ends).map(|(start, end)| &self.bytes[start as usize..*end as usize])
     }
 }
 
-/// Bytes instead of a hash: what a type tells a hasher, it tells completely.
+/// A `Hasher` that keeps all bytes instead of hashing them, so that `Hash` serves as a serializer.
 #[derive(Default)]
-struct Parts {
+struct PartWriter {
     encoded: Encoded,
-    /// The times that were met, where they are kept apart.
+    /// The distinct timestamps seen so far, while they are collected into a separate part.
     times: Option<Vec<i64>>,
 }
 
-impl Parts {
-    /// Two parts: something with its times by their numbers, and the times.
-    fn apart(&mut self, write: impl FnOnce(&mut Parts)) {
+impl PartWriter {
+    /// Writes two parts: the value with its timestamps replaced by indexes, and then the timestamps.
+    fn write_with_separate_times(&mut self, write: impl FnOnce(&mut PartWriter)) {
         self.times = Some(Vec::new());
         write(self);
         self.close();
@@ -264,19 +274,20 @@ impl Parts {
         self.close();
     }
 
-    /// A part is complete.
+    /// Ends the current part.
     fn close(&mut self) {
         self.encoded.ends.push(u32::try_from(self.encoded.bytes.len()).expect("a world has less than 4 GB"));
     }
 
-    /// A part is complete after so many things, and after the last one.
+    /// Ends the current part after every [`ITEMS_PER_PART`] items, and after the last.
     fn close_after(&mut self, is_last: bool, number: usize) {
-        if is_last || number % OF_A_PART == OF_A_PART - 1 {
+        if is_last || number % ITEMS_PER_PART == ITEMS_PER_PART - 1 {
             self.close();
         }
     }
 
-    /// A resource without the moment at which it entered its state: most have nothing but a state.
+    /// Encodes a resource compactly, without the time at which it entered its state. Most take only a few
+    /// flag bits.
     fn resource(&mut self, resource: &ResourceWorld) {
         let ResourceWorld {
             state,
@@ -296,7 +307,7 @@ impl Parts {
             retried,
             timer,
         } = *resource;
-        let (told_since, is_sound) = (diagnostics.is_all_of(since), faults == Faults::default());
+        let (has_uniform_times, is_sound) = (diagnostics.all_times_equal(since), faults == Faults::default());
         let has_results = diagnostics != diagnostics.without_results();
         let flags = [
             wanted,
@@ -311,7 +322,7 @@ impl Parts {
             retried,
             timer.is_some(),
             diagnostics.hung,
-            told_since,
+            has_uniform_times,
             is_sound,
             has_results,
         ];
@@ -319,8 +330,8 @@ impl Parts {
         self.push(bits << 6 | (maintenance as u64) << 3 | state as u64);
         if has_results {
             let mut results = diagnostics;
-            if told_since {
-                results.restate_times(|_| NOW);
+            if has_uniform_times {
+                results.map_times(|_| NOW);
             }
             results.hash(self);
         }
@@ -329,7 +340,7 @@ impl Parts {
         }
     }
 
-    /// Seven bits a byte, the last with the highest bit clear.
+    /// Appends a number as a varint: seven bits per byte, with the highest bit clear in the last.
     fn push(&mut self, mut number: u64) {
         while number >= 0x80 {
             self.encoded.bytes.push(number as u8 | 0x80);
@@ -339,7 +350,7 @@ impl Parts {
     }
 }
 
-impl Hasher for Parts {
+impl Hasher for PartWriter {
     fn finish(&self) -> u64 {
         unreachable!("bytes are compared, never a hash")
     }
@@ -364,7 +375,7 @@ impl Hasher for Parts {
         self.push(number);
     }
 
-    /// A moment, see [`SimTime`]. Most are near [`NOW`].
+    /// Encodes a [`SimTime`] relative to [`NOW`], which most times are close to.
     fn write_i64(&mut self, moment: i64) {
         if let Some(times) = &mut self.times {
             let known = times.iter().position(|time| *time == moment);
@@ -392,7 +403,7 @@ mod tests {
     use super::*;
 
     fn of(number: &impl Hash) -> Vec<u8> {
-        let mut parts = Parts::default();
+        let mut parts = PartWriter::default();
         number.hash(&mut parts);
         parts.encoded.bytes
     }
@@ -410,10 +421,10 @@ mod tests {
     }
 
     #[test]
-    fn times_that_are_kept_apart_leave_the_same_behind() {
+    fn separating_times_leaves_equal_structure() {
         let of = |moments: [u64; 3]| {
-            let mut parts = Parts::default();
-            parts.apart(|parts| moments.map(SimTime).hash(parts));
+            let mut parts = PartWriter::default();
+            parts.write_with_separate_times(|parts| moments.map(SimTime).hash(parts));
             parts.encoded.parts().map(<[u8]>::to_vec).collect::<Vec<_>>()
         };
         let (one, other, third) = (of([5, 7, 5]), of([1, 2, 1]), of([5, 7, 7]));
@@ -423,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_split_differently_is_something_else() {
+    fn different_splits_encode_differently() {
         let of = |parts: &[&[u16]]| {
             let mut all = Encoded::default();
             parts.iter().for_each(|part| all.add(part));

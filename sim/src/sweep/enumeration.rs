@@ -1,13 +1,14 @@
-//! The order in which a sweep tries the outcomes of one fault.
+//! The order in which a sweep tries the random outcomes of one fault.
 //!
-//! It begins with every combination, where a run ends at a state that an earlier run has passed. As soon as a run shows that
-//! independent roles would be multiplied, it begins again with those [side by side](super::side_by_side). If they turn out
-//! to be coupled through [time](super::timing), it begins once more.
+//! It begins with every combination, ending each run at a state that an earlier run has reached. As soon as a
+//! run shows that the outcomes of independent roles would multiply, it restarts and varies those [side by
+//! side](super::side_by_side). If they turn out to be coupled through [time](super::timing), it restarts once
+//! more.
 
 use super::coupling::{Coupling, role_with_hung_monitor};
-use super::course::Course;
 use super::exhaustive::Exhaustive;
 use super::side_by_side::SideBySide;
+use super::sweep_run::SweepRun;
 use super::timing::RoundTimes;
 use super::visited::Visited;
 use crate::model::estate::Estate;
@@ -21,11 +22,11 @@ pub(super) struct Enumeration<'a> {
     /// The state before the fault.
     world: &'a World,
     fault: &'a Action,
-    /// `None` if every combination is wanted.
+    /// The side-by-side enumeration; `None` if every combination must be tried.
     sets: Option<SideBySide<'a>>,
-    /// The times of this round, while roles are tried side by side.
+    /// The event times of this round, while roles are varied side by side.
     round: Option<RoundTimes>,
-    /// The states that earlier runs have passed, while every combination is tried.
+    /// The states that earlier runs have reached, while every combination is tried.
     pub(super) seen: Visited,
 }
 
@@ -46,13 +47,13 @@ impl<'a> Enumeration<'a> {
         }
     }
 
-    /// Whether the next run is one side by side, and needs a timeline.
+    /// Whether the next run varies roles side by side, and so must record a timeline.
     pub(super) fn is_side_by_side(&self) -> bool {
         self.round.is_some()
     }
 
     /// The choices of the run after this one; `None` when every outcome was tried.
-    pub(super) fn next(&mut self, run: &mut Course<'_>) -> Option<Exhaustive> {
+    pub(super) fn next(&mut self, run: &mut SweepRun<'_>) -> Option<Exhaustive> {
         let (estate, world, choices) = (self.estate, self.world, &run.choices);
         let Some(sets) = &mut self.sets else { return choices.next() };
         let Some(round) = &mut self.round else {

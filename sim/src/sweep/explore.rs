@@ -1,53 +1,53 @@
-//! Level by level, one more fault each: every state at which a fault may happen, once.
+//! The breadth-first search of a sweep. Each level adds one fault, and each state is visited once.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use super::course::Course;
 use super::exhaustive::Exhaustive;
 use super::fault_injection::keep_earliest;
-use super::fault_injection::{FaultSetting, Found, ReachedState, beside, inject_fault, is_visited};
-use super::judging::Breach;
-use super::limits::Allowance;
-use super::outcome_cache::{OutcomeCache, Present};
-use super::path::{Path, Point, first_starts};
-use super::trail::Trail;
+use super::fault_injection::{InjectionPoint, JobResult, ReachedState, inject_fault, is_visited, tag};
+use super::limits::JobBudget;
+use super::outcome_cache::{HistoryFreeState, OutcomeCache};
+use super::path::{Path, Point, starts_up_to};
+use super::promise_checker::Breach;
+use super::replayer::PathReplayer;
+use super::sweep_run::SweepRun;
 use super::visited::Visited;
 use super::weak_points::keep_worst;
-use super::{Broken, Exploration, Sweep, Wanted, interchangeable};
+use super::{Broken, Exploration, ResultScope, Sweep, interchangeable};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// How many pieces of work are handed out at a time; what they found is put together in their order, so that the
-/// number of threads changes nothing.
-const AT_A_TIME: usize = 64;
-/// The same where they find states, which wait in memory until then.
-const AT_A_TIME_FINDING: usize = 8;
+/// The number of jobs per batch. Their results are merged in job order, so that the number of threads changes
+/// nothing.
+const BATCH_SIZE: usize = 64;
+/// The smaller batch size for levels that find new states, which stay in memory until the batch is merged.
+const STATE_FINDING_BATCH_SIZE: usize = 8;
 
-/// The most states in which an estate can start.
-const MOST_STARTS: usize = 10_000;
-/// How many faults a piece of work tries at one state.
-const FAULTS_EACH: usize = 32;
+/// The maximum number of initial states of an estate.
+const MAX_STARTS: usize = 10_000;
+/// The number of faults that one job tries at one state.
+const FAULTS_PER_JOB: usize = 32;
 
-/// A piece of work: some faults at one point.
+/// A unit of work for one thread: some faults to try at one state.
 struct Job {
     point: u32,
     faults: Vec<u16>,
 }
 
-/// Simulates everything.
+/// Runs the whole search and returns its results.
 pub(super) fn explore(sweep: &mut Sweep<'_>) -> Exploration {
-    let mut search = Search::default();
+    let mut search = SweepSearch::default();
     search.start(sweep);
     let scenario = sweep.scenario;
-    let mut workers: Vec<Worker<'_>> = (0..sweep.settings.threads.clamp(1, AT_A_TIME))
+    let mut workers: Vec<Worker<'_>> = (0..sweep.settings.threads.clamp(1, BATCH_SIZE))
         .map(|_| Worker::new(scenario, sweep.settings.textbook))
         .collect();
     let mut level = 0..search.points.len();
     for faults in 0..sweep.settings.faults {
         let next = search.points.len();
-        search.play_level(sweep, &mut workers, level, faults);
-        for broken in &search.told.broken {
+        search.search_level(sweep, &mut workers, level, faults);
+        for broken in &search.result.broken {
             sweep.open[broken.breach.promise] = false;
         }
         level = next..search.points.len();
@@ -56,34 +56,34 @@ pub(super) fn explore(sweep: &mut Sweep<'_>) -> Exploration {
 }
 
 #[derive(Default)]
-struct Search {
+struct SweepSearch {
     points: Vec<Point>,
     visited: Visited,
-    remembered: OutcomeCache,
-    told: Exploration,
-    /// The work that was done.
+    cache: OutcomeCache,
+    result: Exploration,
+    /// The work units used so far.
     work: u64,
-    /// What `points` take of memory.
+    /// The memory used by `points`, in bytes.
     points_memory: usize,
 }
 
-impl Search {
-    /// Every way in which the estate can start.
+impl SweepSearch {
+    /// Computes the initial states of the estate, one for each random outcome.
     fn start(&mut self, sweep: &mut Sweep<'_>) {
         let most = sweep
             .settings
             .most_states
-            .min(MOST_STARTS)
+            .min(MAX_STARTS)
             .min(1 + sweep.limits.starts / World::unscripted(sweep.scenario).size());
-        let (starts, restless, are_more) = first_starts(sweep.scenario, sweep.settings.textbook, most);
-        (sweep.starts, self.told.restless) = (starts, restless);
-        self.told.unvisited += u64::from(are_more);
+        let (starts, restless, are_more) = starts_up_to(sweep.scenario, sweep.settings.textbook, most);
+        (sweep.starts, self.result.restless) = (starts, restless);
+        self.result.unvisited += u64::from(are_more);
         let numbers = (0..sweep.starts.len()).map(|number| u16::try_from(number).expect("there are few"));
         self.points = numbers.map(Point::start).collect();
         self.points_memory = size_of_val(self.points.as_slice());
     }
 
-    fn play_level<'a>(
+    fn search_level<'a>(
         &mut self,
         sweep: &Sweep<'a>,
         workers: &mut [Worker<'a>],
@@ -92,30 +92,30 @@ impl Search {
     ) {
         let mut broken = Vec::new();
         let is_last = faults + 1 == sweep.settings.faults;
-        let at_a_time = if is_last { AT_A_TIME } else { AT_A_TIME_FINDING };
-        // One worker finds what the job before has left to be remembered.
-        let together = if is_last && workers.len() == 1 { 1 } else { at_a_time };
+        let batch_size = if is_last { BATCH_SIZE } else { STATE_FINDING_BATCH_SIZE };
+        // A single worker merges after each job, so that the next job can use the cached outcomes.
+        let together = if is_last && workers.len() == 1 { 1 } else { batch_size };
         // Further faults get at least half of the work.
         let most_work = self.work + sweep.limits.work.saturating_sub(self.work) / if is_last { 1 } else { 2 };
-        let mut jobs_left = level.len() * sweep.scenario.script.len().div_ceil(FAULTS_EACH);
+        let mut jobs_left = level.len() * sweep.scenario.script.len().div_ceil(FAULTS_PER_JOB);
         let mut faults_left = level.len() * sweep.scenario.script.len();
         let mut jobs = level.flat_map(|point| jobs_of(sweep, point));
         while jobs_left > 0 && self.work < most_work && !sweep.is_stopped() {
-            if sweep.wanted == Wanted::CompleteResult && !self.told.is_complete() {
+            if sweep.wanted == ResultScope::CompleteResult && !self.result.is_complete() {
                 break;
             }
-            let batch: Vec<Job> = jobs.by_ref().take(at_a_time).collect();
-            let mut allowance = Allowance::of(&sweep.limits, most_work - self.work, batch.len(), jobs_left);
-            if sweep.wanted == Wanted::Promises && self.is_full(sweep) && !self.told.is_complete() {
-                // Further states would be written down only to be counted.
-                allowance.memory = 0;
+            let batch: Vec<Job> = jobs.by_ref().take(batch_size).collect();
+            let mut budget = JobBudget::of(&sweep.limits, most_work - self.work, batch.len(), jobs_left);
+            if sweep.wanted == ResultScope::Promises && self.is_full(sweep) && !self.result.is_complete() {
+                // Further states would be encoded only to be counted.
+                budget.memory = 0;
             }
 
             for jobs in batch.chunks(together) {
                 let known =
-                    Known { points: &self.points, visited: &self.visited, remembered: &self.remembered };
+                    SharedResults { points: &self.points, visited: &self.visited, cache: &self.cache };
                 let found = in_parallel(workers, jobs, |worker, job| {
-                    worker.play(sweep, known, job, faults, allowance)
+                    worker.run_job(sweep, known, job, faults, budget)
                 });
                 for (job, found) in jobs.iter().zip(found) {
                     self.take(sweep, job, found, &mut broken);
@@ -124,46 +124,46 @@ impl Search {
             }
             jobs_left -= batch.len();
             if faults == 0 {
-                keep_worst(&mut self.told.weak_points);
+                keep_worst(&mut self.result.weak_points);
             }
         }
-        self.told.unvisited += faults_left as u64;
-        self.told.add_broken(broken.into_iter().map(|(breach, path)| Broken { breach, path }).collect());
+        self.result.unvisited += faults_left as u64;
+        self.result.add_broken(broken.into_iter().map(|(breach, path)| Broken { breach, path }).collect());
     }
 
-    /// Takes what was found at one point over, in the order of the points.
-    fn take(&mut self, sweep: &Sweep<'_>, job: &Job, found: Found, broken: &mut Vec<(Breach, Path)>) {
+    /// Merges the results of one job into the search. Jobs must be merged in order.
+    fn take(&mut self, sweep: &Sweep<'_>, job: &Job, found: JobResult, broken: &mut Vec<(Breach, Path)>) {
         self.work += found.work;
-        let told = &mut self.told;
-        told.sequences += found.strikes;
-        told.courses += found.courses;
-        told.restless += found.restless;
-        told.cut += found.cut;
-        told.coupled.extend(found.coupled);
-        told.unvisited += found.unvisited;
-        told.folded += found.folded;
-        told.merged += found.merged;
-        told.knobs.extend(found.knobs);
-        told.weak_points.extend(found.weak_points);
+        let result = &mut self.result;
+        result.sequences += found.strikes;
+        result.courses += found.courses;
+        result.restless += found.restless;
+        result.cut += found.cut;
+        result.coupled.extend(found.coupled);
+        result.unvisited += found.unvisited;
+        result.folded += found.folded;
+        result.merged += found.merged;
+        result.knobs.extend(found.knobs);
+        result.weak_points.extend(found.weak_points);
         for (breach, link) in found.breaches {
             let mut path = Path::to(&self.points, job.point);
             path.links.push(link);
             keep_earliest(broken, breach, || path);
         }
         for (fault, outcome) in &found.outcomes {
-            if self.remembered.bytes() < sweep.limits.cache {
-                self.remembered.add(&self.points[job.point as usize], *fault, *outcome);
+            if self.cache.bytes() < sweep.limits.cache {
+                self.cache.add(&self.points[job.point as usize], *fault, *outcome);
             }
         }
         for ReachedState { link, only_losses, state, present } in found.states {
             if sweep.settings.merge && is_visited(&self.visited, &state, link.stage, only_losses) {
-                self.told.merged += 1;
+                self.result.merged += 1;
             } else if self.is_full(sweep) {
-                self.told.unvisited += 1;
+                self.result.unvisited += 1;
             } else {
                 self.points_memory += size_of::<Point>() + size_of_val(&*link.options);
-                self.visited.insert(&state, beside(link.stage, only_losses));
-                let present = present.map(|present| Present(self.visited.number(&present)));
+                self.visited.insert(&state, tag(link.stage, only_losses));
+                let present = present.map(|present| HistoryFreeState(self.visited.number(&present)));
                 self.points.push(Point { before: Some(job.point), link, only_losses, present });
             }
         }
@@ -175,22 +175,22 @@ impl Search {
     }
 
     fn conclude(mut self, sweep: &mut Sweep<'_>) -> Exploration {
-        self.told.states = self.points.len();
-        self.told.memory = self.visited.bytes() + self.remembered.bytes() + self.points_memory;
-        self.told.interrupted |= sweep.is_stopped();
-        self.told.rank_weak_points();
-        self.told.starts = std::mem::take(&mut sweep.starts);
-        self.told
+        self.result.states = self.points.len();
+        self.result.memory = self.visited.bytes() + self.cache.bytes() + self.points_memory;
+        self.result.interrupted |= sweep.is_stopped();
+        self.result.rank_weak_points();
+        self.result.starts = std::mem::take(&mut sweep.starts);
+        self.result
     }
 }
 
-/// The faults of a point, in pieces.
+/// Splits the faults to try at one state into jobs.
 fn jobs_of(sweep: &Sweep<'_>, point: usize) -> impl Iterator<Item = Job> + use<> {
     let point = u32::try_from(point).expect("memory ends before 32 bits do");
     let faults = sweep.scenario.script.len();
-    let pieces = (0..faults).step_by(FAULTS_EACH);
+    let pieces = (0..faults).step_by(FAULTS_PER_JOB);
     pieces.map(move |from| {
-        let to = (from + FAULTS_EACH).min(faults);
+        let to = (from + FAULTS_PER_JOB).min(faults);
         let faults = (from..to).map(|fault| u16::try_from(fault).expect("a script has as many lines"));
         Job { point, faults: faults.collect() }
     })
@@ -198,32 +198,32 @@ fn jobs_of(sweep: &Sweep<'_>, point: usize) -> impl Iterator<Item = Job> + use<>
 
 /// The workspace of one thread: the path to its last point, and a reusable run.
 struct Worker<'a> {
-    trail: Trail<'a>,
-    course: Course<'a>,
+    replayer: PathReplayer<'a>,
+    run: SweepRun<'a>,
 }
 
 impl<'a> Worker<'a> {
     fn new(scenario: &'a Scenario, textbook: bool) -> Worker<'a> {
-        let course = Course::new(scenario, World::unscripted(scenario), Exhaustive::default());
-        Worker { trail: Trail::new(scenario, textbook), course }
+        let run = SweepRun::new(scenario, World::unscripted(scenario), Exhaustive::default());
+        Worker { replayer: PathReplayer::new(scenario, textbook), run }
     }
 
-    fn play(
+    fn run_job(
         &mut self,
         sweep: &Sweep<'a>,
-        known: Known<'_>,
+        known: SharedResults<'_>,
         job: &Job,
         faults: usize,
-        allowance: Allowance,
-    ) -> Found {
-        let mut found = Found::default();
-        // For the way to the point, whether or not this worker is there already.
+        budget: JobBudget,
+    ) -> JobResult {
+        let mut found = JobResult::default();
+        // Charge for replaying the path to the point, even if this worker is already there.
         found.work = 16 * sweep.scenario.estate.resources.len() as u64;
         let point = &known.points[job.point as usize];
-        let outcome = |fault: &u16| known.remembered.outcome(point, *fault);
-        if sweep.twins.are_none() && job.faults.iter().all(|fault| outcome(fault).is_some()) {
+        let outcome = |fault: &u16| known.cache.outcome(point, *fault);
+        if sweep.interchangeable.are_none() && job.faults.iter().all(|fault| outcome(fault).is_some()) {
             for outcome in job.faults.iter().filter_map(outcome) {
-                if found.work > allowance.work {
+                if found.work > budget.work {
                     found.unvisited += 1;
                 } else {
                     found.take(outcome);
@@ -235,21 +235,21 @@ impl<'a> Worker<'a> {
             found.unvisited += job.faults.len() as u64;
             return found;
         }
-        let (world, strikes) = self.trail.go_to(known.points, &sweep.starts, job.point);
-        let classes = interchangeable::Classes::of(&sweep.scenario.estate, &sweep.twins, strikes, world);
+        let (world, strikes) = self.replayer.go_to(known.points, &sweep.starts, job.point);
+        let classes =
+            interchangeable::Classes::of(&sweep.scenario.estate, &sweep.interchangeable, strikes, world);
         for fault in &job.faults {
             let action = &sweep.scenario.script[usize::from(*fault)].action;
             if !classes.stands_for_itself(action) {
                 found.folded += 1;
-            } else if found.work > allowance.work {
+            } else if found.work > budget.work {
                 found.unvisited += 1;
             } else if let Some(outcome) = outcome(fault) {
                 found.take(outcome);
             } else {
                 let (alike, only_losses) = (classes.stands_for(action), point.only_losses);
-                let place = FaultSetting { world, strikes, faults, only_losses, alike, allowance };
-                let outcome =
-                    inject_fault(sweep, &place, *fault, known.visited, &mut self.course, &mut found);
+                let place = InjectionPoint { world, strikes, faults, only_losses, alike, budget };
+                let outcome = inject_fault(sweep, &place, *fault, known.visited, &mut self.run, &mut found);
                 found.outcomes.extend(outcome.map(|outcome| (*fault, outcome)));
             }
         }
@@ -257,16 +257,15 @@ impl<'a> Worker<'a> {
     }
 }
 
-/// What the pieces of work before have found.
+/// A read-only view of the results of earlier batches.
 #[derive(Clone, Copy)]
-struct Known<'a> {
+struct SharedResults<'a> {
     points: &'a [Point],
     visited: &'a Visited,
-    remembered: &'a OutcomeCache,
+    cache: &'a OutcomeCache,
 }
 
-/// Has each piece of work done by one of some workers, each in a thread of its own; the results are in the order of
-/// the work.
+/// Maps `each` over `work`, with one thread per worker. The results are in the order of `work`.
 fn in_parallel<W: Send, T: Sync, R: Send>(
     workers: &mut [W],
     work: &[T],

@@ -1,13 +1,13 @@
-//! All that can follow when one fault happens at one state: every outcome of every decision.
+//! Injects one fault at one state, and simulates every random outcome of the recovery.
 
-use super::course::{Course, Ended, FaultTiming};
 use super::encoding::Encoded;
 use super::enumeration::Enumeration;
 use super::exhaustive::Exhaustive;
-use super::judging::{Breach, Judging};
-use super::limits::{Allowance, rounded};
-use super::outcome_cache::Outcome;
+use super::limits::{JobBudget, round_work};
+use super::outcome_cache::FaultOutcome;
 use super::path::{Link, Stage};
+use super::promise_checker::{Breach, PromiseChecker};
+use super::sweep_run::{Ended, FaultTiming, SweepRun};
 use super::timing::Timeline;
 use super::visited::Visited;
 use super::weak_points::keep_worst;
@@ -20,115 +20,116 @@ use crate::model::scenario::Action;
 use crate::model::time::SimTime;
 use crate::world::World;
 
-/// What was found out.
+/// The results of one job of a sweep.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Found {
-    /// States at which another fault may happen.
+pub(super) struct JobResult {
+    /// The new states at which another fault may be injected.
     pub states: Vec<ReachedState>,
-    /// Promises that were broken.
+    /// The broken promises, each with the step that broke it.
     pub breaches: Vec<(Breach, Link)>,
-    /// What each fault cost.
+    /// The outages that each fault caused.
     pub weak_points: Vec<WeakPoint>,
-    /// The assumptions that decided something.
+    /// The assumptions that affected any run.
     pub knobs: AssumptionSet,
-    /// Faults that happened.
+    /// The number of faults injected.
     pub strikes: u64,
-    /// Runs that were simulated to their end.
+    /// The number of runs simulated.
     pub courses: u64,
-    /// Runs that were given up because they did not come to rest.
+    /// The number of runs aborted because the cluster did not settle.
     pub restless: u64,
-    /// Faults of which not every outcome was simulated.
+    /// The number of faults for which not every outcome was simulated.
     pub cut: u64,
     /// The coupled roles whose combinations were too many for those faults.
     pub coupled: Vec<GroupId>,
-    /// States that had been visited before.
+    /// The number of states that had been visited before.
     pub merged: u64,
-    /// Faults that an interchangeable one stands for.
+    /// The number of faults skipped because an interchangeable one represents them.
     pub folded: u64,
-    /// States and faults that were left out at a limit.
+    /// The number of states and faults skipped at a limit.
     pub unvisited: u64,
-    /// The work that it took.
+    /// The work units used.
     pub work: u64,
-    /// What `states` take of memory.
+    /// The memory used by `states`, in bytes.
     memory: usize,
     /// How often a promise was broken; `breaches` has the earliest of each.
     times_broken: u64,
-    /// What faults came to that may stand for others.
-    pub(super) outcomes: Vec<(u16, Outcome)>,
+    /// The outcomes that may be cached, by fault.
+    pub(super) outcomes: Vec<(u16, FaultOutcome)>,
 }
 
-/// A state at which another fault may happen.
+/// A newly reached state at which another fault may be injected.
 #[derive(Debug, Clone)]
 pub(super) struct ReachedState {
-    /// How it was reached.
+    /// The fault and choices that led to it.
     pub link: Link,
     /// Whether all faults were losses of nodes.
     pub only_losses: bool,
-    /// By what it is told apart.
+    /// The encoded state, for deduplication.
     pub state: Encoded,
-    /// The same without its past, where that is asked for.
+    /// The encoded state without history, if the outcome cache needs it.
     pub present: Option<Encoded>,
 }
 
-impl Found {
-    /// A fault came to this, here or at a state that differs only in its past.
-    pub(super) fn take(&mut self, outcome: Outcome) {
-        self.knobs.extend(outcome.knobs);
+impl JobResult {
+    /// Counts the outcome of a fault, whether it was simulated or cached.
+    pub(super) fn take(&mut self, outcome: FaultOutcome) {
+        self.knobs.extend(outcome.assumptions);
         self.work += outcome.work;
         self.strikes += u64::from(!outcome.is_refused);
         self.courses += u64::from(!outcome.is_refused);
-        self.restless += u64::from(outcome.is_restless);
+        self.restless += u64::from(outcome.is_aborted);
     }
 }
 
-/// Where and how the faults happen.
-pub(super) struct FaultSetting<'a> {
-    /// The state.
+/// The state and the limits for injecting faults at one point of the search.
+pub(super) struct InjectionPoint<'a> {
+    /// The state before the fault.
     pub world: &'a World,
-    /// When.
+    /// When the fault is injected.
     pub strikes: FaultTiming,
-    /// Faults before.
+    /// The number of earlier faults in the sequence.
     pub faults: usize,
-    /// Whether all of those were losses of nodes.
+    /// Whether all earlier faults were losses of nodes.
     pub only_losses: bool,
-    /// How many interchangeable faults the one that happens stands for.
+    /// The number of interchangeable faults that this one represents.
     pub alike: usize,
-    /// What the job may take.
-    pub allowance: Allowance,
+    /// The job's budget of work and memory.
+    pub budget: JobBudget,
 }
 
-/// Simulates every outcome of one fault. Where there is only one and nothing about it is special, what it was.
+/// Simulates every random outcome of one fault. Returns the outcome if it can be cached: it is the only one,
+/// breaks no promise, and does not depend on history.
 pub(super) fn inject_fault(
     sweep: &Sweep<'_>,
-    place: &FaultSetting<'_>,
+    point: &InjectionPoint<'_>,
     fault: u16,
     visited: &Visited,
-    course: &mut Course<'_>,
-    found: &mut Found,
-) -> Option<Outcome> {
-    let striking =
-        FaultInjection { sweep, place, fault, visited, only_losses: only_losses(sweep, place, fault) };
-    if striking.is_site_loss() && place.faults > 0 {
+    run: &mut SweepRun<'_>,
+    found: &mut JobResult,
+) -> Option<FaultOutcome> {
+    let injection =
+        FaultInjection { sweep, point, fault, visited, only_losses: only_losses(sweep, point, fault) };
+    if injection.is_site_loss() && point.faults > 0 {
         return None;
     }
-    let is_last = striking.is_site_loss() || place.faults + 1 == sweep.settings.faults;
+    let is_last = injection.is_site_loss() || point.faults + 1 == sweep.settings.faults;
     // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
     let side_by_side = sweep.settings.side_by_side;
     let mut courses = 0;
-    let mut tried = striking.try_outcomes(side_by_side && is_last, course, found, &mut courses);
+    let mut tried = injection.try_outcomes(side_by_side && is_last, run, found, &mut courses);
     match tried {
-        Tried::One(outcome) => {
+        OutcomesTried::One(outcome) => {
             found.take(outcome);
-            return (!course.has_a_past).then_some(outcome);
+            return (!run.depends_on_history).then_some(outcome);
         }
-        Tried::Some(_) if side_by_side && !is_last && place.faults == 0 && !sweep.is_stopped() => {
-            // States are missing, but the cost of the single fault can still be known.
-            striking.try_outcomes(true, course, found, &mut courses);
-            tried = Tried::Some(Vec::new());
+        OutcomesTried::Some(_) if side_by_side && !is_last && point.faults == 0 && !sweep.is_stopped() => {
+            // Some states are missing, but the outages of the single fault can still be determined.
+            injection.try_outcomes(true, run, found, &mut courses);
+            tried = OutcomesTried::Some(Vec::new());
         }
-        Tried::Some(_) | Tried::All => {}
+        OutcomesTried::Some(_) | OutcomesTried::All => {}
     }
-    if let Tried::Some(coupled) = tried {
+    if let OutcomesTried::Some(coupled) = tried {
         found.cut += 1;
         found.coupled.extend(coupled.into_iter().filter(|_| is_last));
     }
@@ -138,26 +139,26 @@ pub(super) fn inject_fault(
 }
 
 /// The outcomes of a fault that were simulated.
-enum Tried {
-    /// The only one, which broke no promise.
-    One(Outcome),
+enum OutcomesTried {
+    /// There is only one outcome, and it broke no promise.
+    One(FaultOutcome),
     All,
-    /// Not all, perhaps because these roles are coupled.
+    /// Only some outcomes were simulated, perhaps because these roles are coupled.
     Some(Vec<GroupId>),
 }
 
-/// Encoding a state takes about as long as a run for each so many resources. Until a fault has had that many runs, their
+/// Encoding a state costs about one run per this many resources. Until a fault has had that many runs, their
 /// states are not merged.
 const RESOURCES_PER_RUN: usize = 32;
 
-fn only_losses(sweep: &Sweep<'_>, place: &FaultSetting<'_>, fault: u16) -> bool {
+fn only_losses(sweep: &Sweep<'_>, point: &InjectionPoint<'_>, fault: u16) -> bool {
     let action = &sweep.scenario.script[usize::from(fault)].action;
-    place.only_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
+    point.only_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
 }
 
 struct FaultInjection<'a> {
     sweep: &'a Sweep<'a>,
-    place: &'a FaultSetting<'a>,
+    point: &'a InjectionPoint<'a>,
     fault: u16,
     visited: &'a Visited,
     only_losses: bool,
@@ -168,122 +169,127 @@ impl<'a> FaultInjection<'a> {
     fn try_outcomes(
         &self,
         side_by_side: bool,
-        course: &mut Course<'_>,
-        found: &mut Found,
+        run: &mut SweepRun<'_>,
+        found: &mut JobResult,
         total: &mut u64,
-    ) -> Tried {
-        let (sweep, place) = (self.sweep, self.place);
+    ) -> OutcomesTried {
+        let (sweep, point) = (self.sweep, self.point);
         let action = &sweep.scenario.script[usize::from(self.fault)].action;
         let coupling = side_by_side.then_some(&sweep.coupling);
-        let mut outcomes = Enumeration::new(&sweep.scenario.estate, coupling, place.world, action);
+        let mut outcomes = Enumeration::new(&sweep.scenario.estate, coupling, point.world, action);
         let mut next = Some(Exhaustive::given(sweep.settings.textbook, &[]));
         let mut courses = 0;
-        // The faults after this one have chances too.
-        let most_work = found.work + place.allowance.chance.saturating_sub(found.work) / 3;
+        // Leave budget for the random outcomes of the later faults.
+        let most_work = found.work + point.budget.chance.saturating_sub(found.work) / 3;
         // Independent roles need a run for each node. However many faults there are, each single one gets those.
-        let least_runs = if side_by_side && place.faults == 0 { 2 * place.world.nodes.len() } else { 1 };
+        let least_runs = if side_by_side && point.faults == 0 { 2 * point.world.nodes.len() } else { 1 };
         let mut distinct_points = found.weak_points.len();
         while let Some(choices) = next.take() {
             if sweep.is_stopped() {
-                return Tried::Some(Vec::new());
+                return OutcomesTried::Some(Vec::new());
             }
             let is_spent = courses >= least_runs
                 && (found.work > most_work || outcomes.seen.bytes() > sweep.limits.chance);
             if courses == sweep.settings.most_states || is_spent {
-                return Tried::Some(outcomes.coupled_roles(&course.choices));
+                return OutcomesTried::Some(outcomes.coupled_roles(&run.choices));
             }
             if found.weak_points.len() > 2 * distinct_points + sweep.watched.len() {
                 keep_worst(&mut found.weak_points);
                 distinct_points = found.weak_points.len();
             }
-            course.begin_again(place.world, choices);
-            course.timeline = outcomes.is_side_by_side().then(Timeline::default);
+            run.begin_again(point.world, choices);
+            run.timeline = outcomes.is_side_by_side().then(Timeline::default);
             let merges = sweep.settings.merge
                 && !outcomes.is_side_by_side()
-                && courses >= place.world.resources.len() / RESOURCES_PER_RUN;
+                && courses >= point.world.resources.len() / RESOURCES_PER_RUN;
             let breaches = found.times_broken;
-            let played = self.play(course, merges.then_some(&mut outcomes.seen), found);
-            let is_alone = courses == 0 && course.choices.several() == 0;
-            let is_refused = played == Err(Ended::Refused) && is_alone;
-            let is_restless = played == Err(Ended::Restless);
+            let result = self.simulate_run(run, merges.then_some(&mut outcomes.seen), found);
+            let is_alone = courses == 0 && run.choices.several() == 0;
+            let is_refused = result == Err(Ended::Refused) && is_alone;
+            let is_aborted = result == Err(Ended::Restless);
             if is_alone && found.times_broken == breaches {
-                let knobs = if is_refused { AssumptionSet::default() } else { course.knobs };
-                return Tried::One(Outcome { is_refused, is_restless, knobs, work: rounded(course.work) });
+                let assumptions = if is_refused { AssumptionSet::default() } else { run.knobs };
+                return OutcomesTried::One(FaultOutcome {
+                    is_refused,
+                    is_aborted,
+                    assumptions,
+                    work: round_work(run.work),
+                });
             }
-            found.restless += u64::from(is_restless);
-            found.knobs.extend(course.knobs);
-            found.work += course.work;
-            next = outcomes.next(course);
+            found.restless += u64::from(is_aborted);
+            found.knobs.extend(run.knobs);
+            found.work += run.work;
+            next = outcomes.next(run);
             courses += 1;
             *total += 1;
         }
-        Tried::All
+        OutcomesTried::All
     }
 
-    /// One run, to its end or to a state in `seen`, from which everything has been simulated already.
-    fn play(
+    /// Simulates one run to its end, or to a state in `seen`, whose future has been simulated already.
+    fn simulate_run(
         &self,
-        course: &mut Course<'_>,
+        run: &mut SweepRun<'_>,
         mut seen: Option<&mut Visited>,
-        found: &mut Found,
+        found: &mut JobResult,
     ) -> Result<(), Ended> {
         let estate = &self.sweep.scenario.estate;
         let watch =
-            (self.place.faults == 0).then(|| OutageWatch::new(estate, &self.sweep.watched, &course.world));
-        let given = course.choices.given_count();
-        let at = course.strike(self.fault, self.place.strikes)?;
-        let judging = Judging::after(estate, self.promises(), at);
-        let last_limit = judging.last_limit();
-        self.offer(course, Stage::Struck, found);
-        let mut observed = Observed { judging, watch, given, moments: 0, rested: None };
-        course.finish_moment()?;
-        while !self.observe(course, &mut observed, seen.as_deref_mut(), found) && !self.sweep.is_stopped() {
-            course.next_moment()?;
+            (self.point.faults == 0).then(|| OutageWatch::new(estate, &self.sweep.watched, &run.world));
+        let given = run.choices.given_count();
+        let at = run.inject(self.fault, self.point.strikes)?;
+        let promise_checker = PromiseChecker::after(estate, self.promises(), at);
+        let last_limit = promise_checker.last_limit();
+        self.report_state(run, Stage::Struck, found);
+        let mut observed = RunObserver { promise_checker, watch, given, moments: 0, settled: None };
+        run.finish_moment()?;
+        while !self.observe(run, &mut observed, seen.as_deref_mut(), found) && !self.sweep.is_stopped() {
+            run.next_moment()?;
         }
-        if let (Some(timeline), Some(rested)) = (&mut course.timeline, observed.rested) {
-            timeline.finish(&course.world, rested, last_limit);
+        if let (Some(timeline), Some(settled)) = (&mut run.timeline, observed.settled) {
+            timeline.finish(&run.world, settled, last_limit);
         }
         Ok(())
     }
 
-    /// A moment has passed. Whether nothing more is to be found out.
+    /// Checks the state after all events of one time. Returns whether the run can end.
     fn observe(
         &self,
-        course: &Course<'_>,
-        observed: &mut Observed<'_>,
+        run: &SweepRun<'_>,
+        observed: &mut RunObserver<'_>,
         seen: Option<&mut Visited>,
-        found: &mut Found,
+        found: &mut JobResult,
     ) -> bool {
         let estate = &self.sweep.scenario.estate;
-        (self.sweep.look)(&course.world);
+        (self.sweep.look)(&run.world);
         observed.moments += 1;
-        let (at_rest, stage) = (course.is_at_rest(), Stage::Moments(observed.moments));
-        for breach in observed.judging.observe(estate, course, at_rest) {
+        let (at_rest, stage) = (run.is_at_rest(), Stage::Moments(observed.moments));
+        for breach in observed.promise_checker.observe(estate, run, at_rest) {
             found.times_broken += 1;
-            keep_earliest(&mut found.breaches, breach, || self.link(course, stage));
+            keep_earliest(&mut found.breaches, breach, || self.link(run, stage));
         }
-        if let Some(watch) = observed.watch.as_mut().filter(|_| observed.rested.is_none()) {
-            watch.observe(estate, &course.world);
+        if let Some(watch) = observed.watch.as_mut().filter(|_| observed.settled.is_none()) {
+            watch.observe(estate, &run.world);
             found.work += watch.work();
         }
-        if seen.is_some_and(|seen| self.is_known(course, observed, seen, &mut found.work)) {
-            found
-                .weak_points
-                .extend(observed.watch.iter().flat_map(|watch| watch.so_far(self.fault, self.place.alike)));
+        if seen.is_some_and(|seen| self.is_known(run, observed, seen, &mut found.work)) {
+            found.weak_points.extend(
+                observed.watch.iter().flat_map(|watch| watch.ended_outages(self.fault, self.point.alike)),
+            );
             return true;
         }
-        match (at_rest, observed.rested.is_some()) {
+        match (at_rest, observed.settled.is_some()) {
             (_, true) => {}
-            (false, false) => self.offer(course, stage, found),
+            (false, false) => self.report_state(run, stage, found),
             (true, false) => {
-                self.offer(course, Stage::Rest, found);
+                self.report_state(run, Stage::Rest, found);
                 let watch = observed.watch.as_ref();
-                let points = watch.map(|watch| watch.conclude(estate, self.fault, self.place.alike, course));
+                let points = watch.map(|watch| watch.conclude(estate, self.fault, self.point.alike, run));
                 found.weak_points.extend(points.into_iter().flatten());
-                observed.rested = Some(course.world.now);
+                observed.settled = Some(run.world.now);
             }
         }
-        at_rest && observed.judging.is_over(course.world.queue.next_due())
+        at_rest && observed.promise_checker.is_over(run.world.queue.next_due())
     }
 
     /// The promises that cover the faults so far, this one included.
@@ -293,7 +299,7 @@ impl<'a> FaultInjection<'a> {
             self.sweep.open[*promise]
                 && match self.is_site_loss() {
                     true => stated.after.site_loss,
-                    false => stated.after.covers(self.place.faults + 1, self.only_losses),
+                    false => stated.after.covers(self.point.faults + 1, self.only_losses),
                 }
         };
         (0..self.sweep.open.len()).filter(covers)
@@ -304,85 +310,87 @@ impl<'a> FaultInjection<'a> {
         matches!(self.sweep.scenario.script[usize::from(self.fault)].action, Action::SiteLoss(_))
     }
 
-    fn link(&self, course: &Course<'_>, stage: Stage) -> Link {
-        Link { fault: self.fault, options: course.choices.options().into(), stage }
+    fn link(&self, run: &SweepRun<'_>, stage: Stage) -> Link {
+        Link { fault: self.fault, options: run.choices.options().into(), stage }
     }
 
-    /// Another fault may happen here, when there is to be one.
-    fn offer(&self, course: &Course<'_>, stage: Stage, found: &mut Found) {
+    /// Reports the current state as a point for the next fault, if the settings allow one here.
+    fn report_state(&self, run: &SweepRun<'_>, stage: Stage, found: &mut JobResult) {
         let wanted = match stage {
             Stage::Rest => self.sweep.settings.mode != Mode::Stormy,
             Stage::Struck | Stage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
         };
-        if !wanted || self.is_site_loss() || self.place.faults + 1 >= self.sweep.settings.faults {
+        if !wanted || self.is_site_loss() || self.point.faults + 1 >= self.sweep.settings.faults {
             return;
         }
-        if found.memory > self.place.allowance.memory {
+        if found.memory > self.point.budget.memory {
             found.unvisited += 1;
             return;
         }
-        let is_last = self.place.faults + 2 == self.sweep.settings.faults && self.sweep.settings.remember;
+        let is_last = self.point.faults + 2 == self.sweep.settings.faults && self.sweep.settings.remember;
         let (state, present) = if is_last {
-            let (state, present) = self.sweep.encoding.encode_both(&course.world);
+            let (state, present) = self.sweep.encoding.encode_both(&run.world);
             (state, Some(present))
         } else {
-            (self.sweep.encoding.encode(&course.world), None)
+            (self.sweep.encoding.encode(&run.world), None)
         };
         found.work += state.size() as u64;
         if self.sweep.settings.merge && is_visited(self.visited, &state, stage, self.only_losses) {
             found.merged += 1;
             return;
         }
-        let (link, only_losses) = (self.link(course, stage), self.only_losses);
-        // With or without `present`, so that remembering changes nothing.
+        let (link, only_losses) = (self.link(run, stage), self.only_losses);
+        // Charge the same with or without `present`, so that caching changes no result.
         found.memory += 2 * state.size();
         found.states.push(ReachedState { link, only_losses, state, present });
     }
 
-    /// Whether an earlier run has been in this state: what follows from here is then simulated already.
+    /// Whether an earlier run has reached this state, so that its future is already simulated. If not, the
+    /// state is added to `seen`.
     fn is_known(
         &self,
-        course: &Course<'_>,
-        observed: &Observed<'_>,
+        run: &SweepRun<'_>,
+        observed: &RunObserver<'_>,
         seen: &mut Visited,
         work: &mut u64,
     ) -> bool {
-        let several = course.choices.several();
+        let several = run.choices.several();
         if several == 0 || several < observed.given {
             return false;
         }
-        let now = course.world.now;
-        let mut state = self.sweep.encoding.encode(&course.world);
+        let now = run.world.now;
+        let mut state = self.sweep.encoding.encode(&run.world);
         let watched = observed.watch.as_ref().map(|watch| watch.open(now));
-        state.add(&(observed.judging.remaining(now), watched, observed.rested.is_some()));
+        state.add(&(observed.promise_checker.remaining(now), watched, observed.settled.is_some()));
         *work += state.size() as u64;
-        // A single run that never rests may fill the memory.
+        // A single run that never settles could fill the memory.
         seen.bytes() <= self.sweep.limits.chance && !seen.insert(&state, 0)
     }
 }
 
-/// What is seen along a run.
-struct Observed<'a> {
-    judging: Judging,
+/// The promise checks and outage tracking of one run.
+struct RunObserver<'a> {
+    promise_checker: PromiseChecker,
     watch: Option<OutageWatch<'a>>,
-    /// How many decisions this run has in common with an earlier one.
+    /// The number of choices that this run shares with an earlier one.
     given: usize,
     moments: u32,
-    /// When everything first came to rest.
-    rested: Option<SimTime>,
+    /// The time at which the cluster first settled.
+    settled: Option<SimTime>,
 }
 
-/// The number beside a state: when the next fault happens, and which promises are still about it.
-pub(super) fn beside(stage: Stage, only_losses: bool) -> u32 {
+/// The tag stored with a visited state. It encodes when the next fault is injected, and which promises still
+/// apply.
+pub(super) fn tag(stage: Stage, only_losses: bool) -> u32 {
     stage.strikes() as u32 * 2 + u32::from(only_losses)
 }
 
-/// Whether a state is known, and about at least as many promises.
+/// Whether a state was already visited with at least the same promises applying.
 pub(super) fn is_visited(visited: &Visited, state: &Encoded, stage: Stage, only_losses: bool) -> bool {
-    visited.contains(state, &[beside(stage, true), beside(stage, only_losses)])
+    visited.contains(state, &[tag(stage, true), tag(stage, only_losses)])
 }
 
-/// Of each promise the earliest breach is kept, with how it came about; of several as early, the first that was found.
+/// Keeps the earliest breach of each promise, with how it came about. Ties go to the first found.
 pub(super) fn keep_earliest<T>(kept: &mut Vec<(Breach, T)>, breach: Breach, how: impl FnOnce() -> T) {
     match kept.iter_mut().find(|(known, _)| known.promise == breach.promise) {
         Some(known) if breach.at < known.0.at => *known = (breach, how()),

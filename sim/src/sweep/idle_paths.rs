@@ -1,27 +1,27 @@
-//! Paths to disks that nothing uses unless another fault moves the disk. Large clusters have far more of them than of all other
-//! faults together.
+//! Finds the disk paths that are unused unless another fault moves the disk. Large clusters have far more of
+//! them than of all other faults together.
 
 use super::coupling::Coupling;
-use super::path::first_starts;
+use super::path::starts_up_to;
 use super::timing::role_of;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Action, Fault, Scenario};
 use crate::model::time::SimTime;
 
-/// With more states to start in than this, no path counts as idle.
+/// If an estate has more initial states than this, no path counts as idle.
 const MAX_STARTS: usize = 128;
 
-/// The paths from nodes that don't own a disk and don't get it without a fault. To lose one changes nothing by itself, so one of
-/// each disk stands for the others.
+/// The disk paths of nodes that don't own the disk and don't get it without a fault. Losing one changes
+/// nothing by itself, so one path per disk represents the others.
 #[derive(Debug, Clone)]
 pub struct IdlePaths {
-    /// For each disk, the nodes with an idle path but the first.
+    /// For each disk, the nodes with an idle path, except the first.
     redundant: IdVec<ResourceId, NodeSet>,
 }
 
 impl IdlePaths {
-    /// Finds them.
+    /// Finds the idle disk paths of an estate.
     pub fn of(estate: &Estate) -> IdlePaths {
         let hosts = hosts(estate);
         let redundant = estate
@@ -31,7 +31,7 @@ impl IdlePaths {
         IdlePaths { redundant: redundant.collect() }
     }
 
-    /// Whether a fault is the loss of an idle path that another one stands for.
+    /// Whether a fault is the loss of an idle path that another one represents.
     pub fn is_redundant(&self, fault: &Action) -> bool {
         match fault {
             Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => {
@@ -46,7 +46,7 @@ impl IdlePaths {
 /// The nodes on which each role can be without a fault.
 fn hosts(estate: &Estate) -> IdVec<GroupId, NodeSet> {
     let scenario = Scenario { horizon: SimTime(u64::MAX), ..Scenario::of_nothing(estate.clone()) };
-    let (starts, restless, are_more) = first_starts(&scenario, false, MAX_STARTS);
+    let (starts, restless, are_more) = starts_up_to(&scenario, false, MAX_STARTS);
     let coupling = Coupling::of(estate);
     // A retry or a failback may move a role, and with it those that are coupled with it.
     let mut may_move: Vec<Option<GroupId>> = starts

@@ -1,14 +1,15 @@
-//! Things that are interchangeable: what a fault does to one it would do to the other, with other names.
+//! Symmetry reduction: finds interchangeable nodes and groups, so that a sweep tries a fault on only one of
+//! them.
 //!
-//! Two nodes are interchangeable when nothing in the estate tells them apart: neither owns or is preferred for
-//! anything, and no other node stands between them in the order of NodeIDs, by which ties are broken. Two groups are
-//! interchangeable when they are alike resource by resource and nothing else has to do with either. Interchangeable
-//! parts in the same condition have the same future, so that the first stands for all. Where in doubt, things are not
+//! Two nodes are interchangeable if nothing in the estate tells them apart: neither owns or is preferred for
+//! anything, and no other node stands between them in NodeID order, which breaks ties. Two groups are
+//! interchangeable if they are alike resource by resource and nothing else refers to either. Interchangeable
+//! parts in the same state have the same future, so the first represents all. In case of doubt, parts are not
 //! interchangeable.
 
 use std::collections::BTreeMap;
 
-use super::course::FaultTiming;
+use super::sweep_run::FaultTiming;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::object::Object;
@@ -18,22 +19,25 @@ use crate::world::World;
 mod groups;
 mod nodes;
 
-/// The interchangeable parts of an estate, by its file alone.
+/// The nodes and groups that are interchangeable by their configuration alone.
 #[derive(Debug, Clone, Default)]
 pub struct InterchangeableParts {
-    /// For each node the first that is interchangeable with it; empty where nothing is folded.
+    /// For each node, the first node that is interchangeable with it; empty if symmetry reduction is off.
     nodes: Vec<NodeId>,
-    /// For each group the first that is interchangeable with it.
+    /// For each group, the first group that is interchangeable with it.
     groups: Vec<GroupId>,
 }
 
 impl InterchangeableParts {
-    /// Finds them.
+    /// Finds the interchangeable nodes and groups of an estate.
     pub fn of(estate: &Estate) -> InterchangeableParts {
-        InterchangeableParts { nodes: nodes::twins(estate), groups: groups::twins(estate) }
+        InterchangeableParts {
+            nodes: nodes::representatives(estate),
+            groups: groups::representatives(estate),
+        }
     }
 
-    /// Whether there are none.
+    /// Whether no two nodes or groups are interchangeable.
     pub fn are_none(&self) -> bool {
         let own = |index: usize, first: usize| index == first;
         self.nodes.iter().enumerate().all(|(index, first)| own(index, first.index()))
@@ -41,7 +45,8 @@ impl InterchangeableParts {
     }
 }
 
-/// The interchangeable parts that are in the same condition at one state.
+/// The equivalence classes of nodes and groups in one state: interchangeable parts whose runtime state is
+/// also equal.
 #[derive(Debug, Clone)]
 pub struct Classes<'a> {
     estate: &'a Estate,
@@ -50,17 +55,22 @@ pub struct Classes<'a> {
 }
 
 impl<'a> Classes<'a> {
-    /// Those at a state. While anything is under way nothing is folded.
-    pub fn of(estate: &'a Estate, twins: &InterchangeableParts, strikes: FaultTiming, world: &World) -> Self {
-        if twins.are_none() || strikes != FaultTiming::AtRest {
+    /// Computes the classes in a state. Unless the cluster has settled, every part is its own class.
+    pub fn of(
+        estate: &'a Estate,
+        representatives: &InterchangeableParts,
+        strikes: FaultTiming,
+        world: &World,
+    ) -> Self {
+        if representatives.are_none() || strikes != FaultTiming::AtRest {
             return Classes { estate, nodes: Vec::new(), groups: Vec::new() };
         }
-        let nodes = nodes::in_the_same_condition(&twins.nodes, world);
-        let groups = groups::in_the_same_condition(estate, &twins.groups, world);
+        let nodes = nodes::in_the_same_condition(&representatives.nodes, world);
+        let groups = groups::in_the_same_condition(estate, &representatives.groups, world);
         Classes { estate, nodes, groups }
     }
 
-    /// Whether no interchangeable part stands in for the target of a fault.
+    /// Whether a fault's target is the representative of its class, so that the fault must be simulated.
     pub fn stands_for_itself(&self, action: &Action) -> bool {
         let (node, group) = self.about(action);
         let is_first_node = |node: NodeId| self.nodes.get(node.index()).is_none_or(|first| *first == node);
@@ -68,7 +78,7 @@ impl<'a> Classes<'a> {
         node.is_none_or(is_first_node) && group.is_none_or(is_first)
     }
 
-    /// How many faults one stands for, itself included.
+    /// The number of equivalent faults that this one represents, itself included.
     pub fn stands_for(&self, action: &Action) -> usize {
         let (node, group) = self.about(action);
         let nodes = node.map_or(1, |node| self.nodes.iter().filter(|first| **first == node).count());
@@ -76,7 +86,7 @@ impl<'a> Classes<'a> {
         nodes.max(1) * groups.max(1)
     }
 
-    /// The node and the group that a fault is about.
+    /// The node and the group that a fault targets.
     fn about(&self, action: &Action) -> (Option<NodeId>, Option<GroupId>) {
         match action.target() {
             (Object::Node(node), _) => (Some(node), None),
@@ -86,7 +96,7 @@ impl<'a> Classes<'a> {
     }
 }
 
-/// For each thing the first of those before it that it is interchangeable with. Only things with the same key are compared.
+/// Maps each id to the first id that is interchangeable with it. Only ids with the same key are compared.
 fn first_of_each<I: Id, K: Ord>(
     count: usize,
     key: impl Fn(I) -> K,
@@ -108,6 +118,7 @@ fn first_of_each<I: Id, K: Ord>(
         .collect()
 }
 
-/// [`InterchangeableParts`].
+/// Former name of [`InterchangeableParts`].
 #[deprecated(note = "renamed: `InterchangeableParts`")]
+#[doc(hidden)]
 pub type Twins = InterchangeableParts;

@@ -1,14 +1,13 @@
-//! Every sequence of up to so many faults, and what happens to the estate's promises.
+//! Model checking: tries every sequence of up to N faults, and checks the estate's promises after each.
 //!
-//! A driver of the one transition: it tries each fault at each state that faults before it lead to, at rest or
-//! at every moment of the recovery, takes every decision both ways, and visits each state once. [`vocabulary`] says
-//! what can go wrong, [`canonical`] which states are the same, [`interchangeable`] which faults are, and
-//! [`coupling`] which roles can be tried [`side_by_side`].
+//! It injects each fault at each state that earlier faults lead to, after or during their recovery, tries
+//! every outcome of every random choice, and visits each state once. [`vocabulary`] lists the faults,
+//! [`crate::engine::canonical`] decides which states are equivalent, [`interchangeable`] which faults are,
+//! and [`coupling`] which roles can be varied [`side_by_side`].
 
 pub mod assumptions;
 pub mod counter_example;
 pub mod coupling;
-pub mod course;
 pub mod encoding;
 mod enumeration;
 pub mod exhaustive;
@@ -16,19 +15,17 @@ mod explore;
 mod fault_injection;
 mod idle_paths;
 pub mod interchangeable;
-pub mod judging;
 mod limits;
 mod outcome_cache;
 pub mod path;
+pub mod promise_checker;
+mod replayer;
 pub mod side_by_side;
+pub mod sweep_run;
 mod timing;
-mod trail;
 pub mod visited;
 pub mod vocabulary;
 pub mod weak_points;
-
-// A path that programs use.
-pub use interchangeable as twins;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -38,41 +35,41 @@ use crate::model::ids::{GroupId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 use encoding::Encoding;
-use judging::Breach;
-use path::{Path, Start};
+use path::{InitialState, Path};
+use promise_checker::Breach;
 use weak_points::WeakPoint;
 
-/// When a fault may happen after another one.
+/// When a sweep injects a fault after an earlier one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Mode {
-    /// Once everything has come to rest.
+    /// Only once the cluster has settled.
     Settled,
-    /// At every moment at which anything happens, until then.
+    /// Only during the recovery, at every time that has an event.
     Stormy,
-    /// Both.
+    /// Both during and after the recovery.
     #[default]
     Both,
 }
 
-/// How far a sweep goes.
+/// The depth, limits and optimizations of a sweep.
 #[derive(Debug, Clone)]
 pub struct Settings {
-    /// The most faults of a sequence.
+    /// The maximum number of faults in a sequence.
     pub faults: usize,
-    /// When they happen.
+    /// When later faults are injected.
     pub mode: Mode,
     /// Whether only the typical random outcome is tried.
     pub textbook: bool,
-    /// The most states that are visited, and the most runs that follow one fault at one state. Above the default, it
+    /// The maximum number of visited states, and of runs after one fault at one state. Above the default, it
     /// raises the limits on memory and work too.
     pub most_states: usize,
-    /// How many threads share the work. It changes nothing but the time.
+    /// The number of worker threads. It does not affect the result.
     pub threads: usize,
-    /// Whether a state is visited once only, however it is reached.
+    /// Whether equivalent states are merged, so that each is visited only once.
     pub merge: bool,
-    /// Whether one of several interchangeable things stands for all.
+    /// Whether a fault is tried on only one of several interchangeable nodes or groups.
     pub fold: bool,
-    /// Whether what the last faults came to is taken over where only a past that nothing asked for differs.
+    /// Whether the outcomes of the last faults are cached for states that differ only in irrelevant history.
     pub remember: bool,
     /// Whether the random outcomes of independent roles are tried side by side after the last fault, instead of in every
     /// combination.
@@ -85,7 +82,7 @@ impl Default for Settings {
             faults: 1,
             mode: Mode::Both,
             textbook: false,
-            most_states: limits::USUAL_STATES,
+            most_states: limits::DEFAULT_MAX_STATES,
             threads: 1,
             merge: true,
             fold: true,
@@ -95,29 +92,29 @@ impl Default for Settings {
     }
 }
 
-/// What the caller has a use for.
+/// The part of a sweep's result that the caller needs.
 #[derive(Clone, Copy, PartialEq)]
-enum Wanted {
+enum ResultScope {
     Everything,
     Promises,
     CompleteResult,
 }
 
-/// What a sweep works with.
+/// The inputs and precomputed data of one sweep.
 pub(crate) struct Sweep<'a> {
-    wanted: Wanted,
+    wanted: ResultScope,
 
     scenario: &'a Scenario,
     settings: &'a Settings,
     limits: limits::Limits,
     stop: &'a AtomicBool,
     look: &'a (dyn Fn(&World) + Sync),
-    starts: Vec<Start>,
+    starts: Vec<InitialState>,
     watched: Vec<ResourceId>,
-    twins: interchangeable::InterchangeableParts,
+    interchangeable: interchangeable::InterchangeableParts,
     coupling: coupling::Coupling,
     encoding: Encoding<'a>,
-    /// The promises that nothing has broken yet with fewer faults.
+    /// For each promise, whether it is still unbroken by shorter fault sequences.
     open: Vec<bool>,
 }
 
@@ -127,62 +124,62 @@ impl Sweep<'_> {
     }
 }
 
-/// A promise that faults break.
+/// A broken promise, with the fault sequence that breaks it.
 #[derive(Debug, Clone)]
 pub struct Broken {
-    /// What is broken, and when.
+    /// The promise and the time of its violation.
     pub breach: Breach,
-    /// By which faults.
+    /// The fault sequence that leads to the violation.
     pub path: Path,
 }
 
-/// What a sweep found.
+/// The results and statistics of a sweep.
 #[derive(Debug, Clone, Default)]
 pub struct Exploration {
-    /// The states the estate can start in.
-    pub starts: Vec<Start>,
-    /// For each promise that is broken: by the fewest faults, then at the earliest.
+    /// The initial states of the estate.
+    pub starts: Vec<InitialState>,
+    /// One counterexample for each broken promise: with the fewest faults, and then the earliest violation.
     pub broken: Vec<Broken>,
-    /// What single faults cost, the worst first.
+    /// The outages that single faults cause, the worst first.
     pub weak_points: Vec<WeakPoint>,
-    /// The assumptions that decided something anywhere.
+    /// The assumptions that affected any run.
     pub knobs: AssumptionSet,
-    /// Faults that happened at some state, which is as many sequences of faults.
+    /// The number of fault sequences tried.
     pub sequences: u64,
-    /// Runs that were simulated after them, one for each random outcome.
+    /// The number of runs simulated, one for each random outcome of each sequence.
     pub courses: u64,
-    /// States at which faults happened.
+    /// The number of states at which faults were injected.
     pub states: usize,
-    /// States that had been visited already.
+    /// The number of states that had been visited already.
     pub merged: u64,
-    /// Faults that an interchangeable one stands for.
+    /// The number of faults skipped because an interchangeable one represents them.
     pub folded: u64,
-    /// States, and pieces of work, that were left out at the limit or at the interruption.
+    /// The number of states and faults skipped at a limit or after an interruption.
     pub unvisited: u64,
-    /// Faults of which not every outcome was simulated.
+    /// The number of faults for which not every outcome was simulated.
     pub cut: u64,
     /// The coupled roles whose combinations were too many for those faults.
     pub coupled: BTreeSet<GroupId>,
-    /// Runs that were given up because they do not come to rest.
+    /// The number of runs aborted because the cluster did not settle.
     pub restless: u64,
-    /// Whether somebody interrupted it.
+    /// Whether the sweep was stopped by the caller.
     pub interrupted: bool,
-    /// What the visited states take of memory, in bytes.
+    /// The memory used by the visited states, in bytes.
     pub memory: usize,
 }
 
 impl Exploration {
-    /// Whether nothing was left out.
+    /// Whether the sweep covered every sequence and outcome.
     pub fn is_complete(&self) -> bool {
         self.unvisited == 0 && self.cut == 0 && self.restless == 0 && !self.interrupted
     }
 
-    /// How a promise is broken.
+    /// The counterexample for the promise with this index, if it is broken.
     pub fn breach_of(&self, promise: usize) -> Option<&Broken> {
         self.broken.iter().find(|broken| broken.breach.promise == promise)
     }
 
-    /// Takes in the promises that one level has broken.
+    /// Adds the promises that one level of the search has broken.
     fn add_broken(&mut self, found: Vec<Broken>) {
         self.broken.extend(found);
         self.broken.sort_by_key(|broken| broken.breach.promise);
@@ -194,25 +191,26 @@ impl Exploration {
     }
 }
 
-/// Simulates every sequence of faults of a vocabulary (see [`vocabulary::scenario`]) until done or stopped.
+/// Simulates every sequence of the faults in a scenario's script (see [`vocabulary::scenario`]), until done
+/// or until `stop` is set.
 pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> Exploration {
-    play(scenario, settings, Wanted::Everything, stop, &|_| {})
+    run_sweep(scenario, settings, ResultScope::Everything, stop, &|_| {})
 }
 
-/// [`explore`] without the weak points, and without an exact count of what is left out. In a large cluster those take
-/// half of the time.
+/// Like [`explore()`], but without the weak points or an exact count of what is skipped. In a large cluster
+/// those take half of the time.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
-    play(scenario, settings, Wanted::Promises, &AtomicBool::new(false), &|_| {})
+    run_sweep(scenario, settings, ResultScope::Promises, &AtomicBool::new(false), &|_| {})
 }
 
-/// What [`explore`] finds if that is complete. It gives up at the first thing that it would leave out.
+/// Like [`explore()`], but returns `None` as soon as it would have to skip anything.
 pub fn explore_completely(scenario: &Scenario, settings: &Settings) -> Option<Exploration> {
-    Some(play(scenario, settings, Wanted::CompleteResult, &AtomicBool::new(false), &|_| {}))
+    Some(run_sweep(scenario, settings, ResultScope::CompleteResult, &AtomicBool::new(false), &|_| {}))
         .filter(Exploration::is_complete)
 }
 
-/// As [`explore`], and shows every state that a moment leaves behind, so that every run is simulated. With several threads in
-/// no order.
+/// Like [`explore()`], but simulates every run and calls `look` with the state after each point in time. With
+/// several threads, the order of the calls is not defined.
 pub fn explore_and_look(
     scenario: &Scenario,
     settings: &Settings,
@@ -220,13 +218,13 @@ pub fn explore_and_look(
     look: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
     let settings = Settings { remember: false, side_by_side: false, ..settings.clone() };
-    play(scenario, &settings, Wanted::Everything, stop, look)
+    run_sweep(scenario, &settings, ResultScope::Everything, stop, look)
 }
 
-fn play(
+fn run_sweep(
     scenario: &Scenario,
     settings: &Settings,
-    wanted: Wanted,
+    wanted: ResultScope,
 
     stop: &AtomicBool,
     look: &(dyn Fn(&World) + Sync),
@@ -240,8 +238,8 @@ fn play(
         look,
         starts: Vec::new(),
         limits: limits::Limits::of(settings),
-        watched: if wanted == Wanted::Promises { Vec::new() } else { weak_points::watched(estate) },
-        twins: if settings.fold {
+        watched: if wanted == ResultScope::Promises { Vec::new() } else { weak_points::watched(estate) },
+        interchangeable: if settings.fold {
             interchangeable::InterchangeableParts::of(estate)
         } else {
             interchangeable::InterchangeableParts::default()
@@ -252,3 +250,18 @@ fn play(
     };
     explore::explore(&mut sweep)
 }
+
+/// Former name of [`sweep_run`].
+#[deprecated(note = "renamed: `sweep_run`")]
+#[doc(hidden)]
+pub use self::sweep_run as course;
+
+/// Former name of [`promise_checker`].
+#[deprecated(note = "renamed: `promise_checker`")]
+#[doc(hidden)]
+pub use self::promise_checker as judging;
+
+/// Former name of [`interchangeable`].
+#[deprecated(note = "renamed: `interchangeable`")]
+#[doc(hidden)]
+pub use self::interchangeable as twins;

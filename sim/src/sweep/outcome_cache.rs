@@ -1,75 +1,77 @@
-//! What the last faults came to, remembered: where two states differ only in a past that nothing asked for, the same
-//! fault does the same.
+//! Caches the outcomes of the last fault of a sequence. In two states that differ only in history that is
+//! never consulted, the same fault has the same outcome.
 //!
-//! Nothing is simulated after the last faults, so that no state need be known after them, only whether everything came
-//! to rest and what decided it. A fault that broke a promise, left something to chance, found something when it looked
-//! at the past, or had a health check look at its own time is not cached.
+//! Nothing is simulated after the last fault, so the cache needs no resulting state, only whether the cluster
+//! settled and which assumptions were used. A fault is not cached if it broke a promise, made a random
+//! choice, found history when it consulted it, or depended on the phase of a health check.
 
 use std::collections::BTreeMap;
 
-use super::fault_injection::beside;
+use super::fault_injection::tag;
 use super::path::Point;
-use super::visited::Pairs;
+use super::visited::PairInterner;
 use crate::model::assumptions::AssumptionSet;
 
-/// A state without its past, by its number among everything that is written down.
+/// The interned id of a state without its history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Present(pub(super) u32);
+pub(super) struct HistoryFreeState(pub(super) u32);
 
-/// The outcome of a fault.
+/// The cacheable outcome of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Outcome {
-    /// Whether it was refused.
+pub(super) struct FaultOutcome {
+    /// Whether the fault was refused.
     pub(super) is_refused: bool,
-    /// Whether it was given up because it does not come to rest.
-    pub(super) is_restless: bool,
-    /// The assumptions that decided something.
-    pub(super) knobs: AssumptionSet,
-    /// The work that it took. It counts each time, since who finds it remembered depends on the threads.
+    /// Whether the run was aborted because the cluster did not settle.
+    pub(super) is_aborted: bool,
+    /// The assumptions that affected the run.
+    pub(super) assumptions: AssumptionSet,
+    /// The work units of the run. They are charged on every cache hit too, because hits depend on the
+    /// threads.
     pub(super) work: u64,
 }
 
 /// Outcomes of faults, by state without its history.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OutcomeCache {
-    strikes: Pairs,
-    /// What each came to, by its number among the different outcomes: they are few.
+    keys: PairInterner,
+    /// For each cache entry, its index in `distinct_outcomes`. There are few distinct outcomes.
     outcomes: Vec<u16>,
-    different: Vec<Outcome>,
-    /// The numbers of the different outcomes, by their work.
+    distinct_outcomes: Vec<FaultOutcome>,
+    /// The indexes of the distinct outcomes, by their work.
     by_work: BTreeMap<u64, Vec<usize>>,
 }
 
 impl OutcomeCache {
-    /// What a fault came to at a point, or at one that differs only in its past, where that is known.
-    pub(super) fn outcome(&self, at: &Point, fault: u16) -> Option<Outcome> {
-        let number = self.strikes.find(at.present?.0, key(at, fault)).ok()?;
-        Some(self.different[usize::from(self.outcomes[number as usize])])
+    /// Returns the cached outcome of a fault at a point, or at one that differs only in history.
+    pub(super) fn outcome(&self, at: &Point, fault: u16) -> Option<FaultOutcome> {
+        let number = self.keys.find(at.present?.0, key(at, fault)).ok()?;
+        Some(self.distinct_outcomes[usize::from(self.outcomes[number as usize])])
     }
 
-    /// Remembers it.
-    pub(super) fn add(&mut self, at: &Point, fault: u16, outcome: Outcome) {
+    /// Caches the outcome of a fault at a point.
+    pub(super) fn add(&mut self, at: &Point, fault: u16, outcome: FaultOutcome) {
         let Some(present) = at.present else { return };
         let alike = self.by_work.entry(outcome.work).or_default();
-        let known = alike.iter().copied().find(|known| self.different[*known] == outcome);
-        let which = known.unwrap_or(self.different.len());
+        let known = alike.iter().copied().find(|known| self.distinct_outcomes[*known] == outcome);
+        let which = known.unwrap_or(self.distinct_outcomes.len());
         let Ok(number) = u16::try_from(which) else { return };
         if known.is_none() {
-            self.different.push(outcome);
+            self.distinct_outcomes.push(outcome);
             alike.push(which);
         }
-        if self.strikes.number(present.0, key(at, fault)).1 {
+        if self.keys.number(present.0, key(at, fault)).1 {
             self.outcomes.push(number);
         }
     }
 
-    /// What they take of memory, in bytes.
+    /// The memory used by the cache, in bytes.
     pub(super) fn bytes(&self) -> usize {
-        self.strikes.size() + self.outcomes.capacity() * size_of::<u16>()
+        self.keys.size() + self.outcomes.capacity() * size_of::<u16>()
     }
 }
 
-/// The fault, when it happens, and by which promises it is judged: that depends on the faults before it.
+/// The cache key for a fault at a point: the fault, its timing, and which promises apply after the earlier
+/// faults.
 fn key(at: &Point, fault: u16) -> u32 {
-    u32::from(fault) << 3 | beside(at.link.stage, at.only_losses)
+    u32::from(fault) << 3 | tag(at.link.stage, at.only_losses)
 }

@@ -1,26 +1,27 @@
-//! How a state was reached: fault by fault, so that it can be reached again. A path is kept instead of a world.
+//! The fault sequences that lead to the states of a sweep. A sweep stores these paths instead of worlds, and
+//! replays them when needed.
 
-use super::course::{Course, Ended, FaultTiming};
 use super::exhaustive::Exhaustive;
-use super::outcome_cache::Present;
+use super::outcome_cache::HistoryFreeState;
+use super::sweep_run::{Ended, FaultTiming, SweepRun};
 use crate::model::decision::Chosen;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
 use crate::world::World;
 
-/// How far a run is simulated before the next fault happens.
+/// How far the recovery from a fault is simulated before the next fault is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// Not at all.
+    /// Not at all: the next fault follows immediately.
     Struck,
-    /// To the end of so many moments, that of the fault included.
+    /// Through this many points in time, including that of the fault.
     Moments(u32),
-    /// Until everything is at rest.
+    /// Until the cluster has settled.
     Rest,
 }
 
 impl Stage {
-    /// When a fault happens that comes then.
+    /// The timing of a fault that is injected at this stage.
     pub fn strikes(self) -> FaultTiming {
         match self {
             Stage::Struck => FaultTiming::AtOnce,
@@ -30,19 +31,19 @@ impl Stage {
     }
 }
 
-/// One fault, the decisions that follow it, and how far.
+/// One step of a fault sequence: a fault, the random choices after it, and how far its recovery is simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Link {
-    /// The fault: a line of the vocabulary.
+    /// The index of the fault in the sweep's script.
     pub fault: u16,
-    /// The option of each decision that had several.
+    /// The option taken at each random choice that had several.
     pub options: Box<[u32]>,
-    /// How far.
+    /// How far the recovery is simulated.
     pub stage: Stage,
 }
 
 impl Link {
-    /// Whether a run that came as far as this comes to the other if it is simulated on.
+    /// Whether continuing a run that has followed this link can reach `other`.
     pub(super) fn leads_to(&self, other: &Link) -> bool {
         let is_earlier = match (self.stage, other.stage) {
             (Stage::Struck, _) | (Stage::Moments(_), Stage::Rest) => true,
@@ -53,88 +54,93 @@ impl Link {
     }
 }
 
-/// A state at which the next fault may happen.
+/// A node of the search tree: a state at which the next fault may be injected.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Point {
-    /// The point before it; `None` at a start, where the link holds its number.
+    /// The index of the parent point; `None` for an initial state, whose index is in `link.fault`.
     pub before: Option<u32>,
-    /// What led here.
+    /// The step from the parent point to this one.
     pub link: Link,
     /// Whether all faults were losses of nodes.
     pub only_losses: bool,
-    /// The same without its past, where the last faults happen.
-    pub(super) present: Option<Present>,
+    /// The id of this state without its history, if the last faults are injected here.
+    pub(super) present: Option<HistoryFreeState>,
 }
 
 impl Point {
-    /// One of the states in which the estate can start.
+    /// The point for the initial state with this index.
     pub fn start(number: u16) -> Point {
         let link = Link { fault: number, options: Box::default(), stage: Stage::Rest };
         Point { before: None, link, only_losses: true, present: None }
     }
 }
 
-/// The first fault happens no earlier: every health check that began with the scenario is then due.
-const FIRST: SimTime = SimTime(60_000);
+/// The earliest time of the first fault. By then, every health check has run at least once.
+const FIRST_FAULT_TIME: SimTime = SimTime(60_000);
 
-/// A state in which the estate can start, when the first fault may happen.
+/// An initial state of a sweep, just before the first fault.
 #[derive(Debug, Clone)]
-pub struct Start {
-    /// The state.
+pub struct InitialState {
+    /// The simulation state.
     pub world: World,
     calls: usize,
     chosen: Vec<Chosen>,
 }
 
-/// Every start of an estate, one for each outcome of chance; how many do not come to rest. At most so many.
-pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, u64) {
-    let (starts, restless, _) = first_starts(scenario, textbook, most);
+/// Computes up to `most` initial states, one for each random outcome, and counts the outcomes that do not
+/// settle.
+pub fn starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<InitialState>, u64) {
+    let (starts, restless, _) = starts_up_to(scenario, textbook, most);
     (starts, restless)
 }
 
-/// The same, and whether there are more.
-pub(super) fn first_starts(scenario: &Scenario, textbook: bool, most: usize) -> (Vec<Start>, u64, bool) {
+/// Like [`starts`], but also returns whether there are more than `most`.
+pub(super) fn starts_up_to(
+    scenario: &Scenario,
+    textbook: bool,
+    most: usize,
+) -> (Vec<InitialState>, u64, bool) {
     let scenario = Scenario { horizon: scenario.horizon, ..Scenario::of_nothing(scenario.estate.clone()) };
     let (mut starts, mut restless) = (Vec::new(), 0);
     let mut next = Some(Exhaustive::given(textbook, &[]));
     while let Some(choices) = next.take_if(|_| starts.len() < most) {
-        let mut course = Course::new(&scenario, World::new(&scenario), choices);
-        let played = play_start(&mut course);
-        next = course.choices.next();
-        if played.is_err() {
+        let mut run = SweepRun::new(&scenario, World::new(&scenario), choices);
+        let replayed_path = simulate_start(&mut run);
+        next = run.choices.next();
+        if replayed_path.is_err() {
             restless += 1;
             continue;
         }
-        let chosen = course.choices.deviations().iter();
+        let chosen = run.choices.deviations().iter();
         let chosen = chosen.map(|(number, decision)| Chosen { number: *number, decision: *decision });
-        starts.push(Start { chosen: chosen.collect(), calls: course.choices.calls(), world: course.world });
+        starts.push(InitialState { chosen: chosen.collect(), calls: run.choices.calls(), world: run.world });
     }
     (starts, restless, next.is_some())
 }
 
-/// Simulates the start of an estate until it is at rest and the first fault may happen.
-fn play_start(course: &mut Course<'_>) -> Result<(), Ended> {
-    let before_first = SimTime(FIRST.0 - 1);
-    course.come_to_rest()?;
-    while course.world.queue.next_due().is_some_and(|due| due <= before_first) {
-        course.next_moment()?;
-        course.come_to_rest()?;
+/// Simulates the start of an estate until it has settled and the first fault may be injected.
+fn simulate_start(run: &mut SweepRun<'_>) -> Result<(), Ended> {
+    let before_first = SimTime(FIRST_FAULT_TIME.0 - 1);
+    run.come_to_rest()?;
+    while run.world.queue.next_due().is_some_and(|due| due <= before_first) {
+        run.next_moment()?;
+        run.come_to_rest()?;
     }
-    course.world.now = course.world.now.max(before_first);
+    run.world.now = run.world.now.max(before_first);
     Ok(())
 }
 
-/// A path from a start: points in the order in which they were found, and the last link.
+/// A fault sequence from an initial state.
 #[derive(Debug, Clone)]
 pub struct Path {
-    /// The number of the start.
+    /// The index of the initial state.
     pub start: u16,
-    /// The faults.
+    /// The faults in order, each with its random choices.
     pub links: Vec<Link>,
 }
 
 impl Path {
-    /// The way to a point.
+    /// The path from the initial state to a point.
     pub fn to(points: &[Point], point: u32) -> Path {
         let mut links = Vec::new();
         let mut here = &points[point as usize];
@@ -146,60 +152,68 @@ impl Path {
         Path { start: here.link.fault, links }
     }
 
-    /// Simulates it: the state at its end, every fault with its moment, and the decisions that were not typical.
-    pub fn play(&self, scenario: &Scenario, starts: &[Start], textbook: bool) -> PlayedPath {
+    /// Simulates the path, and returns its final state, the time of each fault, and the untypical random
+    /// outcomes.
+    pub fn replay(&self, scenario: &Scenario, starts: &[InitialState], textbook: bool) -> ReplayedPath {
         let start = &starts[usize::from(self.start)];
         let mut calls = start.calls;
         let (world, chosen) = (start.world.clone(), start.chosen.clone());
-        let mut played = PlayedPath { world, strikes: Vec::new(), chosen };
+        let mut replayed_path = ReplayedPath { world, strikes: Vec::new(), chosen };
         let mut strikes = FaultTiming::AtRest;
         for link in &self.links {
             let choices = Exhaustive::given(textbook, &link.options);
-            let mut course = Course::new(scenario, played.world.clone(), choices);
-            let at = course.strike(link.fault, strikes).expect("it was simulated before");
-            play_on(&mut course, Stage::Struck, link.stage).expect("it was simulated before");
-            played.strikes.push((at, link.fault));
-            calls = played.note(&course, calls);
+            let mut run = SweepRun::new(scenario, replayed_path.world.clone(), choices);
+            let at = run.inject(link.fault, strikes).expect("it was simulated before");
+            continue_run(&mut run, Stage::Struck, link.stage).expect("it was simulated before");
+            replayed_path.strikes.push((at, link.fault));
+            calls = replayed_path.note(&run, calls);
             strikes = link.stage.strikes();
-            played.world = course.world;
+            replayed_path.world = run.world;
         }
-        played
+        replayed_path
+    }
+
+    /// Former name of [`Self::replay`].
+    #[deprecated(note = "renamed: `replay`")]
+    #[doc(hidden)]
+    pub fn play(&self, scenario: &Scenario, starts: &[InitialState], textbook: bool) -> ReplayedPath {
+        self.replay(scenario, starts, textbook)
     }
 }
 
-/// Simulates a run from one stage to a later one.
-pub(super) fn play_on(course: &mut Course<'_>, from: Stage, to: Stage) -> Result<(), Ended> {
+/// Continues a run from one stage to a later one.
+pub(super) fn continue_run(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), Ended> {
     match (from, to) {
         (_, Stage::Struck) => Ok(()),
-        (_, Stage::Rest) => course.come_to_rest(),
+        (_, Stage::Rest) => run.come_to_rest(),
         (Stage::Moments(passed), Stage::Moments(count)) => {
-            (passed..count).try_for_each(|_| course.next_moment())
+            (passed..count).try_for_each(|_| run.next_moment())
         }
         (_, Stage::Moments(count)) => {
-            course.finish_moment()?;
-            (1..count).try_for_each(|_| course.next_moment())
+            run.finish_moment()?;
+            (1..count).try_for_each(|_| run.next_moment())
         }
     }
 }
 
-/// A path that was simulated.
+/// The result of replaying a [`Path`].
 #[derive(Debug, Clone)]
-pub struct PlayedPath {
-    /// The state at its end.
+pub struct ReplayedPath {
+    /// The state at the end of the path.
     pub world: World,
-    /// Every fault, with its moment.
+    /// The time and script index of each fault.
     pub strikes: Vec<(SimTime, u16)>,
-    /// The decisions that were not typical.
+    /// The random outcomes that were not typical.
     pub chosen: Vec<Chosen>,
 }
 
-impl PlayedPath {
-    fn note(&mut self, course: &Course<'_>, calls: usize) -> usize {
-        let deviations = course.choices.deviations().iter();
+impl ReplayedPath {
+    fn note(&mut self, run: &SweepRun<'_>, calls: usize) -> usize {
+        let deviations = run.choices.deviations().iter();
         self.chosen.extend(
             deviations.map(|(number, decision)| Chosen { number: calls + number, decision: *decision }),
         );
-        calls + course.choices.calls()
+        calls + run.choices.calls()
     }
 
     /// The faults as the script of a scenario.
@@ -212,6 +226,17 @@ impl PlayedPath {
     }
 }
 
-/// [`PlayedPath`].
-#[deprecated(note = "renamed: `PlayedPath`")]
-pub type Played = PlayedPath;
+/// Former name of [`ReplayedPath`].
+#[deprecated(note = "renamed: `ReplayedPath`")]
+#[doc(hidden)]
+pub type Played = ReplayedPath;
+
+/// Former name of [`InitialState`].
+#[deprecated(note = "renamed: `InitialState`")]
+#[doc(hidden)]
+pub use self::InitialState as Start;
+
+/// Former name of [`ReplayedPath`].
+#[deprecated(note = "renamed: `ReplayedPath`")]
+#[doc(hidden)]
+pub use self::ReplayedPath as PlayedPath;

@@ -1,31 +1,34 @@
-//! Every random outcome of every role, without multiplying those of roles that are not [coupled](super::coupling).
+//! Tries every random outcome of every role, without multiplying the outcomes of roles that are not
+//! [coupled](super::coupling).
 //!
-//! The decisions of the cluster as a whole, such as the toss for a vote, are enumerated one combination after the other; each
-//! is a *round*. Within a round every set of coupled roles enumerates its own decisions, and all sets advance in each run. Ten
-//! independent roles with three possible nodes take 3 runs instead of 3^10.
+//! The choices of the cluster as a whole, such as which node loses its vote, are enumerated one combination
+//! after the other; each is a *round*. Within a round, every set of coupled roles enumerates its own choices,
+//! and all sets advance in each run. Ten independent roles with three possible nodes take 3 runs instead of
+//! 3^10.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::coupling::Coupling;
-use super::exhaustive::{Exhaustive, Taken, advance};
-use crate::model::decision::Site;
+use super::exhaustive::{Exhaustive, TakenOption, advance};
+use crate::model::decision::ChoicePoint;
 use crate::model::ids::GroupId;
 
-/// The limit of runs was reached before every outcome was tried.
+/// Error: the limit of runs was reached before every outcome was tried.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unfinished {
     /// The coupled roles whose combinations were too many; empty if that was not the cause.
     pub coupled: Vec<GroupId>,
 }
 
-/// Calls `run` until each set of coupled roles has had each of its outcomes, with each outcome of the cluster's own decisions.
-/// The first run is the typical one. Only decisions at `sites` are varied.
+/// Calls `run` until each set of coupled roles has had each of its outcomes, with each outcome of the
+/// cluster's own choices. The first run is the typical one. Only the choice points that `sites` selects are
+/// varied.
 ///
-/// What can become of a role in any combination becomes of it in one of these runs. Its times may be those of a shorter wait
-/// for other roles; [`explore`](super::explore) accounts for that too.
+/// Every result that a role can have in any combination occurs in one of these runs. Its times may be those
+/// of a shorter wait for other roles; [`explore`](super::explore()) accounts for that too.
 pub fn each_outcome(
     coupling: &Coupling,
-    sites: fn(Site) -> bool,
+    sites: fn(ChoicePoint) -> bool,
     most_runs: usize,
     mut run: impl FnMut(&mut Exhaustive),
 ) -> Result<(), Unfinished> {
@@ -42,10 +45,10 @@ pub fn each_outcome(
     Ok(())
 }
 
-/// The state of such an enumeration. A set of coupled roles is named by its first role.
+/// The state of a side-by-side enumeration. A set of coupled roles is identified by its first role.
 pub(super) struct SideBySide<'a> {
     coupling: &'a Coupling,
-    /// The sets whose decisions count as the cluster's, because other sets depend on them.
+    /// The sets whose choices count as the cluster's, because other sets depend on them.
     shared: BTreeSet<GroupId>,
     /// The sets that have had each outcome in this round.
     finished: BTreeSet<GroupId>,
@@ -56,18 +59,18 @@ impl<'a> SideBySide<'a> {
         SideBySide { coupling, shared: BTreeSet::new(), finished: BTreeSet::new() }
     }
 
-    /// Makes every role depend on this one. The enumeration must begin again.
+    /// Makes every role depend on this one. The enumeration must then restart.
     pub(super) fn share(&mut self, role: GroupId) {
         self.shared.extend(self.coupling.set_of(role));
         self.finished.clear();
     }
 
-    /// The set of a role; `None` if its decisions count as the cluster's.
+    /// The set of a role; `None` if its choices count as the cluster's.
     pub(super) fn set_of(&self, role: GroupId) -> Option<GroupId> {
         self.coupling.set_of(role).filter(|set| !self.shared.contains(set))
     }
 
-    /// Whether more than one set has decided something in a run.
+    /// Whether more than one set has made a random choice in a run.
     pub(super) fn has_several_sets(&self, run: &Exhaustive) -> bool {
         let mut sets = run.taken().iter().filter_map(|taken| self.set_of(taken.role?));
         sets.next().is_some_and(|first| sets.any(|set| set != first))
@@ -96,7 +99,7 @@ impl<'a> SideBySide<'a> {
         advance(&mut of_the_cluster).then(|| run.again_with(of_the_cluster))
     }
 
-    /// The roles that have decided something in a run, and whose outcomes are multiplied by those of another role.
+    /// The roles that made a random choice in a run, and whose outcomes multiply with those of another role.
     pub(super) fn coupled_roles(&self, run: &Exhaustive) -> Vec<GroupId> {
         let mut coupled = BTreeSet::new();
         for (set, decisions) in self.by_set(run) {
@@ -108,8 +111,8 @@ impl<'a> SideBySide<'a> {
         coupled.into_iter().collect()
     }
 
-    fn by_set(&self, run: &Exhaustive) -> BTreeMap<Option<GroupId>, Vec<Taken>> {
-        let mut by_set: BTreeMap<_, Vec<Taken>> = BTreeMap::new();
+    fn by_set(&self, run: &Exhaustive) -> BTreeMap<Option<GroupId>, Vec<TakenOption>> {
+        let mut by_set: BTreeMap<_, Vec<TakenOption>> = BTreeMap::new();
         for taken in run.taken() {
             by_set.entry(taken.role.and_then(|role| self.set_of(role))).or_default().push(*taken);
         }

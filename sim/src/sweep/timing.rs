@@ -1,6 +1,8 @@
-//! Coupling through time. A role waits for all roles of a higher priority, and a drain or the end of a run waits for every
-//! role. That couples nothing as long as the roles that are waited for take the same time with each of their outcomes, as they
-//! mostly do. So runs side by side are recorded, and a role that is waited for and whose times vary is found afterwards.
+//! Detects roles that are coupled through timing.
+//!
+//! A role waits for all roles of a higher priority, and a drain or the end of a run waits for every role.
+//! That couples nothing as long as the awaited roles take the same time in each of their outcomes, as they
+//! mostly do. So side-by-side runs are recorded, and an awaited role whose times vary is found afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,25 +15,26 @@ use crate::model::time::SimTime;
 use crate::world::event::Event;
 use crate::world::{ResourceState, World};
 
-/// An event of a role.
+/// A timed event of one role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Entry {
+struct TimelineEntry {
     at: SimTime,
     event: Event,
     role: GroupId,
-    /// The state in which it left its resource.
+    /// The state of the event's resource afterwards, if it has one.
     state: Option<ResourceState>,
 }
 
-/// The times of one run.
+/// The event times of one run.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Timeline {
-    entries: Vec<Entry>,
-    /// When the events are due that a run doesn't wait for, such as a retry: they happen only while something else goes on.
+    entries: Vec<TimelineEntry>,
+    /// The times of the events that a run doesn't wait for, such as a retry. They fire only while something
+    /// else keeps the run going.
     timers: Vec<SimTime>,
-    /// When everything first came to rest.
-    rested: SimTime,
-    /// The latest limit of a promise, and the end of the run.
+    /// The time at which the cluster first settled.
+    settled: SimTime,
+    /// The latest time limit of a promise, and the end of the run.
     judged: Option<(SimTime, SimTime)>,
 }
 
@@ -43,14 +46,14 @@ impl Timeline {
         }
         if let Some(role) = role_of(estate, event) {
             let state = event.timed_resource().map(|resource| world.resources[resource].state);
-            self.entries.push(Entry { at: world.now, event, role, state });
+            self.entries.push(TimelineEntry { at: world.now, event, role, state });
         }
     }
 
     /// Records the end of the run.
-    pub(super) fn finish(&mut self, world: &World, rested: SimTime, last_limit: Option<SimTime>) {
+    pub(super) fn finish(&mut self, world: &World, settled: SimTime, last_limit: Option<SimTime>) {
         self.timers.extend(world.queue.find(is_timer).into_iter().map(|(due, _)| due));
-        self.rested = rested;
+        self.settled = settled;
         self.judged = last_limit.map(|limit| (limit, world.now));
     }
 }
@@ -59,7 +62,7 @@ fn is_timer(event: Event) -> bool {
     quiescence::of_event(event) == Quiescence::Waiting
 }
 
-/// The role that an event is about.
+/// The role that an event concerns, if any.
 pub(super) fn role_of(estate: &Estate, event: Event) -> Option<GroupId> {
     match event {
         Event::GroupArrived(role)
@@ -71,23 +74,23 @@ pub(super) fn role_of(estate: &Estate, event: Event) -> Option<GroupId> {
     }
 }
 
-/// The times of the runs of one round.
+/// Compares the event times of the runs of one round.
 #[derive(Default)]
 pub(super) struct RoundTimes {
     /// The events of each set of coupled roles in the first run.
-    first: Option<BTreeMap<GroupId, Vec<Entry>>>,
-    /// The roles of the sets that had other events in a later run.
+    first: Option<BTreeMap<GroupId, Vec<TimelineEntry>>>,
+    /// The roles of the sets that had different events in a later run.
     varying: BTreeSet<GroupId>,
     /// The lowest priority of a role that started or stopped a resource.
     lowest: Option<Priority>,
     timers: BTreeSet<SimTime>,
-    last_rest: SimTime,
+    last_settled: SimTime,
     judged: Option<(SimTime, SimTime)>,
 }
 
 impl RoundTimes {
     pub(super) fn add(&mut self, estate: &Estate, sets: &SideBySide<'_>, run: Timeline) {
-        let mut by_set: BTreeMap<GroupId, Vec<Entry>> = BTreeMap::new();
+        let mut by_set: BTreeMap<GroupId, Vec<TimelineEntry>> = BTreeMap::new();
         for entry in run.entries {
             let role = &estate.groups[entry.role];
             if entry.state.is_some() && !role.core {
@@ -107,12 +110,12 @@ impl RoundTimes {
             }
         }
         self.timers.extend(run.timers);
-        self.last_rest = self.last_rest.max(run.rested);
+        self.last_settled = self.last_settled.max(run.settled);
         self.judged = self.judged.max(run.judged);
     }
 
-    /// The roles whose times vary although another role waits for them. Only those of the highest priority are returned, because
-    /// the times of the others may vary for their sake.
+    /// The roles whose times vary although another role waits for them. Only those of the highest priority
+    /// are returned, because they may be the reason why the others vary.
     pub(super) fn awaited(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
         let priority = |role: &GroupId| estate.groups[*role].priority;
         let Some(highest) = self.varying.iter().map(priority).max() else { return Vec::new() };
@@ -124,6 +127,6 @@ impl RoundTimes {
     /// Whether a timer may or may not fire, depending on how long the slowest role takes.
     fn end_matters(&self) -> bool {
         let is_judged = |due: SimTime| self.judged.is_some_and(|(limit, end)| limit < due && due <= end);
-        self.timers.iter().any(|due| *due <= self.last_rest || is_judged(*due))
+        self.timers.iter().any(|due| *due <= self.last_settled || is_judged(*due))
     }
 }

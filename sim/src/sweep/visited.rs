@@ -1,27 +1,27 @@
-//! The states that have been visited: exact, and small.
+//! A compact and exact set of visited states, using tree compression.
 //!
-//! Every part of a state is kept once and has a number; so has every pair of numbers. A state is the number of the pair
-//! of pairs that its parts make, and two states with one number are equal, because every step of that way back is
-//! unique. A state that differs from a known one in one part costs a few pairs.
+//! Every part of a state is interned as a number, and so is every pair of numbers. A state is the number at
+//! the root of the binary tree over its parts. Interning is injective, so equal numbers mean equal states. A
+//! state that differs from a known one in one part costs only a few pairs.
 
 use super::encoding::Encoded;
 
-/// A set of states, each with a small number beside it that says how it was reached.
+/// A set of encoded states, each with a small tag that says how it was reached.
 #[derive(Debug, Clone, Default)]
 pub struct Visited {
-    parts: Interned,
-    pairs: Pairs,
-    seen: Pairs,
+    parts: BytesInterner,
+    pairs: PairInterner,
+    seen: PairInterner,
 }
 
 impl Visited {
-    /// Adds a state; whether it is new.
-    pub fn insert(&mut self, state: &Encoded, beside: u32) -> bool {
+    /// Adds a state with a tag. Returns whether the pair is new.
+    pub fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
         let number = self.number(state);
-        self.seen.number(number, beside).1
+        self.seen.number(number, tag).1
     }
 
-    /// The number of whatever is written down like a state; it does not become one of the set.
+    /// Interns an encoded state and returns its number, without adding it to the set.
     pub(super) fn number(&mut self, state: &Encoded) -> u32 {
         let mut numbers: Vec<u32> = state.parts().map(|part| self.parts.number(part)).collect();
         while numbers.len() > 1 {
@@ -34,9 +34,9 @@ impl Visited {
         numbers[0]
     }
 
-    /// Whether a state is in the set, beside any of some numbers.
-    pub fn contains(&self, state: &Encoded, beside: &[u32]) -> bool {
-        let seen = |known| beside.iter().any(|beside| self.seen.find(known, *beside).is_ok());
+    /// Whether the set has a state with any of the given tags.
+    pub fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
+        let seen = |known| tag.iter().any(|tag| self.seen.find(known, *tag).is_ok());
         self.known(state).is_some_and(seen)
     }
 
@@ -53,42 +53,43 @@ impl Visited {
         Some(numbers[0])
     }
 
-    /// How many there are.
+    /// The number of states in the set, counting each tag separately.
     pub fn len(&self) -> usize {
         self.seen.pairs.len()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.seen.pairs.is_empty()
     }
 
-    /// What they take of memory.
+    /// The memory used by the set, in bytes.
     pub fn bytes(&self) -> usize {
         self.parts.size() + self.pairs.size() + self.seen.size()
     }
 }
 
-/// Places in a table that is at most three quarters full; a place holds a number plus one, or nothing.
+/// An open-addressing hash table of indexes, at most three quarters full. A slot holds an index plus one, or
+/// zero if it is empty.
 #[derive(Debug, Clone, Default)]
-struct Places(Vec<u32>);
+struct HashSlots(Vec<u32>);
 
-impl Places {
-    /// The number that `is` recognises, or the empty place where it belongs.
+impl HashSlots {
+    /// Returns the index that satisfies `is`, or else the empty slot where it belongs.
     fn find(&self, hash: u64, is: impl Fn(u32) -> bool) -> Result<u32, usize> {
         let mask = self.0.len().wrapping_sub(1);
-        let mut place = (hash >> 32) as usize & mask;
+        let mut slot = (hash >> 32) as usize & mask;
         loop {
-            match self.0.get(place) {
+            match self.0.get(slot) {
                 None => return Err(0),
-                Some(0) => return Err(place),
+                Some(0) => return Err(slot),
                 Some(number) if is(number - 1) => return Ok(number - 1),
-                Some(_) => place = (place + 1) & mask,
+                Some(_) => slot = (slot + 1) & mask,
             }
         }
     }
 
-    /// Makes room for one more than `count`, and says whether places have changed.
+    /// Makes room for one more than `count` entries. Returns whether the table was rehashed.
     fn reserve(&mut self, count: usize, hash_of: impl Fn(u32) -> u64) -> bool {
         if (count + 1) * 4 <= self.0.len() * 3 {
             return false;
@@ -96,8 +97,8 @@ impl Places {
         let size = (self.0.len() * 2).max(64);
         self.0 = vec![0; size];
         for number in 0..u32::try_from(count).expect("numbers are 32 bits") {
-            let place = self.find(hash_of(number), |_| false).expect_err("nothing is recognized");
-            self.0[place] = number + 1;
+            let slot = self.find(hash_of(number), |_| false).expect_err("nothing is recognized");
+            self.0[slot] = number + 1;
         }
         true
     }
@@ -120,51 +121,51 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
     (hash ^ hash >> 29).wrapping_mul(MULTIPLIER)
 }
 
-/// Pairs of numbers, each with a number of its own.
+/// An interner for pairs of numbers.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Pairs {
+pub(super) struct PairInterner {
     pairs: Vec<(u32, u32)>,
-    places: Places,
+    slots: HashSlots,
 }
 
-impl Pairs {
-    /// The number of a pair, or the place where it belongs.
+impl PairInterner {
+    /// Returns the id of a pair, or else the empty slot where it belongs.
     pub(super) fn find(&self, one: u32, other: u32) -> Result<u32, usize> {
-        self.places.find(hash_pair(one, other), |number| self.pairs[number as usize] == (one, other))
+        self.slots.find(hash_pair(one, other), |number| self.pairs[number as usize] == (one, other))
     }
 
-    /// The number of a pair, and whether it is new.
+    /// Interns a pair, and returns its id and whether it is new.
     pub(super) fn number(&mut self, one: u32, other: u32) -> (u32, bool) {
         match self.find(one, other) {
             Ok(number) => (number, false),
-            Err(place) => {
+            Err(slot) => {
                 let pairs = &self.pairs;
                 let hash_of = |number: u32| hash_pair(pairs[number as usize].0, pairs[number as usize].1);
-                let moved = self.places.reserve(pairs.len(), hash_of);
-                let place = if moved { self.find(one, other).expect_err("it is new") } else { place };
+                let moved = self.slots.reserve(pairs.len(), hash_of);
+                let slot = if moved { self.find(one, other).expect_err("it is new") } else { slot };
                 let number = u32::try_from(self.pairs.len()).expect("memory ends before 32 bits do");
-                self.places.0[place] = number + 1;
+                self.slots.0[slot] = number + 1;
                 self.pairs.push((one, other));
                 (number, true)
             }
         }
     }
 
-    /// What they take of memory, in bytes.
+    /// The memory used, in bytes.
     pub(super) fn size(&self) -> usize {
-        self.pairs.len() * 8 + self.places.0.len() * 4
+        self.pairs.len() * 8 + self.slots.0.len() * 4
     }
 }
 
-/// Byte strings, each with a number.
+/// An interner for byte strings.
 #[derive(Debug, Clone, Default)]
-struct Interned {
+struct BytesInterner {
     bytes: Vec<u8>,
     ends: Vec<usize>,
-    places: Places,
+    slots: HashSlots,
 }
 
-impl Interned {
+impl BytesInterner {
     fn get(&self, number: u32) -> &[u8] {
         let number = number as usize;
         let start = if number == 0 { 0 } else { self.ends[number - 1] };
@@ -172,7 +173,7 @@ impl Interned {
     }
 
     fn find(&self, part: &[u8]) -> Result<u32, usize> {
-        self.places.find(hash_bytes(part), |number| self.get(number) == part)
+        self.slots.find(hash_bytes(part), |number| self.get(number) == part)
     }
 
     fn known(&self, part: &[u8]) -> Option<u32> {
@@ -182,13 +183,13 @@ impl Interned {
     fn number(&mut self, part: &[u8]) -> u32 {
         match self.find(part) {
             Ok(number) => number,
-            Err(place) => {
-                let mut places = std::mem::take(&mut self.places);
-                let moved = places.reserve(self.ends.len(), |number| hash_bytes(self.get(number)));
-                self.places = places;
-                let place = if moved { self.find(part).expect_err("it is new") } else { place };
+            Err(slot) => {
+                let mut slots = std::mem::take(&mut self.slots);
+                let moved = slots.reserve(self.ends.len(), |number| hash_bytes(self.get(number)));
+                self.slots = slots;
+                let slot = if moved { self.find(part).expect_err("it is new") } else { slot };
                 let number = u32::try_from(self.ends.len()).expect("memory ends before 32 bits do");
-                self.places.0[place] = number + 1;
+                self.slots.0[slot] = number + 1;
                 self.bytes.extend_from_slice(part);
                 self.ends.push(self.bytes.len());
                 number
@@ -197,7 +198,7 @@ impl Interned {
     }
 
     fn size(&self) -> usize {
-        self.bytes.len() + self.ends.len() * 8 + self.places.0.len() * 4
+        self.bytes.len() + self.ends.len() * 8 + self.slots.0.len() * 4
     }
 }
 
@@ -208,8 +209,8 @@ mod tests {
 
     #[test]
     fn byte_strings_and_pairs_have_one_number_each_however_many_there_are() {
-        let mut interned = Interned::default();
-        let mut pairs = Pairs::default();
+        let mut interned = BytesInterner::default();
+        let mut pairs = PairInterner::default();
         let mut seen = BTreeSet::new();
         for round in 0..2 {
             for index in 0..5000u32 {

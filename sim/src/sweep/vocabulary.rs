@@ -1,4 +1,4 @@
-//! What can go wrong in an estate: the faults that a sweep tries, and that two estates are compared over.
+//! Lists the faults that can happen in an estate, for sweeps and for comparing two estates.
 
 use std::collections::BTreeSet;
 
@@ -12,31 +12,33 @@ use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Fault, Scenario, ScriptStep, ServiceTarget};
 use crate::model::time::SimTime;
 
-/// The most faults: each is a line of a script.
-pub const MOST_FAULTS: usize = 60_000;
+/// The maximum number of faults, because each is a step of a script.
+pub const MAX_FAULTS: usize = 60_000;
 
-/// There are more faults than a script can name.
+/// Error: the estate has this many faults, which is more than a script can hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TooMany(pub usize);
 
-/// Every fault of some classes, in the order of the classes.
+/// Every permanent fault of the given classes, in class order.
 pub fn faults(estate: &Estate, classes: &[FaultClass]) -> Result<Vec<Action>, TooMany> {
     within_limit(lasting(estate, classes))
 }
 
-/// A scenario whose script holds them; none of them is due.
+/// A scenario whose script lists the [`faults`] of an estate. A sweep schedules them itself.
 pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
     as_script(estate, lasting(estate, classes))
 }
 
-/// Those, a crash of each Cluster service, and as an interruption each fault that can end by itself.
+/// Like [`scenario`], plus a crash of each Cluster service and a temporary version of each fault that can end
+/// by itself.
 pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooMany> {
     as_script(estate, lasting_and_short(estate, classes))
 }
 
-/// What `callboard sweep` tries in sequences of up to so many faults, and the number of faults that it leaves out.
+/// The faults that `callboard sweep` tries in sequences of up to `faults`, and the number that it skips.
 ///
-/// It is [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk stands for the others.
+/// They are those of [`with_interruptions`]. For single faults, one [idle path](IdlePaths) to each disk
+/// represents the others.
 pub fn for_sequences(
     estate: &Estate,
     classes: &[FaultClass],
@@ -52,7 +54,7 @@ pub fn for_sequences(
     Ok((as_script(estate, all)?, left_out))
 }
 
-/// Every fault of some classes that lasts, however many there are.
+/// Like [`faults`], but without the limit on their number.
 pub fn lasting(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
     let all = FaultClass::WITH_SITES.into_iter().filter(|class| classes.contains(class));
     all.flat_map(|class| of_class(estate, class)).collect()
@@ -63,7 +65,10 @@ fn lasting_and_short(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
     let nodes = |class| estate.cluster.nodes.ids().filter(move |_| classes.contains(&class));
     let freezes = nodes(FaultClass::Hangs).map(|node| Action::Fault(Fault::NodeHang(node)));
     let short = |fault: Action| {
-        Some(Action::Interruption { lasts: fault.short_length(&estate.cluster)?, fault: Box::new(fault) })
+        Some(Action::Interruption {
+            lasts: fault.temporary_duration(&estate.cluster)?,
+            fault: Box::new(fault),
+        })
     };
     let interruptions = all.iter().cloned().chain(freezes).filter_map(short);
     let more: Vec<Action> =
@@ -73,7 +78,7 @@ fn lasting_and_short(estate: &Estate, classes: &[FaultClass]) -> Vec<Action> {
 }
 
 fn within_limit(faults: Vec<Action>) -> Result<Vec<Action>, TooMany> {
-    if faults.len() > MOST_FAULTS { Err(TooMany(faults.len())) } else { Ok(faults) }
+    if faults.len() > MAX_FAULTS { Err(TooMany(faults.len())) } else { Ok(faults) }
 }
 
 fn as_script(estate: &Estate, faults: Vec<Action>) -> Result<Scenario, TooMany> {
@@ -132,7 +137,8 @@ fn of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     }
 }
 
-/// The stand-alone instances of the secondary replicas. That of a primary is the process of its availability group.
+/// The stand-alone instances of the secondary replicas. A primary's instance is covered by the fault of its
+/// availability group.
 fn secondaries(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
     let groups = estate.availability_groups.iter();
     let replicas =
@@ -146,7 +152,7 @@ fn secondaries(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
     services.into_iter().map(ServiceTarget::Service)
 }
 
-/// Whether something behind a resource can end or hang while the rest of its node keeps running.
+/// Whether a resource has a process that can crash or hang while the rest of its node keeps running.
 fn has_process(kind: &ResourceKind) -> bool {
     matches!(
         kind,
@@ -154,12 +160,13 @@ fn has_process(kind: &ResourceKind) -> bool {
     )
 }
 
-/// Each network that carries heartbeats, and each node's way to all of them.
+/// The network cuts to try: each network that carries heartbeats, and all adapters of each node.
 fn networks(estate: &Estate) -> Vec<Action> {
     let cluster = &estate.cluster;
     let used = cluster.networks.pairs().filter(|(_, network)| network.role != NetworkRole::None);
     let whole = used.map(|(network, _)| Reach::Network(network));
-    // A file could not name such a node as what is cut: the network of that name would be meant.
+    // A scenario file could not cut a node that has the name of a network, because the name would mean the
+    // network.
     let nameable = |node: &NodeId| {
         let name = &cluster.nodes[*node].name;
         !cluster.networks.iter().any(|network| network.name.eq_ignore_ascii_case(name))
@@ -167,3 +174,8 @@ fn networks(estate: &Estate) -> Vec<Action> {
     let nodes = cluster.nodes.ids().filter(nameable).map(|node| Reach::Adapters { node, on: None });
     whole.chain(nodes).map(Action::NetworkCut).collect()
 }
+
+/// Former name of [`MAX_FAULTS`].
+#[deprecated(note = "renamed: `MAX_FAULTS`")]
+#[doc(hidden)]
+pub use self::MAX_FAULTS as MOST_FAULTS;

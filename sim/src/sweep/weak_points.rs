@@ -1,40 +1,41 @@
-//! Points of failure: what each single fault costs, in time, for ever, or in being right.
+//! Measures the damage of each single fault: a temporary outage, a permanent one, or a wrong configuration.
 
-use super::course::Course;
 use super::exhaustive::Exhaustive;
+use super::sweep_run::SweepRun;
 use crate::decisions::ssis::{self, Effective};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
-use crate::run::{Seen, may_differ};
+use crate::run::{ServingSnapshot, possibly_changed};
 use crate::world::World;
 
-/// The worst that one fault does to one resource.
+/// The worst effect of one fault on one resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WeakPoint {
-    /// The fault: a line of the vocabulary.
+    /// The index of the fault in the sweep's script.
     pub fault: u16,
-    /// The resource.
+    /// The affected resource.
     pub resource: ResourceId,
-    /// The longest interruption; `None` when it is not back once everything is at rest.
+    /// The longest outage; `None` if the resource is still down when the cluster has settled.
     pub outage: Option<Millis>,
-    /// Where it is not back at rest: the interruption until a timer of the cluster, such as a retry, brings it back.
+    /// If the resource is still down then: the outage until a timer of the cluster, such as a retry, brings
+    /// it back.
     pub until_retry: Option<Millis>,
-    /// How many interchangeable faults this one stands for, itself included.
+    /// The number of interchangeable faults that this one represents, itself included.
     pub alike: usize,
-    /// The configuration it then works with, Online, when that is not the intended one and was before.
+    /// The wrong configuration that the resource ends Online with, if it had the intended one before.
     pub wrong: Option<Effective>,
 }
 
 impl WeakPoint {
-    /// From the worst to the least: wrong and green, not back, long, short.
+    /// A sort key, worst first: a wrong configuration, then a permanent outage, then by outage length.
     pub fn rank(&self) -> impl Ord + use<> {
         let outage = self.outage.map_or(u64::MAX, |outage| outage.0);
         (std::cmp::Reverse((self.wrong.is_some(), outage)), self.fault, self.resource)
     }
 
-    /// The worse of two findings about the same.
+    /// Combines two results for the same fault and resource, keeping the worse of each value.
     pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
         let outage = self.outage.zip(other.outage).map(|(one, other)| one.max(other));
         let whole = |point: &WeakPoint| point.outage.or(point.until_retry);
@@ -44,7 +45,7 @@ impl WeakPoint {
     }
 }
 
-/// Leaves one point for each fault and resource: the worst.
+/// Reduces the list to the worst entry for each fault and resource.
 pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
     points.sort_by_key(|point| (point.fault, point.resource));
     points.dedup_by(|later, kept| {
@@ -56,8 +57,8 @@ pub(super) fn keep_worst(points: &mut Vec<WeakPoint>) {
     });
 }
 
-/// The resources that people wait for: databases, file servers and other services; in a group that has none of them,
-/// whatever nothing depends on.
+/// The resources whose outages are measured: databases, file servers and other services. In a group without
+/// any, it is the resources that nothing depends on.
 pub fn watched(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
         let kind = &estate.resources[*resource].kind;
@@ -73,27 +74,27 @@ pub fn watched(estate: &Estate) -> Vec<ResourceId> {
     estate.groups.ids().flat_map(of_group).collect()
 }
 
-/// Watches the resources while a run is simulated.
+/// Tracks the outages of some resources during a run.
 #[derive(Debug, Clone)]
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
-    state: Vec<Watched>,
-    /// Where many are watched: the last world, and the position of each resource among the watched.
-    changes: Option<(Seen, IdVec<ResourceId, Option<u16>>)>,
+    state: Vec<ResourceOutages>,
+    /// If many resources are watched: the last snapshot, and each resource's position among the watched ones.
+    changes: Option<(ServingSnapshot, IdVec<ResourceId, Option<u16>>)>,
 }
 
-/// Up to so many watched resources, it is cheaper to look at all than to find those that have changed.
+/// Up to this many watched resources, scanning all is cheaper than finding those that have changed.
 const MAX_SCANNED: usize = 32;
 
 #[derive(Debug, Clone, Copy)]
-struct Watched {
-    was_right: bool,
+struct ResourceOutages {
+    had_intended_configuration: bool,
     served: bool,
     since: Option<SimTime>,
     longest: Millis,
 }
 
-impl Watched {
+impl ResourceOutages {
     fn observe(&mut self, now: SimTime, serves: bool) {
         match (self.since, serves) {
             (None, false) if self.served => self.since = Some(now),
@@ -108,10 +109,11 @@ impl Watched {
 }
 
 impl<'a> OutageWatch<'a> {
-    /// Begins before the fault.
+    /// Starts watching, in the state before the fault.
     pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
-        let state = |resource: &ResourceId| Watched {
-            was_right: ssis::effective(estate, world, *resource).is_some_and(|found| !found.is_wrong()),
+        let state = |resource: &ResourceId| ResourceOutages {
+            had_intended_configuration: ssis::effective(estate, world, *resource)
+                .is_some_and(|found| !found.is_wrong()),
             served: world.serving(estate, *resource),
             since: None,
             longest: Millis::ZERO,
@@ -119,12 +121,12 @@ impl<'a> OutageWatch<'a> {
         let changes = (resources.len() > MAX_SCANNED).then(|| {
             let mut positions = IdVec::from_vec(vec![None; estate.resources.len()]);
             (0..).zip(resources).for_each(|(position, resource)| positions[*resource] = Some(position));
-            (Seen::of(world), positions)
+            (ServingSnapshot::of(world), positions)
         });
         OutageWatch { resources, state: resources.iter().map(state).collect(), changes }
     }
 
-    /// A moment has passed.
+    /// Updates the outages with the current state.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
         let Some((seen, positions)) = &mut self.changes else {
             for (resource, state) in self.resources.iter().zip(&mut self.state) {
@@ -132,7 +134,7 @@ impl<'a> OutageWatch<'a> {
             }
             return;
         };
-        for resource in may_differ(estate, world, seen) {
+        for resource in possibly_changed(estate, world, seen) {
             if let Some(position) = positions[resource] {
                 self.state[usize::from(position)].observe(world.now, world.serving(estate, resource));
             }
@@ -140,23 +142,24 @@ impl<'a> OutageWatch<'a> {
         seen.update(world);
     }
 
-    /// The work of one observation, in the unit of `limits.rs`.
+    /// The cost of one observation, in the work units of `limits.rs`.
     pub(super) fn work(&self) -> u64 {
         (2 * self.resources.len().min(MAX_SCANNED) + self.resources.len() / MAX_SCANNED * 8) as u64
     }
 
-    /// Everything is at rest: what the fault cost.
-    pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, course: &Course<'_>) -> Vec<WeakPoint> {
-        let told = self.resources.iter().zip(&self.state).map(|(resource, state)| {
-            let effective = ssis::effective(estate, &course.world, *resource);
-            let wrong = effective.filter(|effective| state.was_right && effective.is_wrong());
+    /// Returns the effects of the fault on the watched resources, once the cluster has settled.
+    pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, run: &SweepRun<'_>) -> Vec<WeakPoint> {
+        let all_points = self.resources.iter().zip(&self.state).map(|(resource, state)| {
+            let effective = ssis::effective(estate, &run.world, *resource);
+            let wrong =
+                effective.filter(|effective| state.had_intended_configuration && effective.is_wrong());
             let outage = if state.since.is_some() { None } else { Some(state.longest) };
             WeakPoint { fault, resource: *resource, outage, until_retry: None, alike, wrong }
         });
         let mut points: Vec<WeakPoint> =
-            told.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
-        if points.iter().any(|point| point.outage.is_none()) && !course.world.queue.is_empty() {
-            let later = self.after_timers(estate, course);
+            all_points.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
+        if points.iter().any(|point| point.outage.is_none()) && !run.world.queue.is_empty() {
+            let later = self.after_timers(estate, run);
             for point in points.iter_mut().filter(|point| point.outage.is_none()) {
                 let position = later.resources.iter().position(|resource| *resource == point.resource);
                 let state = later.state[position.expect("a point is about a watched resource")];
@@ -166,22 +169,22 @@ impl<'a> OutageWatch<'a> {
         points
     }
 
-    /// The watch once each timer that is pending at rest has fired, with typical outcomes.
-    fn after_timers(&self, estate: &Estate, course: &Course<'_>) -> Self {
-        let (mut watch, mut course) = (self.clone(), course.clone());
-        (course.choices, course.timeline) = (Exhaustive::given(true, &[]), None);
-        let last = course.world.queue.find(|_| true).last().map(|(due, _)| *due);
-        while course.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !course.is_at_rest() {
-            if course.next_moment().is_err() {
+    /// A copy of the watch after all pending timers have fired, with typical outcomes.
+    fn after_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
+        let (mut watch, mut run) = (self.clone(), run.clone());
+        (run.choices, run.timeline) = (Exhaustive::given(true, &[]), None);
+        let last = run.world.queue.find(|_| true).last().map(|(due, _)| *due);
+        while run.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !run.is_at_rest() {
+            if run.next_moment().is_err() {
                 return self.clone();
             }
-            watch.observe(estate, &course.world);
+            watch.observe(estate, &run.world);
         }
         watch
     }
 
-    /// The outages that are over. A run that joins an earlier one shares its future, not these.
-    pub(super) fn so_far(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
+    /// The outages that have ended. A run that merges into an earlier one shares its future, but not these.
+    pub(super) fn ended_outages(&self, fault: u16, alike: usize) -> impl Iterator<Item = WeakPoint> {
         let interrupted =
             self.resources.iter().zip(&self.state).filter(|(_, state)| state.longest > Millis::ZERO);
         interrupted.map(move |(resource, state)| WeakPoint {
@@ -194,12 +197,14 @@ impl<'a> OutageWatch<'a> {
         })
     }
 
-    /// What of it the future depends on: how long each resource has been away, and whether it was ever there.
+    /// For each resource, whether it was ever up and how long it has been down. It is part of the state when
+    /// runs are merged.
     pub fn open(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
         self.state.iter().map(|state| (state.served, state.since.map(|since| now.since(since).0))).collect()
     }
 }
 
-/// [`OutageWatch`].
+/// Former name of [`OutageWatch`].
 #[deprecated(note = "renamed: `OutageWatch`")]
+#[doc(hidden)]
 pub type Watch<'a> = OutageWatch<'a>;

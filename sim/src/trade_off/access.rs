@@ -1,75 +1,85 @@
-//! Row 1: who reaches the packages in msdb.
+//! Row 1 of the trade-off table: which clients can reach the packages in msdb.
 
 use std::collections::BTreeMap;
 
-use super::course::MeasuredRun;
-use super::seats::Seats;
+use super::measured_run::MeasuredRun;
+use super::probe_clients::ProbeClients;
 use super::subject::MeasuredPair;
 use crate::decisions::clients::{self, Answer};
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::world::Machine;
 
-/// Where a client is, at one moment.
+/// The location of a client relative to SSIS and SQL Server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Seat {
-    /// No node of the cluster.
+pub enum ClientLocation {
+    /// A computer outside the cluster.
     ThirdComputer,
-    /// A node that runs both.
+    /// A node that runs both SSIS and SQL Server.
     BothNode,
-    /// A node that runs SSIS alone.
+    /// A node that runs SSIS but not SQL Server.
     SsisNode,
-    /// The node that runs SQL Server alone.
+    /// The node that runs SQL Server but not SSIS.
     SqlNode,
-    /// A node that runs neither.
+    /// A node that runs neither SSIS nor SQL Server.
     OtherNode,
 }
 
-impl Seat {
-    /// In words.
+impl ClientLocation {
+    /// The name of the location for users.
     pub fn name(self) -> &'static str {
         match self {
-            Seat::ThirdComputer => "client computer",
-            Seat::BothNode => "node of both",
-            Seat::SsisNode => "SSIS node",
-            Seat::SqlNode => "SQL Server node",
-            Seat::OtherNode => "other node",
+            ClientLocation::ThirdComputer => "client computer",
+            ClientLocation::BothNode => "node of both",
+            ClientLocation::SsisNode => "SSIS node",
+            ClientLocation::SqlNode => "SQL Server node",
+            ClientLocation::OtherNode => "other node",
         }
     }
 }
 
-/// Clients that got the same answer.
+/// Clients in the same location that got the same answer when they listed msdb.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Access {
-    /// What kind of client.
-    pub seat: Seat,
-    /// Which.
+pub struct MsdbAccess {
+    /// The location of the clients.
+    pub seat: ClientLocation,
+    /// The clients with this answer.
     pub clients: Vec<ClientId>,
-    /// What the first was told.
+    /// The answer that the first client got.
     pub answer: Answer,
 }
 
-/// Every client whose computer runs lists msdb at the end of a run.
-pub fn ask(seats: &Seats, subject: &MeasuredPair, course: &MeasuredRun) -> Vec<Access> {
-    let (estate, world) = (&seats.estate, &course.last);
+/// Lists the packages in msdb at the end of a run, from every client whose computer is running.
+pub fn ask(probes: &ProbeClients, subject: &MeasuredPair, run: &MeasuredRun) -> Vec<MsdbAccess> {
+    let (estate, world) = (&probes.estate, &run.last);
     let request = Request { action: RequestAction::List, store: StoreName::Msdb, package: None };
     let (ssis, sql) = (subject.ssis_nodes(estate, world), subject.sql_node(estate, world));
-    let mut told: BTreeMap<(Seat, &str, &str, &str), Access> = BTreeMap::new();
-    for (clients_alike, client) in seats.shown.iter().filter_map(|alike| Some((alike, *alike.first()?))) {
+    let mut by_answer: BTreeMap<(ClientLocation, &str, &str, &str), MsdbAccess> = BTreeMap::new();
+    for (clients_alike, client) in probes.shown.iter().filter_map(|alike| Some((alike, *alike.first()?))) {
         let seat = match estate.clients[client].node {
-            None => Seat::ThirdComputer,
+            None => ClientLocation::ThirdComputer,
             Some(node) if world.nodes[node].machine != Machine::On => continue,
             Some(node) => match (ssis.contains(node), sql == Some(node)) {
-                (true, true) => Seat::BothNode,
-                (true, false) => Seat::SsisNode,
-                (false, true) => Seat::SqlNode,
-                (false, false) => Seat::OtherNode,
+                (true, true) => ClientLocation::BothNode,
+                (true, false) => ClientLocation::SsisNode,
+                (false, true) => ClientLocation::SqlNode,
+                (false, false) => ClientLocation::OtherNode,
             },
         };
         let answer = clients::ask(estate, world, client, request);
         let same = (seat, answer.connect.name(), answer.verdict.name(), answer.detail);
-        let access = Access { seat, clients: Vec::new(), answer };
-        told.entry(same).or_insert(access).clients.extend(clients_alike);
+        let access = MsdbAccess { seat, clients: Vec::new(), answer };
+        by_answer.entry(same).or_insert(access).clients.extend(clients_alike);
     }
-    told.into_values().collect()
+    by_answer.into_values().collect()
 }
+
+/// Former name of [`ClientLocation`].
+#[deprecated(note = "renamed: `ClientLocation`")]
+#[doc(hidden)]
+pub use self::ClientLocation as Seat;
+
+/// Former name of [`MsdbAccess`].
+#[deprecated(note = "renamed: `MsdbAccess`")]
+#[doc(hidden)]
+pub use self::MsdbAccess as Access;

@@ -1,71 +1,71 @@
-//! Row 2: what the resources on each node want of what it has.
+//! Row 2 of the trade-off table: the load on each node, compared with its capacity.
 
-use super::course::MeasuredRun;
+use super::measured_run::MeasuredRun;
 use super::subject::{MeasuredPair, Ssis};
 use crate::model::capacity::{UnitOf, Units};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::{ResourceState, World};
 
-/// What a node is taken to have of each unit where the estate states no capacity and no load at all.
+/// The assumed capacity of a node in each unit, if the estate states no capacity and no load at all.
 pub const ASSUMED_CAPACITY: u32 = 16;
-/// What SQL Server is then taken to need.
+/// The assumed load of SQL Server, if the estate states no capacity and no load.
 pub const ASSUMED_SQL_LOAD: u32 = 12;
-/// What SSIS is then taken to need.
+/// The assumed load of SSIS, if the estate states no capacity and no load.
 pub const ASSUMED_SSIS_LOAD: u32 = 6;
 
-/// What is wanted of one unit of one node.
+/// The load on one node in one unit, with the node's capacity.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Wanted {
-    /// The node.
+pub struct NodeLoad {
+    /// The node that carries the load.
     pub node: NodeId,
-    /// The unit.
+    /// `cpu` or `memory`.
     pub unit: &'static str,
-    /// By everything online there.
+    /// The total load of everything online on the node.
     pub wanted: u64,
-    /// What the node has; `None` when the estate does not tell.
+    /// The node's capacity; `None` if the estate does not state it.
     pub capacity: Option<u64>,
-    /// Resources that want some of it.
+    /// The resources that contribute to the load.
     pub who: Vec<ResourceId>,
     /// Whether an SSIS service outside the cluster adds to the load.
     pub ssis_service: bool,
 }
 
-impl Wanted {
-    /// What is wanted beyond what there is.
+impl NodeLoad {
+    /// The load above the capacity, or zero.
     pub fn excess(&self) -> u64 {
         self.capacity.map_or(0, |capacity| self.wanted.saturating_sub(capacity))
     }
 
-    /// The same in percent of what there is, rounded up.
+    /// The load above the capacity, in percent of the capacity, rounded up.
     pub fn excess_percent(&self) -> u64 {
         let capacity = self.capacity.unwrap_or(0).max(1);
         self.excess().saturating_mul(100).div_ceil(capacity)
     }
 }
 
-/// The end of a run.
+/// The load on the nodes at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contention {
-    /// Every node and unit of which something is wanted.
-    pub wanted: Vec<Wanted>,
-    /// Whether SSIS and SQL Server work on one node; `None` when one of them works nowhere.
+    /// The load of every node and unit that has any.
+    pub wanted: Vec<NodeLoad>,
+    /// Whether SSIS and SQL Server run on the same node; `None` if one of them is down.
     pub share_a_node: Option<bool>,
 }
 
 impl Contention {
-    /// Adds up what is online.
-    pub fn of(estate: &Estate, subject: &MeasuredPair, course: &MeasuredRun) -> Contention {
-        let room = Room { estate, subject, assumed: is_assumed(estate) };
-        let world = &course.last;
-        let of_node = |node| Units::NAMED.map(|unit| room.wanted(world, node, unit));
+    /// Sums the load of the online resources at the end of a run.
+    pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
+        let model = LoadModel { estate, subject, assumed: is_assumed(estate) };
+        let world = &run.last;
+        let of_node = |node| Units::NAMED.map(|unit| model.wanted(world, node, unit));
         let wanted = world.view.iter().flat_map(of_node).filter(|wanted| wanted.wanted > 0).collect();
         Contention { wanted, share_a_node: subject.share_a_node(estate, world) }
     }
 
-    /// The worst of all nodes, in percent beyond what there is.
+    /// The highest overload of any node, in percent of its capacity.
     pub fn worst(&self) -> u64 {
-        self.wanted.iter().map(Wanted::excess_percent).max().unwrap_or(0)
+        self.wanted.iter().map(NodeLoad::excess_percent).max().unwrap_or(0)
     }
 }
 
@@ -76,13 +76,13 @@ pub fn is_assumed(estate: &Estate) -> bool {
         && estate.resources.iter().all(|resource| resource.load == nothing)
 }
 
-struct Room<'a> {
+struct LoadModel<'a> {
     estate: &'a Estate,
     subject: &'a MeasuredPair,
     assumed: bool,
 }
 
-impl Room<'_> {
+impl LoadModel<'_> {
     fn load(&self, resource: ResourceId, of: UnitOf) -> u32 {
         match self.assumed {
             true if resource == self.subject.sql => ASSUMED_SQL_LOAD,
@@ -92,7 +92,7 @@ impl Room<'_> {
         }
     }
 
-    fn wanted(&self, world: &World, node: NodeId, (unit, of): (&'static str, UnitOf)) -> Wanted {
+    fn wanted(&self, world: &World, node: NodeId, (unit, of): (&'static str, UnitOf)) -> NodeLoad {
         let online = |resource: &ResourceId| world.resources[*resource].state == ResourceState::Online;
         let here = world.resources_on(self.estate, node).into_iter().filter(online);
         let who: Vec<ResourceId> = here.filter(|resource| self.load(*resource, of) > 0).collect();
@@ -101,7 +101,7 @@ impl Room<'_> {
             self.assumed && alone && self.subject.ssis_nodes(self.estate, world).contains(node);
         let resources: u64 = who.iter().map(|resource| u64::from(self.load(*resource, of))).sum();
         let capacity = of(&self.estate.cluster.nodes[node].capacity);
-        Wanted {
+        NodeLoad {
             node,
             unit,
             wanted: resources + if ssis_service { u64::from(ASSUMED_SSIS_LOAD) } else { 0 },
@@ -111,3 +111,8 @@ impl Room<'_> {
         }
     }
 }
+
+/// Former name of [`NodeLoad`].
+#[deprecated(note = "renamed: `NodeLoad`")]
+#[doc(hidden)]
+pub use self::NodeLoad as Wanted;

@@ -1,58 +1,58 @@
-//! The documentation's trade-off table, measured: what the runs of an estate say of each of its five rows. Which
-//! column an estate belongs to is read from it, never told.
+//! Measures the five rows of Microsoft's trade-off table for running SSIS in the same role as SQL Server or
+//! in another one. The column that applies is derived from the estate.
 
 pub mod access;
 pub mod contention;
-pub mod course;
+pub mod measured_run;
 pub mod moving;
 pub mod overlap;
-pub mod seats;
+pub mod probe_clients;
 pub mod subject;
 pub mod traffic;
 
 use crate::model::estate::Estate;
 use crate::model::scenario::{Action, Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
-use access::Access;
+use access::MsdbAccess;
 use contention::Contention;
-use course::MeasuredRun;
+use measured_run::MeasuredRun;
 use moving::Move;
-use overlap::Overlap;
-use seats::Seats;
-use subject::{Lacks, MeasuredPair, Ssis};
-use traffic::Carried;
+use overlap::FailureImpact;
+use probe_clients::ProbeClients;
+use subject::{MeasuredPair, MissingComponent, Ssis};
+use traffic::PackageTransfer;
 
 /// How long each run is simulated: the recovery from one fault ends much earlier.
-pub const PLAYED: Millis = Millis::hours(1);
+pub const RUN_LENGTH: Millis = Millis::hours(1);
 
-/// One estate, measured.
+/// The trade-off measurements of one estate.
 #[derive(Debug, Clone)]
 pub struct Measured {
-    /// The estate, with the clients from which it was asked.
-    pub seats: Seats,
+    /// The estate, with the clients that were added to test access.
+    pub seats: ProbeClients,
     /// Which SSIS and which SQL Server were measured.
     pub subject: MeasuredPair,
-    /// Nothing happens; then each single loss of a node.
+    /// The run without faults, followed by one for the loss of each node.
     pub courses: Vec<MeasuredRun>,
-    /// Row 1, for each run.
-    pub access: Vec<Vec<Access>>,
-    /// Row 2, for each run.
+    /// Row 1: the clients' access to msdb, for each run.
+    pub access: Vec<Vec<MsdbAccess>>,
+    /// Row 2: the load on the nodes, for each run.
     pub contention: Vec<Contention>,
-    /// Row 3, for each run: a load and a save from every node on which SSIS runs.
-    pub traffic: Vec<Vec<Carried>>,
-    /// Row 4: SQL Server fails once.
-    pub overlap: Overlap,
-    /// Row 4 the other way round: SSIS fails once. `None` for a service that is not a resource.
-    pub reverse: Option<Overlap>,
-    /// Row 5: SSIS's group is moved to each other node. `None` for a service that is not a resource.
+    /// Row 3: the cost of a package load and save from every node that runs SSIS, for each run.
+    pub traffic: Vec<Vec<PackageTransfer>>,
+    /// Row 4: the result of one failure of SQL Server.
+    pub overlap: FailureImpact,
+    /// Row 4 reversed: the result of one failure of SSIS; `None` if SSIS is not clustered.
+    pub reverse: Option<FailureImpact>,
+    /// Row 5: the result of moving SSIS's group to each other node; `None` if SSIS is not clustered.
     pub moves: Option<Vec<Move>>,
 }
 
 impl Measured {
-    /// Simulates what the five rows ask for.
-    pub fn of(estate: &Estate) -> Result<Measured, Lacks> {
+    /// Runs the simulations for all five rows.
+    pub fn of(estate: &Estate) -> Result<Measured, MissingComponent> {
         let subject = MeasuredPair::of(estate)?;
-        let seats = Seats::of(estate, &subject);
+        let seats = ProbeClients::of(estate, &subject);
         let estate = &seats.estate;
         let courses = MeasuredRun::all(estate, &subject);
         let (reverse, moves) = match &subject.ssis {
@@ -63,9 +63,9 @@ impl Measured {
             Ssis::StandAlone(_) => (None, None),
         };
         Ok(Measured {
-            access: courses.iter().map(|course| access::ask(&seats, &subject, course)).collect(),
-            contention: courses.iter().map(|course| Contention::of(estate, &subject, course)).collect(),
-            traffic: courses.iter().map(|course| traffic::carry(&seats, &subject, course)).collect(),
+            access: courses.iter().map(|run| access::ask(&seats, &subject, run)).collect(),
+            contention: courses.iter().map(|run| Contention::of(estate, &subject, run)).collect(),
+            traffic: courses.iter().map(|run| traffic::carry(&seats, &subject, run)).collect(),
             overlap: overlap::fail(&seats, &subject, subject.sql),
             reverse,
             moves,
@@ -75,17 +75,32 @@ impl Measured {
         })
     }
 
-    /// The estate.
+    /// The measured estate, including the added clients.
     pub fn estate(&self) -> &Estate {
         &self.seats.estate
     }
 }
 
-/// An estate to which at most one thing happens, at the start.
+/// Builds a scenario with at most one action, at the start.
 fn scenario(estate: &Estate, action: Option<Action>) -> Scenario {
     Scenario {
         script: action.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
-        horizon: SimTime::START + PLAYED,
+        horizon: SimTime::START + RUN_LENGTH,
         ..Scenario::of_nothing(estate.clone())
     }
 }
+
+/// Former name of [`RUN_LENGTH`].
+#[deprecated(note = "renamed: `RUN_LENGTH`")]
+#[doc(hidden)]
+pub use self::RUN_LENGTH as PLAYED;
+
+/// Former name of [`measured_run`].
+#[deprecated(note = "renamed: `measured_run`")]
+#[doc(hidden)]
+pub use self::measured_run as course;
+
+/// Former name of [`probe_clients`].
+#[deprecated(note = "renamed: `probe_clients`")]
+#[doc(hidden)]
+pub use self::probe_clients as seats;

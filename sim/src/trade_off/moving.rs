@@ -1,9 +1,9 @@
-//! Row 5: an operator moves SSIS to another node.
+//! Row 5 of the trade-off table: an administrator moves SSIS to another node.
 
 use std::collections::BTreeSet;
 
 use super::subject::MeasuredPair;
-use super::{PLAYED, scenario};
+use super::{RUN_LENGTH, scenario};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -14,31 +14,36 @@ use crate::run;
 use crate::world::World;
 use crate::world::choices::Nominal;
 
-/// A move of SSIS's group.
+/// The result of moving SSIS's group to one node.
 #[derive(Debug, Clone)]
 pub struct Move {
-    /// Where to.
+    /// The destination node.
     pub to: NodeId,
-    /// From the operator's call until SSIS works there; `None` when it does not within the hour.
+    /// The time from the command until SSIS works on the destination; `None` if it does not within an hour.
     pub took: Option<Millis>,
-    /// How long SQL Server did not work.
+    /// The downtime of SQL Server.
     pub sql_down: Millis,
-    /// Whether SQL Server went along.
+    /// Whether SQL Server moved too.
     pub sql_moved: bool,
-    /// The named choices that decided something.
+    /// The assumptions that affected the run.
     pub knobs: BTreeSet<Assumption>,
-    /// Why it was refused.
+    /// The reason why the move was refused, if it was.
     pub refused: Option<String>,
 }
 
-/// A move to each other node that is up.
+/// Simulates a move of SSIS to each other node that is up.
 pub fn all(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
     let start = World::new(&scenario(estate, None));
     let owner = start.owner_of(estate, ssis);
-    start.view.iter().filter(|node| *node != owner).map(|to| one(estate, subject, ssis, to)).collect()
+    start
+        .view
+        .iter()
+        .filter(|node| *node != owner)
+        .map(|to| simulate_move(estate, subject, ssis, to))
+        .collect()
 }
 
-fn one(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: NodeId) -> Move {
+fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: NodeId) -> Move {
     let group = estate.resources[ssis].group;
     let scenario = scenario(estate, Some(Action::Move { group, to: Some(to) }));
     let (mut arrived, mut sql_owner) = (None, None);
@@ -48,7 +53,7 @@ fn one(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: NodeId) ->
             arrived = Some(world.now);
         }
     });
-    let end = SimTime::START + PLAYED;
+    let end = SimTime::START + RUN_LENGTH;
     let of_sql = run.outages.iter().filter(|outage| outage.resource == subject.sql);
     let sql_down = of_sql.fold(Millis::ZERO, |sum, outage| sum + outage.to.unwrap_or(end).since(outage.from));
     let refused = run.trace.iter().find_map(|record| match record.what {

@@ -1,10 +1,10 @@
-//! Row 4: one of the two fails once; how long the other works without it.
+//! Row 4 of the trade-off table: SSIS or SQL Server fails once, and the other may keep running without it.
 
 use std::collections::BTreeSet;
 
-use super::seats::Seats;
+use super::probe_clients::ProbeClients;
 use super::subject::MeasuredPair;
-use super::{PLAYED, scenario};
+use super::{RUN_LENGTH, scenario};
 use crate::decisions::clients::{self, Answer};
 use crate::model::assumptions::Assumption;
 use crate::model::estate::Estate;
@@ -15,10 +15,10 @@ use crate::run;
 use crate::world::World;
 use crate::world::choices::Nominal;
 
-/// The result of a failure.
+/// The availability of SSIS and SQL Server after one of them fails.
 #[derive(Debug, Clone)]
-pub struct Overlap {
-    /// Whether both worked before.
+pub struct FailureImpact {
+    /// Whether both worked before the failure.
     pub both_worked: bool,
     /// How long SSIS worked while SQL Server did not.
     pub ssis_alone: Millis,
@@ -28,42 +28,42 @@ pub struct Overlap {
     pub neither: Millis,
     /// Whether both worked at the end.
     pub both_came_back: bool,
-    /// The node on which SQL Server was at the end, when it is another one.
+    /// The node that SQL Server ended on, if it moved.
     pub sql_went_to: Option<NodeId>,
-    /// Answers while SSIS worked alone, from its own node: msdb, then the file system.
+    /// The results of listing msdb and the file system from the SSIS node while SQL Server was down.
     pub meanwhile: Option<[Answer; 2]>,
-    /// The named choices that decided something.
+    /// The assumptions that affected the run.
     pub knobs: BTreeSet<Assumption>,
-    /// Whether the run was given up.
+    /// Whether the run was aborted at the step limit.
     pub given_up: bool,
 }
 
 /// Simulates the failure of a resource.
-pub fn fail(seats: &Seats, subject: &MeasuredPair, resource: ResourceId) -> Overlap {
-    let estate = &seats.estate;
-    let mut clock = Clock {
+pub fn fail(probes: &ProbeClients, subject: &MeasuredPair, resource: ResourceId) -> FailureImpact {
+    let estate = &probes.estate;
+    let mut tracker = UptimeTracker {
         estate,
         subject,
-        seats,
+        probes,
         since: None,
         first: None,
         totals: [Millis::ZERO; 4],
         meanwhile: None,
     };
     let scenario = scenario(estate, Some(Action::Fail(resource)));
-    let run = run::observe(&scenario, &mut Nominal, |world| clock.look(world));
-    clock.add_until(SimTime::START + PLAYED);
+    let run = run::observe(&scenario, &mut Nominal, |world| tracker.observe(world));
+    tracker.add_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);
-    let [_, ssis_alone, sql_alone, neither] = clock.totals;
-    Overlap {
-        both_worked: clock.first == Some((true, true)),
+    let [_, ssis_alone, sql_alone, neither] = tracker.totals;
+    FailureImpact {
+        both_worked: tracker.first == Some((true, true)),
         ssis_alone,
         sql_alone,
         neither,
-        both_came_back: clock.since.is_some_and(|(_, state)| state == (true, true)),
+        both_came_back: tracker.since.is_some_and(|(_, state)| state == (true, true)),
         sql_went_to: (before != after).then_some(after),
-        meanwhile: clock.meanwhile,
+        meanwhile: tracker.meanwhile,
         knobs: run.assumptions,
         given_up: run.given_up,
     }
@@ -72,19 +72,19 @@ pub fn fail(seats: &Seats, subject: &MeasuredPair, resource: ResourceId) -> Over
 /// Whether SSIS works, and whether SQL Server does.
 type Working = (bool, bool);
 
-struct Clock<'a> {
+struct UptimeTracker<'a> {
     estate: &'a Estate,
     subject: &'a MeasuredPair,
-    seats: &'a Seats,
+    probes: &'a ProbeClients,
     since: Option<(SimTime, Working)>,
     first: Option<Working>,
-    /// Both, SSIS alone, SQL Server alone, neither.
+    /// The total time in which both worked, only SSIS, only SQL Server, and neither.
     totals: [Millis; 4],
     meanwhile: Option<[Answer; 2]>,
 }
 
-impl Clock<'_> {
-    fn look(&mut self, world: &World) {
+impl UptimeTracker<'_> {
+    fn observe(&mut self, world: &World) {
         self.add_until(world.now);
         let ssis = self.subject.ssis_nodes(self.estate, world);
         let working = (!ssis.is_empty(), self.subject.sql_node(self.estate, world).is_some());
@@ -96,7 +96,7 @@ impl Clock<'_> {
         {
             self.meanwhile = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
                 let request = Request { action: RequestAction::List, store, package: None };
-                clients::ask(self.estate, world, self.seats.local[node], request)
+                clients::ask(self.estate, world, self.probes.local[node], request)
             }));
         }
     }
@@ -113,3 +113,8 @@ impl Clock<'_> {
         self.since = Some((now, working));
     }
 }
+
+/// Former name of [`FailureImpact`].
+#[deprecated(note = "renamed: `FailureImpact`")]
+#[doc(hidden)]
+pub use self::FailureImpact as Overlap;

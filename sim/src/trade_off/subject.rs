@@ -1,4 +1,4 @@
-//! Which SSIS and which SQL Server an estate is measured by.
+//! Selects the SSIS service and the SQL Server instance to measure.
 
 use crate::decisions::ssis;
 use crate::model::estate::Estate;
@@ -8,14 +8,14 @@ use crate::model::scenario::Scenario;
 use crate::model::ssis::SqlTarget;
 use crate::world::{Machine, World};
 
-/// What an estate has not, so that there is nothing to measure.
+/// The component that an estate lacks, so that there is nothing to measure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Lacks {
-    /// No resource runs an SSIS service, and no node has one by itself.
+pub enum MissingComponent {
+    /// No SSIS service exists, clustered or not.
     Ssis,
     /// No resource of type `SQL Server`.
     SqlServer,
-    /// Neither.
+    /// Both SSIS and SQL Server are missing.
     Both,
 }
 
@@ -24,18 +24,19 @@ pub enum Lacks {
 pub enum Ssis {
     /// A resource of the cluster.
     Clustered(ResourceId),
-    /// Services that the cluster knows nothing of.
+    /// Services that run outside the cluster.
     StandAlone(Vec<ServiceId>),
 }
 
-/// The two that are put together or apart.
+/// The SSIS service and the SQL Server instance whose placement is measured.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MeasuredPair {
-    /// SSIS.
+    /// The SSIS resource or services.
     pub ssis: Ssis,
     /// The `SQL Server` resource whose msdb it serves.
     pub sql: ResourceId,
-    /// Whether SSIS's configuration or intention names that instance; otherwise it is the nearest there is.
+    /// Whether SSIS's actual or intended configuration names that instance. Otherwise the closest match was
+    /// taken.
     pub is_served: bool,
     /// Clustered SSIS services that are not measured.
     pub other_ssis: Vec<ResourceId>,
@@ -44,8 +45,9 @@ pub struct MeasuredPair {
 }
 
 impl MeasuredPair {
-    /// The first clustered SSIS service by name, else those that stand alone; and the SQL Server it serves.
-    pub fn of(estate: &Estate) -> Result<MeasuredPair, Lacks> {
+    /// Selects the first clustered SSIS service by name, or else the non-clustered ones, and the SQL Server
+    /// instance that it uses.
+    pub fn of(estate: &Estate) -> Result<MeasuredPair, MissingComponent> {
         let is_sql = |resource: &ResourceId| {
             matches!(estate.resources[*resource].kind, ResourceKind::SqlServer { .. })
         };
@@ -53,17 +55,17 @@ impl MeasuredPair {
         let clustered: Vec<ResourceId> = estate.intended.iter().map(|intended| intended.resource).collect();
         let ssis = match clustered.first() {
             Some(resource) => Some(Ssis::Clustered(*resource)),
-            None => {
-                Some(standing_alone(estate)).filter(|services| !services.is_empty()).map(Ssis::StandAlone)
-            }
+            None => Some(stand_alone_services(estate))
+                .filter(|services| !services.is_empty())
+                .map(Ssis::StandAlone),
         };
         let (ssis, first) = match (ssis, servers.first()) {
             (Some(ssis), Some(first)) => (ssis, *first),
-            (None, Some(_)) => return Err(Lacks::Ssis),
-            (Some(_), None) => return Err(Lacks::SqlServer),
-            (None, None) => return Err(Lacks::Both),
+            (None, Some(_)) => return Err(MissingComponent::Ssis),
+            (Some(_), None) => return Err(MissingComponent::SqlServer),
+            (None, None) => return Err(MissingComponent::Both),
         };
-        let served = served(estate, &ssis);
+        let served = served_instance(estate, &ssis);
         let beside = || match &ssis {
             Ssis::Clustered(resource) => servers
                 .iter()
@@ -103,7 +105,7 @@ impl MeasuredPair {
         world.serving(estate, self.sql).then(|| world.owner_of(estate, self.sql))
     }
 
-    /// Whether one node has both; `None` while one of them works nowhere.
+    /// Whether SSIS and SQL Server run on the same node; `None` while one of them is down.
     pub fn share_a_node(&self, estate: &Estate, world: &World) -> Option<bool> {
         let ssis = self.ssis_nodes(estate, world);
         let sql = self.sql_node(estate, world)?;
@@ -120,7 +122,7 @@ impl MeasuredPair {
 }
 
 /// The SSIS services that no resource runs.
-fn standing_alone(estate: &Estate) -> Vec<ServiceId> {
+fn stand_alone_services(estate: &Estate) -> Vec<ServiceId> {
     let mut clustered: IdVec<ServiceId, bool> = estate.services.iter().map(|_| false).collect();
     for resource in estate.resources.iter() {
         if let ResourceKind::GenericService { installed, .. } = &resource.kind {
@@ -130,8 +132,8 @@ fn standing_alone(estate: &Estate) -> Vec<ServiceId> {
     estate.services.ids().filter(|service| estate.is_ssis(*service) && !clustered[*service]).collect()
 }
 
-/// The clustered instance that is meant, or that the configuration read at the start names.
-fn served(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
+/// The clustered instance that SSIS is meant to use, or that its initial configuration names.
+fn served_instance(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
     let clustered = |target: SqlTarget| match target {
         SqlTarget::Clustered { resource, .. } => Some(resource),
         SqlTarget::Local { .. } | SqlTarget::Nothing => None,
@@ -151,6 +153,12 @@ fn served(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
     }
 }
 
-/// [`MeasuredPair`].
+/// Former name of [`MeasuredPair`].
 #[deprecated(note = "renamed: `MeasuredPair`")]
+#[doc(hidden)]
 pub type Subject = MeasuredPair;
+
+/// Former name of [`MissingComponent`].
+#[deprecated(note = "renamed: `MissingComponent`")]
+#[doc(hidden)]
+pub use self::MissingComponent as Lacks;

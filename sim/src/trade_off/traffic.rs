@@ -1,50 +1,55 @@
-//! Row 3: what goes over the wire when a package is loaded from msdb or saved there.
+//! Row 3 of the trade-off table: the network traffic when a package is loaded from msdb or saved there.
 
-use super::course::MeasuredRun;
-use super::seats::Seats;
+use super::measured_run::MeasuredRun;
+use super::probe_clients::ProbeClients;
 use super::subject::MeasuredPair;
-use crate::decisions::clients::{self, Answer, Verdict};
+use crate::decisions::clients::{self, Answer, RequestVerdict};
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::model::storage::StoreKind;
 use crate::model::time::Millis;
 
-/// A load or a save by the SSIS service of one node, for a user on that node.
+/// The cost of one package load or save through the SSIS service of a node, for a user on that node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Carried {
+pub struct PackageTransfer {
     /// Load or save.
     pub action: RequestAction,
     /// The node of the SSIS service.
     pub ssis: NodeId,
     /// The node of the instance; `None` when the request did not get that far.
     pub sql: Option<NodeId>,
-    /// Bytes between the two.
+    /// The bytes sent between the two nodes.
     pub bytes: u64,
-    /// The time they take.
+    /// The transfer time.
     pub time: Millis,
-    /// What the client was told.
+    /// The result of the request.
     pub answer: Answer,
 }
 
-/// A load and a save on every node on which SSIS works at the end of a run.
-pub fn carry(seats: &Seats, subject: &MeasuredPair, course: &MeasuredRun) -> Vec<Carried> {
-    let nodes = subject.ssis_nodes(&seats.estate, &course.last);
+/// Measures a load and a save on every node that runs SSIS at the end of a run.
+pub fn carry(probes: &ProbeClients, subject: &MeasuredPair, run: &MeasuredRun) -> Vec<PackageTransfer> {
+    let nodes = subject.ssis_nodes(&probes.estate, &run.last);
     let both = |node| [RequestAction::Load, RequestAction::Save].map(|action| (node, action));
-    nodes.iter().flat_map(both).map(|(node, action)| one(seats, course, node, action)).collect()
+    nodes.iter().flat_map(both).map(|(node, action)| measure_transfer(probes, run, node, action)).collect()
 }
 
-fn one(seats: &Seats, course: &MeasuredRun, ssis: NodeId, action: RequestAction) -> Carried {
-    let (estate, world) = (&seats.estate, &course.last);
+fn measure_transfer(
+    probes: &ProbeClients,
+    run: &MeasuredRun,
+    ssis: NodeId,
+    action: RequestAction,
+) -> PackageTransfer {
+    let (estate, world) = (&probes.estate, &run.last);
     let request = Request { action, store: StoreName::Msdb, package: None };
-    let answer = clients::ask(estate, world, seats.local[ssis], request);
-    let reached = matches!(answer.verdict, Verdict::Allowed | Verdict::WrongStore);
+    let answer = clients::ask(estate, world, probes.local[ssis], request);
+    let reached = matches!(answer.verdict, RequestVerdict::Allowed | RequestVerdict::WrongStore);
     let sql = answer.store.filter(|_| reached).and_then(|store| match estate.stores[store].kind {
         StoreKind::ClusteredMsdb(resource) => Some(world.owner_of(estate, resource)),
         StoreKind::LocalMsdb(service) => Some(estate.services[service].node),
         StoreKind::Folder { .. } => None,
     });
     let over_the_wire = sql.is_some_and(|sql| sql != ssis);
-    Carried {
+    PackageTransfer {
         action,
         ssis,
         sql,
@@ -53,3 +58,8 @@ fn one(seats: &Seats, course: &MeasuredRun, ssis: NodeId, action: RequestAction)
         answer,
     }
 }
+
+/// Former name of [`PackageTransfer`].
+#[deprecated(note = "renamed: `PackageTransfer`")]
+#[doc(hidden)]
+pub use self::PackageTransfer as Carried;

@@ -1,9 +1,9 @@
 //! The reason why a role is offline at the end of a run.
 
 use super::availability::GroupOutage;
-use super::effects::Observed;
+use super::effects::CompletedRun;
 use crate::decisions::placement::{self, possible_owners};
-use crate::decisions::why::{self, Because};
+use crate::decisions::why::{self, StateReason};
 use crate::history::record::RecordKind;
 use crate::impact::RoleImpact;
 use crate::model::effect::Effect;
@@ -17,7 +17,7 @@ use crate::world::{MoveCause, ResourceState, World};
 
 /// The failure of a resource on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Failure {
+pub struct ResourceFailure {
     /// The resource that failed.
     pub resource: ResourceId,
     /// Its owner node at that time.
@@ -45,17 +45,17 @@ pub enum OfflineCause {
     NoAddressInSubnet(NodeId),
     /// The role could run again, but it has reached its failover threshold.
     FailoverThreshold {
-        /// The failure that the role was not failed over for.
-        failure: Failure,
-        /// `FailoverThreshold`.
+        /// The failure after which the failover was refused.
+        failure: ResourceFailure,
+        /// The role's `FailoverThreshold`: the maximum failovers per period.
         limit: u32,
-        /// `FailoverPeriod`.
+        /// The role's `FailoverPeriod`, in which failovers are counted.
         period: Millis,
     },
     /// Resources are Failed.
     Failed {
         /// The latest failure.
-        failure: Failure,
+        failure: ResourceFailure,
         /// The resources that are Failed at the end.
         resources: Vec<ResourceId>,
     },
@@ -64,10 +64,10 @@ pub enum OfflineCause {
     /// The replicas of its availability group explain it.
     AvailabilityGroup(GroupOutage),
     /// Any other reason, as the final state shows it.
-    State(Option<Because>),
+    State(Option<StateReason>),
 }
 
-pub(super) fn of_role(run: &Observed<'_>, impact: &RoleImpact) -> OfflineCause {
+pub(super) fn of_role(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
     let (estate, world, role) = (run.estate(), run.last(), impact.role);
     if let Some(outage) = GroupOutage::of(run, role) {
         return OfflineCause::AvailabilityGroup(outage);
@@ -83,7 +83,7 @@ pub(super) fn of_role(run: &Observed<'_>, impact: &RoleImpact) -> OfflineCause {
         let subjects = [Subject::Resource(impact.resources[0]), Subject::Group(role)];
         OfflineCause::State(subjects.into_iter().flat_map(|subject| why::of(estate, world, subject)).next())
     };
-    no_node(run, role)
+    no_eligible_node_cause(run, role)
         .or_else(hung)
         .or_else(|| failed_resources(run, role))
         .or_else(|| stopped_by_setting(run, impact))
@@ -95,24 +95,28 @@ pub(super) fn paused(world: &World, among: NodeSet) -> NodeSet {
 }
 
 /// The latest failure of a resource of the role before a moment.
-pub(super) fn last_failure(run: &Observed<'_>, role: GroupId, before: Option<SimTime>) -> Option<Failure> {
+pub(super) fn last_failure(
+    run: &CompletedRun<'_>,
+    role: GroupId,
+    before: Option<SimTime>,
+) -> Option<ResourceFailure> {
     let estate = run.estate();
     let earlier = run.trace().iter().rev().filter(|record| before.is_none_or(|end| record.at < end));
-    earlier.filter_map(Failure::of).find(|failure| estate.resources[failure.resource].group == role)
+    earlier.filter_map(ResourceFailure::of).find(|failure| estate.resources[failure.resource].group == role)
 }
 
-impl Failure {
-    pub(super) fn of(record: &crate::history::record::Record) -> Option<Failure> {
+impl ResourceFailure {
+    pub(super) fn of(record: &crate::history::record::Record) -> Option<ResourceFailure> {
         let RecordKind::ResourceStateChanged { resource, from, to: ResourceState::Failed } = record.what
         else {
             return None;
         };
         let at_start = from != ResourceState::Online;
-        Some(Failure { resource, node: record.node?, reason: record.reason, at_start })
+        Some(ResourceFailure { resource, node: record.node?, reason: record.reason, at_start })
     }
 }
 
-fn no_node(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
+fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
     let (estate, world) = (run.estate(), run.last());
     let (owner, owners) = (world.groups[role].owner, possible_owners(estate, role));
     let left = owners.intersection(world.working_members());
@@ -128,7 +132,7 @@ fn no_node(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
     is_kept_apart.then_some(OfflineCause::AntiAffinity)
 }
 
-fn failed_resources(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
+fn failed_resources(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
     let (estate, world) = (run.estate(), run.last());
     let members = estate.groups[role].resources.iter().copied();
     let resources: Vec<ResourceId> =
@@ -154,7 +158,7 @@ fn failed_resources(run: &Observed<'_>, role: GroupId) -> Option<OfflineCause> {
 }
 
 /// The threshold that refused the latest attempt to fail the role over.
-pub(super) fn refused_failover(run: &Observed<'_>, role: GroupId) -> Option<u32> {
+pub(super) fn refused_failover(run: &CompletedRun<'_>, role: GroupId) -> Option<u32> {
     run.trace().iter().rev().find_map(|record| match record.what {
         RecordKind::FailoverRefused { group, limit, .. } if group == role => Some(Some(limit)),
         RecordKind::GroupMoved { group, .. } if group == role => Some(None),
@@ -162,7 +166,7 @@ pub(super) fn refused_failover(run: &Observed<'_>, role: GroupId) -> Option<u32>
     })?
 }
 
-fn stopped_by_setting(run: &Observed<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
+fn stopped_by_setting(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {
     run.steps().iter().rev().find_map(|step| {
         let Action::Set(setting) = &step.action else { return None };
         let Settable::Resource(resource) = setting.of else { return None };

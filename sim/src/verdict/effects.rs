@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::availability::AvailabilityEffects;
-use super::causes::{self, Failure, OfflineCause};
+use super::causes::{self, OfflineCause, ResourceFailure};
 use super::orders::{self, FailedOrder, OrderFailure};
 use crate::chain::ChainOutcome;
 use crate::decisions::clients::{self, Answer};
@@ -25,13 +25,13 @@ use crate::world::World;
 use crate::world::event::Event;
 
 /// A finished run with its script.
-pub(super) struct Observed<'a> {
-    /// The script has the moments at which the steps happened.
+pub(super) struct CompletedRun<'a> {
+    /// The scenario, with the actual time of each step in its script.
     pub(super) scenario: &'a Scenario,
-    pub(super) played: &'a ChainOutcome,
+    pub(super) simulated: &'a ChainOutcome,
 }
 
-impl Observed<'_> {
+impl CompletedRun<'_> {
     pub(super) fn estate(&self) -> &Estate {
         self.scenario.in_force(self.last().estate)
     }
@@ -41,19 +41,19 @@ impl Observed<'_> {
     }
 
     pub(super) fn before(&self) -> &World {
-        &self.played.before
+        &self.simulated.before
     }
 
     pub(super) fn last(&self) -> &World {
-        &self.played.run.last
+        &self.simulated.run.last
     }
 
     pub(super) fn trace(&self) -> &[Record] {
-        &self.played.run.trace
+        &self.simulated.run.trace
     }
 
     pub(super) fn outages(&self) -> &[Outage] {
-        &self.played.run.outages
+        &self.simulated.run.outages
     }
 
     /// The nodes that are members before the run, and not after it.
@@ -62,7 +62,7 @@ impl Observed<'_> {
     }
 
     pub(super) fn is_unfinished(&self) -> bool {
-        self.played.run.given_up || quiescence::of(self.last()) == Quiescence::UnderWay
+        self.simulated.run.given_up || quiescence::of(self.last()) == Quiescence::UnderWay
     }
 }
 
@@ -71,16 +71,16 @@ impl Observed<'_> {
 pub struct Effects {
     /// The roles that are interrupted, the worst first.
     pub roles: Vec<RoleImpact>,
-    /// Those of them that are offline at the end.
+    /// The roles that are offline at the end.
     pub lost: Vec<LostRole>,
     /// The stop of the whole cluster, also if it starts again.
     pub cluster_stop: Option<ClusterStop>,
     /// The cluster's own name, if the cluster runs at the end and can no longer be reached by it.
     pub offline_cluster_name: Option<ResourceId>,
-    /// The orders that are refused or have no effect.
+    /// The commands that are refused or have no effect.
     pub failed_orders: Vec<FailedOrder>,
     /// Failed starts of roles that then come online on another node.
-    pub failed_attempts: Vec<Failure>,
+    pub failed_attempts: Vec<ResourceFailure>,
     /// The refusals that clients get at the end, and did not get before, although their roles are online.
     pub lost_access: Vec<Answer>,
     /// The last answer to each request of the script, refusals first.
@@ -89,7 +89,7 @@ pub struct Effects {
     pub readdressed: BTreeSet<ResourceId>,
     /// The roles that wait for their failback window.
     pub pending_failbacks: Vec<GroupId>,
-    /// Data loss, and what else concerns availability groups.
+    /// Data loss and the other effects on availability groups.
     pub availability: AvailabilityEffects,
     /// The parts of the result that the simulation can't show.
     pub missing_evidence: Vec<MissingEvidence>,
@@ -100,7 +100,7 @@ pub struct Effects {
 /// A role that is offline at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LostRole {
-    /// The role, and the resources that clients miss.
+    /// The role, and its resources that clients can't use.
     pub impact: RoleImpact,
     /// The moment at which the cluster itself brings it back; `None` if a person must act.
     pub back_at: Option<SimTime>,
@@ -128,17 +128,17 @@ pub enum MissingEvidence {
     ShareSite,
     /// The estate does not show which configuration an SSIS service reads.
     Configuration(ResourceId, Gap),
-    /// The estate does not show whether this client is served.
+    /// The estate does not show whether this client's request succeeds.
     Request(ClientId),
     /// The estate does not show who has DCOM access on this node.
     DcomAccess(NodeId),
-    /// The role must start again, and its resources were not read.
+    /// The role must start again, and its resources were not imported.
     Resources(GroupId),
     /// The new address of this name was not registered in DNS.
     Registration(ResourceId),
     /// The role comes online on this node, and a rule says that it may not work there.
     Suspect(GroupId, NodeId),
-    /// A setting of this object changes, and what the change itself interrupts is not simulated.
+    /// A setting of this object changes, and any interruption that the change causes is not simulated.
     SettingNotSimulated(Object),
     /// A changed setting leaves the cluster with an error that a rule finds, whether or not this run shows its harm.
     NewError,
@@ -146,7 +146,7 @@ pub enum MissingEvidence {
     Replicas(ResourceId),
 }
 
-/// A victim of a run. Runs are compared by their sets of these.
+/// An object that a run harms. Runs are compared by their sets of harms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Harm {
     Cluster,
@@ -154,19 +154,20 @@ pub(super) enum Harm {
     /// The committed data of the availability group in a role.
     Data(GroupId),
     Client(ClientId),
-    /// A failed order that concerns no single role.
+    /// A failed command that concerns no single role.
     Order,
 }
 
 impl Effects {
-    /// `states` are the states before the steps. `suspects` are the roles that may not work on another node, whatever the simulation shows.
+    /// Derives the effects of a run. `states` are the states before the steps. `suspects` are the roles that
+    /// may not work on another node, whatever the simulation shows.
     pub(super) fn of(
-        run: &Observed<'_>,
+        run: &CompletedRun<'_>,
         aftermath: Aftermath,
         states: &[World],
         suspects: &[GroupId],
     ) -> Effects {
-        let mut roles = impact::roles(run.estate(), &run.played.run);
+        let mut roles = impact::roles(run.estate(), &run.simulated.run);
         roles.retain(|impact| impact.offline.is_none() || !is_idle(run, impact));
         let lost = |impact: &RoleImpact| LostRole {
             impact: impact.clone(),
@@ -201,7 +202,7 @@ impl Effects {
         effects
     }
 
-    /// Whether clients can't use something at the end, or an order was not carried out.
+    /// Whether clients can't use something at the end, or a command was not carried out.
     pub fn is_offline(&self) -> bool {
         !self.lost.is_empty()
             || self.cluster_stop == Some(ClusterStop::Lasting)
@@ -210,7 +211,7 @@ impl Effects {
             || self.requests.iter().any(|answer| answer.verdict.is_refusal())
     }
 
-    /// Whether a wrong configuration comes online at any time.
+    /// Whether an SSIS service comes online with a wrong configuration at any time.
     pub fn is_wrong(&self) -> bool {
         !self.aftermath.wrong_starts.is_empty()
     }
@@ -220,13 +221,14 @@ impl Effects {
         self.availability.losses().next().is_some()
     }
 
-    /// The harm to one role alone.
+    /// The subset of these effects that harms one role.
     pub fn of_role(&self, estate: &Estate, role: GroupId) -> Effects {
         let is_own = |resource: ResourceId| estate.resources[resource].group == role;
         let mut own = Effects { cluster_stop: self.cluster_stop, ..Effects::default() };
         own.lost.extend(self.lost.iter().filter(|lost| lost.impact.role == role).cloned());
-        own.failed_orders
-            .extend(self.failed_orders.iter().filter(|one| victim(estate, one) == Harm::Role(role)).cloned());
+        own.failed_orders.extend(
+            self.failed_orders.iter().filter(|one| harm_of(estate, one) == Harm::Role(role)).cloned(),
+        );
         own.failed_attempts.extend(self.failed_attempts.iter().filter(|one| is_own(one.resource)));
         own.aftermath
             .wrong_starts
@@ -241,14 +243,14 @@ impl Effects {
         own
     }
 
-    /// Empty exactly if the run ends well.
+    /// The objects that the run harms. It is empty exactly if the run ends well.
     pub(super) fn harms(&self, estate: &Estate) -> BTreeSet<Harm> {
         let of_resource = |resource: ResourceId| Harm::Role(estate.resources[resource].group);
         let refusals = self.lost_access.iter().chain(&self.requests).filter(|one| one.verdict.is_refusal());
         let mut harms: BTreeSet<Harm> = self.lost.iter().map(|lost| Harm::Role(lost.impact.role)).collect();
         harms.extend((self.cluster_stop == Some(ClusterStop::Lasting)).then_some(Harm::Cluster));
         harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
-        harms.extend(self.failed_orders.iter().map(|order| victim(estate, order)));
+        harms.extend(self.failed_orders.iter().map(|order| harm_of(estate, order)));
         let losses = self.availability.losses();
         harms.extend(losses.map(|one| Harm::Data(estate.resources[one.availability_group].group)));
         harms.extend(refusals.map(|answer| Harm::Client(answer.client)));
@@ -261,25 +263,28 @@ impl Effects {
         owners.difference(NodeSet::of(before.groups[role].owner))
     }
 
-    fn lost_access(&self, run: &Observed<'_>) -> Vec<Answer> {
+    fn lost_access(&self, run: &CompletedRun<'_>) -> Vec<Answer> {
         let first = run.scenario.in_force(run.before().estate);
         let mut lost = impact::lost_access((first, run.before()), (run.estate(), run.last()));
         // These two refusals only repeat an outage or a wrong configuration.
         if !self.lost.is_empty() || !self.failed_orders.is_empty() || self.is_wrong() {
             lost.retain(|answer| {
-                !matches!(answer.verdict, clients::Verdict::Unavailable | clients::Verdict::WrongStore)
+                !matches!(
+                    answer.verdict,
+                    clients::RequestVerdict::Unavailable | clients::RequestVerdict::WrongStore
+                )
             });
         }
         lost
     }
 
-    fn missing_evidence(&self, run: &Observed<'_>, suspects: &[GroupId]) -> Vec<MissingEvidence> {
+    fn missing_evidence(&self, run: &CompletedRun<'_>, suspects: &[GroupId]) -> Vec<MissingEvidence> {
         let estate = run.estate();
         let starts = self.aftermath.unknown_starts.iter();
         let mut all: Vec<_> =
             starts.map(|(service, gap)| MissingEvidence::Configuration(*service, *gap)).collect();
         for answer in self.requests.iter().filter(|answer| !answer.verdict.is_refusal()) {
-            if answer.verdict == clients::Verdict::Unknown {
+            if answer.verdict == clients::RequestVerdict::Unknown {
                 all.push(MissingEvidence::Request(answer.client));
                 all.extend(estate.intended.iter().filter_map(|one| {
                     Some(MissingEvidence::Configuration(
@@ -320,7 +325,7 @@ impl Effects {
     }
 }
 
-fn victim(estate: &Estate, order: &FailedOrder) -> Harm {
+fn harm_of(estate: &Estate, order: &FailedOrder) -> Harm {
     match order.failure {
         OrderFailure::DrainFailed(role)
         | OrderFailure::NotOnlineOn(role, _)
@@ -335,20 +340,21 @@ fn victim(estate: &Estate, order: &FailedOrder) -> Harm {
 }
 
 /// Whether a role leaves its owner node, or loses it.
-pub(super) fn is_displaced(run: &Observed<'_>, role: GroupId) -> bool {
+pub(super) fn is_displaced(run: &CompletedRun<'_>, role: GroupId) -> bool {
     let owner = run.before().groups[role].owner;
     let moves =
         |record: &Record| matches!(record.what, RecordKind::GroupMoved { group, .. } if group == role);
     run.before().is_alive(owner) && !run.last().is_alive(owner) || run.trace().iter().any(moves)
 }
 
-/// A role whose services are offline throughout does not "come back" when its disks and names do.
-fn is_idle(run: &Observed<'_>, hit: &RoleImpact) -> bool {
+/// Whether a role's services are offline throughout. Such a role does not count as recovered when its disks
+/// and names come back.
+fn is_idle(run: &CompletedRun<'_>, hit: &RoleImpact) -> bool {
     let services = impact::services(run.estate(), hit.role);
     services.iter().all(|one| !hit.resources.contains(one) && !run.last().serving(run.estate(), *one))
 }
 
-fn cluster_stop(run: &Observed<'_>) -> Option<ClusterStop> {
+fn cluster_stop(run: &CompletedRun<'_>) -> Option<ClusterStop> {
     let mut formed = run.trace().iter().filter(|record| record.what == RecordKind::ClusterFormed);
     // The first start of a cluster that was down before ends no stop of this run. An estate can also state nodes as Up
     // that have no quorum; that cluster stops as the run begins.
@@ -362,7 +368,7 @@ fn cluster_stop(run: &Observed<'_>) -> Option<ClusterStop> {
     }
 }
 
-fn offline_cluster_name(run: &Observed<'_>) -> Option<ResourceId> {
+fn offline_cluster_name(run: &CompletedRun<'_>) -> Option<ResourceId> {
     let estate = run.estate();
     let mut names = estate.network_names(estate.core_group()?);
     names
@@ -371,11 +377,11 @@ fn offline_cluster_name(run: &Observed<'_>) -> Option<ResourceId> {
 }
 
 /// The first failed start of each role that ends online on another node.
-fn failed_attempts(run: &Observed<'_>, roles: &[RoleImpact]) -> Vec<Failure> {
+fn failed_attempts(run: &CompletedRun<'_>, roles: &[RoleImpact]) -> Vec<ResourceFailure> {
     let estate = run.estate();
     let mut back: BTreeSet<GroupId> =
         roles.iter().filter(|impact| impact.offline.is_some()).map(|impact| impact.role).collect();
-    let failures = run.trace().iter().filter_map(Failure::of);
+    let failures = run.trace().iter().filter_map(ResourceFailure::of);
     failures
         .filter(|failure| {
             let role = estate.resources[failure.resource].group;
@@ -388,7 +394,7 @@ fn failed_attempts(run: &Observed<'_>, roles: &[RoleImpact]) -> Vec<Failure> {
         .collect()
 }
 
-fn requests(run: &Observed<'_>) -> Vec<Answer> {
+fn requests(run: &CompletedRun<'_>) -> Vec<Answer> {
     let mut last: Vec<Answer> = Vec::new();
     for record in run.trace().iter().rev() {
         if let RecordKind::ClientAnswered { answer, .. } = &record.what
@@ -397,11 +403,11 @@ fn requests(run: &Observed<'_>) -> Vec<Answer> {
             last.push(Answer::clone(answer));
         }
     }
-    last.sort_by_key(|answer| answer.verdict == clients::Verdict::Allowed);
+    last.sort_by_key(|answer| answer.verdict == clients::RequestVerdict::Allowed);
     last
 }
 
-fn has_new_address(run: &Observed<'_>, name: ResourceId) -> bool {
+fn has_new_address(run: &CompletedRun<'_>, name: ResourceId) -> bool {
     let estate = run.estate();
     let addresses = |world: &World| -> BTreeSet<ResourceId> {
         estate.resources[name].depends_on.providers().filter(|one| world.serving(estate, *one)).collect()
@@ -413,7 +419,7 @@ fn has_new_address(run: &Observed<'_>, name: ResourceId) -> bool {
         && addresses(run.before()).is_disjoint(&addresses(run.last()))
 }
 
-fn pending_failbacks(run: &Observed<'_>) -> Vec<GroupId> {
+fn pending_failbacks(run: &CompletedRun<'_>) -> Vec<GroupId> {
     let (estate, world) = (run.estate(), run.last());
     let waiting = |due: &Due| match due.event {
         Event::FailbackWindowOpened(role) => {

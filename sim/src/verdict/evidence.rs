@@ -1,4 +1,4 @@
-//! The unread facts that the result of a sweep depends on.
+//! Finds the unknown settings that the result of a sweep depends on.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -24,19 +24,19 @@ const BUDGET: u64 = 4_000_000;
 /// Maximum nodes that are varied one by one.
 const MAX_NODES_VARIED: usize = 4;
 
-/// The limits of what a sweep shows.
+/// The uncertainty in a sweep's result that comes from unknown settings.
 #[derive(Debug, Clone, Default)]
 pub struct SweepEvidence {
-    /// The unread facts, the strongest influence first. A fact decides if another value changes which faults leave a role
-    /// offline or breaks a promise, or if there was no budget left to try that.
+    /// The unknown settings, the strongest influence first. A setting is decisive if another value changes
+    /// which faults leave a role offline or breaks a promise, or if there was no budget left to try that.
     pub unread: Vec<Unread>,
     /// The promises that can't be called kept even if no fault broke them, by their position in the estate.
     pub open_promises: BTreeSet<usize>,
 }
 
 impl SweepEvidence {
-    /// Repeats a sweep with other values of the unread facts. `suspects` are the roles that may not work on another node,
-    /// whatever the simulation shows.
+    /// Repeats a sweep with other values of the unknown settings. `suspects` are the roles that may not work
+    /// on another node, whatever the simulation shows.
     pub fn of(
         vocabulary: &Scenario,
         settings: &Settings,
@@ -49,7 +49,7 @@ impl SweepEvidence {
             ["node", "resource"].into_iter().any(|key| is_unread(estate, Object::Cluster, key));
         let is_open = |promise: &Promise| {
             lacks_things
-                || is_about(estate, promise, suspects)
+                || concerns_roles(estate, promise, suspects)
                 || found.starts.iter().any(|start| rests_on_unknown(estate, &start.world, promise))
         };
         let promises = || (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none());
@@ -60,7 +60,7 @@ impl SweepEvidence {
         };
         let mut deciding: BTreeSet<UnknownFact> = estate.unknown.iter().filter(is_list).copied().collect();
 
-        let losses = lasting_losses(estate, found);
+        let losses = permanent_outages(estate, found);
         let mut sweeps_left = BUDGET / (found.courses * estate.resources.len() as u64).max(1);
         let singled_out: NodeSet = estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect();
         for variant in variants(estate, singled_out, NodeSet::EMPTY) {
@@ -81,7 +81,7 @@ impl SweepEvidence {
                 continue;
             }
             let broken: Vec<usize> = promises().filter(|one| other.breach_of(*one).is_some()).collect();
-            let roles = changed_roles(&variant, &losses, &lasting_losses(&varied.estate, &other));
+            let roles = changed_roles(&variant, &losses, &permanent_outages(&varied.estate, &other));
             if !broken.is_empty() || !roles.is_empty() {
                 deciding.extend(variant.facts_of(estate, &roles));
             }
@@ -98,7 +98,7 @@ impl SweepEvidence {
         SweepEvidence { unread, open_promises }
     }
 
-    /// The unread facts that decide.
+    /// The unknown settings that can change the result of the sweep.
     pub fn deciding_facts(&self) -> impl Iterator<Item = UnknownFact> {
         self.unread.iter().filter(|one| one.influence == Influence::Verdict).map(|one| one.fact)
     }
@@ -110,7 +110,8 @@ pub fn lacks_quorum(estate: &Estate) -> bool {
     run.last.working_members().is_empty()
 }
 
-/// The unread facts of an estate for an answer that tries no other values: those that can decide a verdict come first.
+/// Lists the unknown settings of an estate without simulating other values. Those that can decide a verdict
+/// come first.
 pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
     let influence = |fact: &UnknownFact| {
         let is_list = fact.of == Object::Cluster && ["group", "resource"].contains(&fact.key);
@@ -126,7 +127,7 @@ pub fn unread_facts(estate: &Estate) -> Vec<Unread> {
     all
 }
 
-fn is_about(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
+fn concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
     promise.conditions.iter().any(|condition| match condition {
         Condition::Is(expected) => match expected.subject {
             Subject::Group(role) => roles.contains(&role),
@@ -138,7 +139,7 @@ fn is_about(estate: &Estate, promise: &Promise, roles: &[GroupId]) -> bool {
 }
 
 /// For each role, the number of pairs of a fault and a resource that ends offline or with a wrong configuration.
-fn lasting_losses(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
+fn permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
     let mut by_role = BTreeMap::new();
     for point in &found.weak_points {
         if is_used(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
@@ -148,8 +149,8 @@ fn lasting_losses(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usi
     by_role
 }
 
-/// The roles that a variant makes worse. Fewer losses count only for other votes: elsewhere they come from faults that the
-/// variant makes impossible, such as the loss of a node that is down.
+/// The roles that a variant makes worse. Fewer outages count as a change only for variants of votes. For
+/// others, they come from faults that the variant makes impossible, such as the loss of a node that is down.
 fn changed_roles(
     variant: &Variant,
     stated: &BTreeMap<GroupId, usize>,

@@ -1,11 +1,11 @@
-//! The further failures that would cost a role, and that the cluster would have survived before.
+//! Finds the further failures that would take a role offline, but would not have before the run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::availability::with_data_at_risk;
 use super::outcomes::{self, Outcomes};
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::engine::step::{play_line_at, step_into};
+use crate::engine::step::{simulate_line_at, step_into};
 use crate::history::record::{Detail, RecordKind, Step};
 use crate::impact::{Risk, is_used, wrong_configurations};
 use crate::model::assumptions::AssumptionSet;
@@ -20,35 +20,35 @@ use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
-/// The most outcomes of one further failure that are enumerated.
+/// Maximum random outcomes tried for one further failure.
 const MAX_OUTCOMES: usize = 16;
 
-/// The work that a search for risks has done.
+/// The number of runs and the assumptions that a search for risks has used.
 #[derive(Default)]
-pub(super) struct Search {
+pub(super) struct RiskSearchStats {
     pub(super) runs: usize,
-    /// The assumptions that decided something in those runs.
+    /// The assumptions that affected those runs.
     pub(super) assumptions: AssumptionSet,
 }
 
 /// The losses that one failure causes in one state, each with the number of outcomes that have it.
 #[derive(Default)]
-struct Cost {
+struct Damage {
     outcomes: usize,
     offline: BTreeMap<ResourceId, usize>,
     wrong: BTreeMap<ResourceId, usize>,
-    /// The availability groups that could go on only with a loss of data.
+    /// The availability groups that could continue only with a loss of data.
     data: BTreeMap<ResourceId, usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
 
-impl Cost {
-    /// The resources whose loss is possible and was not, or is certain and was not.
-    fn beyond<'a>(
+impl Damage {
+    /// The resources whose loss has become possible, or has become certain, compared with `earlier`.
+    fn worse_than<'a>(
         &'a self,
-        earlier: &'a Cost,
-        losses: fn(&Cost) -> &BTreeMap<ResourceId, usize>,
+        earlier: &'a Damage,
+        losses: fn(&Damage) -> &BTreeMap<ResourceId, usize>,
     ) -> impl Iterator<Item = ResourceId> + 'a {
         losses(self).iter().filter_map(move |(resource, count)| {
             let is_worse = losses(earlier)
@@ -59,17 +59,17 @@ impl Cost {
     }
 }
 
-/// Tries the failures in each state. The first state is the one before the run, the last is its end. The script and the
-/// horizon of the scenario are replaced.
-pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: &[World]) -> Search {
-    let mut search = Search::default();
+/// Tries each further failure in each state, and adds the new risks. The first state is the one before the
+/// run, and the last is its end. It overwrites the scenario's script and time limit.
+pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: &[World]) -> RiskSearchStats {
+    let mut search = RiskSearchStats::default();
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
-    let before = at_rest(scenario, before);
+    let before = settled_state(scenario, before);
     let usual = available(&before).union(states.last().map(available).unwrap_or_default());
     let picks = outcomes::nodes_differ(&scenario.estate).then(|| Outcomes::of(scenario, false));
     for (from_end, state) in states.iter().rev().enumerate() {
-        let state = at_rest(scenario, state);
+        let state = settled_state(scenario, state);
         let away = usual.difference(available(&state));
         for fault in faults(scenario.in_force(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
@@ -78,13 +78,13 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
                 continue;
             }
             let earlier = cost(scenario, &before, picks.as_ref(), &mut search);
-            // A resource that was offline before is no loss that the run has brought.
+            // A resource that was already offline before the run is not a new risk.
             let lost = now
-                .beyond(&earlier, |cost| &cost.offline)
+                .worse_than(&earlier, |cost| &cost.offline)
                 .filter(|one| before.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
-            let wrong = now.beyond(&earlier, |cost| &cost.wrong).collect();
-            let at_risk = now.beyond(&earlier, |cost| &cost.data);
+            let wrong = now.worse_than(&earlier, |cost| &cost.wrong).collect();
+            let at_risk = now.worse_than(&earlier, |cost| &cost.data);
             let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
             add(
                 risks,
@@ -103,7 +103,7 @@ pub(super) fn add_risks(risks: &mut Vec<Risk>, scenario: &mut Scenario, states: 
     search
 }
 
-/// Adds a risk that costs something, or merges it with the one for the same failure.
+/// Adds a risk unless it is harmless, or merges it with the one for the same failure.
 fn add(risks: &mut Vec<Risk>, risk: Risk) {
     match risks.iter_mut().find(|known| known.fault == risk.fault && known.away == risk.away) {
         Some(known) => {
@@ -120,7 +120,8 @@ fn available(world: &World) -> NodeSet {
     world.working_members().iter().filter(|node| !world.nodes[*node].paused).collect()
 }
 
-/// Each node and the witness; the networks once one is cut; a resource that has used some of its restarts.
+/// The further failures to try: each node, the witness, the networks once one is cut, and each resource that
+/// was recently restarted.
 fn faults(estate: &Estate, world: &World) -> Vec<Action> {
     let nodes = world.working_members().iter().map(Action::NodePowerOff);
     let witness = estate.cluster.witness.map(|_| Action::WitnessLoss);
@@ -128,13 +129,13 @@ fn faults(estate: &Estate, world: &World) -> Vec<Action> {
         .cluster
         .networks
         .ids()
-        .filter(|_| !world.links.whole())
+        .filter(|_| !world.links.is_intact())
         .map(|network| Action::NetworkCut(Reach::Network(network)));
     nodes.chain(witness).chain(networks).chain(world.restarts.ids().map(Action::Fail)).collect()
 }
 
-/// The state once it is stable, if nobody does anything more and no node comes back.
-fn at_rest(scenario: &Scenario, world: &World) -> World {
+/// Advances a copy of the state until it settles, with no further script steps and no node returning.
+fn settled_state(scenario: &Scenario, world: &World) -> World {
     let mut world = world.clone();
     world.queue.cancel_all(|event| {
         matches!(event, Event::ScriptStepDue(_) | Event::NodeBooted(_) | Event::ClusterServiceRestartDue(_))
@@ -143,9 +144,9 @@ fn at_rest(scenario: &Scenario, world: &World) -> World {
     world
 }
 
-/// Simulates until nothing is under way. A cluster that keeps changing is taken as it is at the step limit.
+/// Simulates until the cluster settles or the step limit is reached. Returns the assumptions that were used.
 fn settle(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) -> AssumptionSet {
-    let (mut step, mut assumptions) = (Step::telling(Detail::Nothing), AssumptionSet::default());
+    let (mut step, mut assumptions) = (Step::with_detail(Detail::Nothing), AssumptionSet::default());
     for _ in 0..step_limit(world.resources.len()) {
         let is_stable =
             world.queue.next_due() != Some(world.now) && quiescence::of(world) < Quiescence::UnderWay;
@@ -157,9 +158,14 @@ fn settle(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) ->
     assumptions
 }
 
-/// The cost of the scripted fault, in the typical outcome or for each of some picks.
-fn cost(scenario: &Scenario, state: &World, picks: Option<&Outcomes>, search: &mut Search) -> Cost {
-    let mut cost = Cost::default();
+/// The damage that the scripted fault does, in the typical outcome or in each outcome of `picks`.
+fn cost(
+    scenario: &Scenario,
+    state: &World,
+    picks: Option<&Outcomes>,
+    search: &mut RiskSearchStats,
+) -> Damage {
+    let mut cost = Damage::default();
     if let Some(picks) = picks {
         picks.for_each(MAX_OUTCOMES, |choices| {
             add_outcome(&mut cost, scenario, state, choices);
@@ -172,10 +178,10 @@ fn cost(scenario: &Scenario, state: &World, picks: Option<&Outcomes>, search: &m
     cost
 }
 
-fn add_outcome(cost: &mut Cost, scenario: &Scenario, state: &World, choices: &mut impl Choices) {
+fn add_outcome(cost: &mut Damage, scenario: &Scenario, state: &World, choices: &mut impl Choices) {
     cost.outcomes += 1;
-    let (mut after, mut step) = (state.clone(), Step::telling(Detail::Facts));
-    play_line_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
+    let (mut after, mut step) = (state.clone(), Step::with_detail(Detail::Facts));
+    simulate_line_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
     if step.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
         return;
     }

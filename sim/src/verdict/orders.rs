@@ -1,10 +1,10 @@
-//! Orders that the cluster refuses, or accepts without reaching what was asked.
+//! Finds the commands that the cluster refuses, or accepts without achieving them.
 
-use super::availability::{Refusal, cause_of_order, missed_target};
-use super::causes::{Failure, last_failure, paused};
-use super::effects::Observed;
+use super::availability::{ReplicaRefusal, cause_of_order, missed_target};
+use super::causes::{ResourceFailure, last_failure, paused};
+use super::effects::CompletedRun;
 use crate::decisions::placement::{self, possible_owners};
-use crate::decisions::why::{self, Because};
+use crate::decisions::why::{self, StateReason};
 use crate::history::record::{Record, RecordKind};
 use crate::impact;
 use crate::model::expectation::Subject;
@@ -16,7 +16,7 @@ use crate::model::verb::{Action, Verb};
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, World};
 
-/// An order that does not have the effect that was asked for.
+/// A command that does not have the requested effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FailedOrder {
     /// The way in which it fails.
@@ -35,10 +35,10 @@ impl FailedOrder {
     }
 }
 
-/// The way in which an order fails.
+/// The way in which a command fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OrderFailure {
-    /// The order is refused.
+    /// The command is refused.
     Refused(Verb, Object),
     /// A drain leaves this role behind.
     DrainFailed(GroupId),
@@ -54,7 +54,7 @@ pub enum OrderFailure {
     DoesNotJoin(NodeId),
 }
 
-/// The reason why an order fails.
+/// The reason why a command fails.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum OrderCause {
     /// The reason that the engine recorded.
@@ -66,17 +66,17 @@ pub enum OrderCause {
     /// Enforced anti-affinity rules out every other node.
     AntiAffinity,
     /// A resource fails.
-    Failure(Failure),
+    Failure(ResourceFailure),
     /// The replicas of an availability group explain it.
-    Replicas(Refusal),
+    Replicas(ReplicaRefusal),
     /// Any other reason, as the final state shows it.
-    State(Because),
+    State(StateReason),
 }
 
-/// `states` are the states before the steps.
-pub(super) fn failed(run: &Observed<'_>, states: &[World]) -> Vec<FailedOrder> {
+/// Finds the failed commands of a run. `states` are the states before the steps.
+pub(super) fn failed(run: &CompletedRun<'_>, states: &[World]) -> Vec<FailedOrder> {
     let mut all = Vec::new();
-    for order in run.trace().iter().filter_map(|record| recorded(run, states, record)) {
+    for order in run.trace().iter().filter_map(|record| recorded_failure(run, states, record)) {
         if !all.contains(&order) {
             all.push(order);
         }
@@ -88,7 +88,7 @@ pub(super) fn failed(run: &Observed<'_>, states: &[World]) -> Vec<FailedOrder> {
     all
 }
 
-fn recorded(run: &Observed<'_>, states: &[World], record: &Record) -> Option<FailedOrder> {
+fn recorded_failure(run: &CompletedRun<'_>, states: &[World], record: &Record) -> Option<FailedOrder> {
     let (failure, cause) = match record.what {
         RecordKind::Refused { verb, object } => {
             let asked = run.steps().iter().filter(|step| step.at == record.at);
@@ -106,7 +106,7 @@ fn recorded(run: &Observed<'_>, states: &[World], record: &Record) -> Option<Fai
     Some(FailedOrder { failure, cause: of_replicas.or(cause).or(Some(OrderCause::Recorded(record.reason))) })
 }
 
-fn not_a_possible_owner(run: &Observed<'_>, action: &Action) -> Option<OrderCause> {
+fn not_a_possible_owner(run: &CompletedRun<'_>, action: &Action) -> Option<OrderCause> {
     let (estate, &Action::Move { group, to: Some(to) }) = (run.estate(), action) else { return None };
     let members = estate.groups[group].resources.iter().copied();
     let barred: Vec<ResourceId> = members
@@ -116,7 +116,7 @@ fn not_a_possible_owner(run: &Observed<'_>, action: &Action) -> Option<OrderCaus
 }
 
 /// The reason why no node takes a role from a drained one, unless the role itself refuses to move.
-fn no_candidate(run: &Observed<'_>, role: GroupId) -> Option<OrderCause> {
+fn no_candidate(run: &CompletedRun<'_>, role: GroupId) -> Option<OrderCause> {
     let (estate, before) = (run.estate(), run.before());
     let mut others = possible_owners(estate, role).intersection(before.working_members());
     others.remove(before.groups[role].owner);
@@ -126,21 +126,21 @@ fn no_candidate(run: &Observed<'_>, role: GroupId) -> Option<OrderCause> {
     placement::choose(estate, before, role, MoveCause::Drain).blocked.then_some(OrderCause::AntiAffinity)
 }
 
-/// An order that the cluster accepts, and that has not had its effect when the next step begins.
-fn without_effect(run: &Observed<'_>, states: &[World], step: &ScriptStep) -> Option<FailedOrder> {
+/// Checks whether an accepted command has failed to take effect by the time the next step begins.
+fn without_effect(run: &CompletedRun<'_>, states: &[World], step: &ScriptStep) -> Option<FailedOrder> {
     let (estate, world) = (run.estate(), run.last());
     let next = run.steps().iter().map(|later| later.at).find(|at| *at > step.at);
     let is_down = |one: &ResourceId| !world.serving(estate, *one);
     let (failure, subject) = match step.action {
         Action::Move { group, to } => (
-            OrderFailure::DoesNotStay(group, left_again(run, group, to, step.at, next)?),
+            OrderFailure::DoesNotStay(group, abandoned_destination(run, group, to, step.at, next)?),
             Subject::Group(group),
         ),
         Action::Failover { availability_group, to, .. } => (
             missed_target(run, (availability_group, to), step.at, next.is_none())?,
             Subject::Group(estate.resources[availability_group].group),
         ),
-        // A later step may undo any other order on purpose.
+        // A later step may undo any other command on purpose.
         _ if next.is_some() => return None,
         Action::OnlineResource(one) if is_down(&one) => {
             (OrderFailure::ResourceNotOnline(one), Subject::Resource(one))
@@ -165,8 +165,8 @@ fn without_effect(run: &Observed<'_>, states: &[World], step: &ScriptStep) -> Op
 }
 
 /// The destination of a move, if the role does not stay there. Without a stated destination, any other node will do.
-fn left_again(
-    run: &Observed<'_>,
+fn abandoned_destination(
+    run: &CompletedRun<'_>,
     role: GroupId,
     to: Option<NodeId>,
     start: SimTime,

@@ -1,10 +1,11 @@
-//! The outcomes of the random choices that can change how a run ends: the node for a role, and the toss for a vote.
+//! Enumerates the random choices that can change how a run ends: the node that a role moves to, and the node
+//! that loses its vote.
 
 use std::ops::RangeInclusive;
 
 use crate::chain::ChainOutcome;
 use crate::history::record::RecordKind;
-use crate::model::decision::{Decision, Site};
+use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::resource::{Resource, ResourceKind};
@@ -15,89 +16,92 @@ use crate::sweep::exhaustive::Exhaustive;
 use crate::sweep::side_by_side::each_outcome;
 use crate::world::choices::Choices;
 
-/// The choices of one outcome. A copy that is made before the run repeats it.
+/// The random choices of one outcome. A clone made before the run replays it.
 #[derive(Debug, Clone)]
-pub(super) enum Outcome {
+pub(super) enum OutcomeChoices {
     Enumerated(Exhaustive),
     /// Every pick takes the option with this number.
     Uniform(usize),
 }
 
-impl Choices for Outcome {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+impl Choices for OutcomeChoices {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self {
-            Outcome::Enumerated(choices) => choices.pick(site, weights),
-            Outcome::Uniform(option) if matches!(site, Site::Placement | Site::TieBreakerVote) => {
+            OutcomeChoices::Enumerated(choices) => choices.pick(site, weights),
+            OutcomeChoices::Uniform(option)
+                if matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote) =>
+            {
                 *option % weights.len()
             }
-            Outcome::Uniform(_) => 0,
+            OutcomeChoices::Uniform(_) => 0,
         }
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         match self {
-            Outcome::Enumerated(choices) => choices.duration(site, nominal, range),
-            Outcome::Uniform(_) => nominal,
+            OutcomeChoices::Enumerated(choices) => choices.duration(site, nominal, range),
+            OutcomeChoices::Uniform(_) => nominal,
         }
     }
 
     fn next_concerns(&mut self, role: GroupId) {
-        if let Outcome::Enumerated(choices) = self {
+        if let OutcomeChoices::Enumerated(choices) = self {
             choices.next_concerns(role);
         }
     }
 }
 
-/// Whether a run made a pick at a site.
-pub(super) fn has_pick(decisions: &[Decision], at: Site) -> bool {
+/// Whether a run made a random pick at a choice point.
+pub(super) fn has_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
     decisions.iter().any(|decision| matches!(decision, Decision::Picked(site, _) if *site == at))
 }
 
-/// The outcomes of a scenario that are tried.
+/// The set of random outcomes to try for a scenario.
 pub(super) struct Outcomes {
     coupling: Coupling,
     nodes: usize,
-    /// Whether the toss for a vote is varied too.
-    tosses: bool,
+    /// Whether the choice of the node that loses its vote is varied too.
+    varies_tie_break: bool,
 }
 
 impl Outcomes {
-    pub(super) fn of(scenario: &Scenario, tosses: bool) -> Outcomes {
+    pub(super) fn of(scenario: &Scenario, varies_tie_break: bool) -> Outcomes {
         Outcomes {
             coupling: Coupling::of_scenario(scenario),
             nodes: scenario.estate.cluster.nodes.len(),
-            tosses,
+            varies_tie_break,
         }
     }
 
-    /// Calls `run` for each outcome, the typical one first, and tells whether `max_runs` were enough for all. If they are
+    /// Calls `run` for each outcome, the typical one first. Returns whether `max_runs` was enough for all; if
     /// not, each role is still tried on each node.
-    pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut Outcome)) -> bool {
-        let sites: fn(Site) -> bool = match self.tosses {
-            true => |site| matches!(site, Site::Placement | Site::TieBreakerVote),
-            false => |site| site == Site::Placement,
+    pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut OutcomeChoices)) -> bool {
+        let sites: fn(ChoicePoint) -> bool = match self.varies_tie_break {
+            true => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
+            false => |site| site == ChoicePoint::Placement,
         };
         let enumerated = each_outcome(&self.coupling, sites, max_runs, |choices| {
-            let mut outcome = Outcome::Enumerated(std::mem::take(choices));
+            let mut outcome = OutcomeChoices::Enumerated(std::mem::take(choices));
             run(&mut outcome);
-            if let Outcome::Enumerated(taken) = outcome {
+            if let OutcomeChoices::Enumerated(taken) = outcome {
                 *choices = taken;
             }
         });
         if enumerated.is_err() {
-            (1..self.nodes).for_each(|option| run(&mut Outcome::Uniform(option)));
+            (1..self.nodes).for_each(|option| run(&mut OutcomeChoices::Uniform(option)));
         }
         enumerated.is_ok()
     }
 }
 
-/// Whether one vote can decide in a run: only if half of the voters are lost, one further failure included.
-pub(super) fn toss_may_decide(played: &ChainOutcome) -> bool {
-    let changed = played.run.trace.iter().filter_map(|record| match record.what {
+/// Whether the random tie break can affect a run. That needs half of the voters to be lost, counting one
+/// further failure.
+pub(super) fn tie_break_may_decide(simulated: &ChainOutcome) -> bool {
+    let changed = simulated.run.trace.iter().filter_map(|record| match record.what {
         RecordKind::NodeStateChanged { node, .. } => Some(node),
         _ => None,
     });
-    played.before.votes.nodes.len() <= 2 * (changed.collect::<NodeSet>().len() + 1)
+    simulated.before.votes.nodes.len() <= 2 * (changed.collect::<NodeSet>().len() + 1)
 }
 
 /// Whether a role may work on one of its possible owners and not on another. If not, a random pick among them only

@@ -1,4 +1,5 @@
-//! The result of really handing a role to another node, which the placement rules alone don't tell.
+//! Simulates handing a role to another node, because the placement rules alone don't say whether it will run
+//! there.
 
 use super::Verdict;
 use super::assessment::{Assessment, Options};
@@ -17,26 +18,27 @@ use crate::world::choices::Choices;
 /// The time that the cluster gets to become stable after the added step.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// A role that has to leave its owner node at the end of a run.
+/// The simulated results of a role leaving its owner node at the end of a run.
 #[derive(Debug, Clone)]
 pub struct Takeover {
-    /// The assessment of the run with the cause added, and the owner of the role at its end. `None` if no single step has
-    /// that cause.
+    /// The assessment of the run with the cause of the move added, and the role's final owner; `None` if no
+    /// single step has that cause.
     pub result: Option<(Assessment, NodeId)>,
     /// The effects of a move to each candidate.
     pub candidates: Vec<(NodeId, Effects)>,
 }
 
 impl Takeover {
-    /// Simulates the cause, and a move to each candidate. `choices` are like those that the run was simulated with.
+    /// Simulates the cause of the move, and a move to each candidate. `choices` must equal those that the run
+    /// was simulated with.
     pub fn of(
         chain: &Chain,
-        played: &ChainOutcome,
+        simulated: &ChainOutcome,
         (role, cause): (GroupId, MoveCause),
         choices: &(impl Choices + Clone),
         suspects: &[GroupId],
     ) -> Takeover {
-        let world = &played.run.last;
+        let world = &simulated.run.last;
         let owner = world.groups[role].owner;
         let step = match cause {
             MoveCause::NodeDown if world.is_alive(owner) => Some(Action::NodePowerOff(owner)),
@@ -45,16 +47,16 @@ impl Takeover {
             _ => None,
         };
         let result = step.and_then(|step| {
-            let mut chain = extended(chain, step)?;
-            let played = chain::play(&chain, &mut choices.clone()).ok()?;
+            let mut chain = with_extra_step(chain, step)?;
+            let simulated = chain::simulate(&chain, &mut choices.clone()).ok()?;
             let options = Options { suspects, skips_risks: true };
-            let assessment = Assessment::of_chain(&mut chain, &played, &mut choices.clone(), options);
-            Some((assessment, played.run.last.groups[role].owner))
+            let assessment = Assessment::of_chain(&mut chain, &simulated, &mut choices.clone(), options);
+            Some((assessment, simulated.run.last.groups[role].owner))
         });
         let estate = chain.scenario.in_force(world.estate);
         let move_to = |node: NodeId| {
-            let mut chain = extended(chain, Action::Move { group: role, to: Some(node) })?;
-            let ran_before = !played.before.working_members().is_empty();
+            let mut chain = with_extra_step(chain, Action::Move { group: role, to: Some(node) })?;
+            let ran_before = !simulated.before.working_members().is_empty();
             let effects = Trial::simulate(&mut chain, &mut choices.clone(), suspects, ran_before)?.effects;
             // A refused move says nothing about the node: a failover is never refused.
             let is_refused =
@@ -73,8 +75,8 @@ impl Takeover {
     }
 }
 
-/// A chain with one more step at its end.
-fn extended(chain: &Chain, action: Action) -> Option<Chain> {
+/// A copy of a chain with one more step at its end.
+fn with_extra_step(chain: &Chain, action: Action) -> Option<Chain> {
     let mut chain = chain.clone();
     let (start, at) = match chain.ends {
         Ends::AtHorizon => (Start::At(chain.scenario.horizon), chain.scenario.horizon),

@@ -1,14 +1,14 @@
-//! One simulation of a question, reduced to what its outcomes are compared by.
+//! One simulated outcome of a what-if, reduced to the data by which outcomes are compared.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use super::effects::{Effects, Harm, Observed};
-use super::next_failure::{self, Search};
+use super::effects::{CompletedRun, Effects, Harm};
+use super::next_failure::{self, RiskSearchStats};
 use crate::chain::{self, Chain, ChainOutcome};
 use crate::impact::{Aftermath, Risk};
 use crate::model::assumptions::AssumptionSet;
-use crate::model::decision::{Decision, Site};
+use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::ids::{GroupId, IdVec, NodeId, ResourceId};
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::Millis;
@@ -19,20 +19,21 @@ use crate::world::choices::{Choices, Recording};
 #[derive(Debug, Clone)]
 pub(super) struct Trial {
     pub(super) effects: Effects,
-    /// Empty if the run ends well.
+    /// The objects that the run harms; empty if it ends well.
     pub(super) harms: BTreeSet<Harm>,
     /// The owner of each role at the end.
     pub(super) owners: IdVec<GroupId, NodeId>,
     pub(super) decisions: Vec<Decision>,
     pub(super) assumptions: AssumptionSet,
-    /// The steps, with the moments at which they happened.
+    /// The script, with the actual time of each step.
     script: Vec<ScriptStep>,
-    /// The state before each step, and the last.
+    /// The state before each step, and the final state.
     states: Vec<World>,
 }
 
 impl Trial {
-    /// Simulates a chain; `None` if its steps don't fit into this outcome, or if the cluster would not have run before them.
+    /// Simulates a chain; `None` if its turns overlap in this outcome, or if the cluster's initial up or down
+    /// state differs from `ran_before`.
     pub(super) fn simulate(
         chain: &mut Chain,
         choices: &mut (impl Choices + Clone),
@@ -40,34 +41,34 @@ impl Trial {
         ran_before: bool,
     ) -> Option<Trial> {
         let mut again = choices.clone();
-        let played = chain::play(chain, choices).ok()?;
-        (played.before.working_members().is_empty() != ran_before)
-            .then(|| Trial::of(chain, &played, &mut again, suspects, false))
+        let simulated = chain::simulate(chain, choices).ok()?;
+        (simulated.before.working_members().is_empty() != ran_before)
+            .then(|| Trial::of(chain, &simulated, &mut again, suspects, false))
     }
 
-    /// Evaluates a run, given choices like those that it was simulated with. `waits` lets the cluster go on afterwards, to
-    /// see what it brings back by itself.
+    /// Evaluates a run, given choices equal to those that it was simulated with. With `waits`, the simulation
+    /// continues afterwards to find what the cluster brings back by itself.
     pub(super) fn of(
         chain: &mut Chain,
-        played: &ChainOutcome,
+        simulated: &ChainOutcome,
         choices: &mut impl Choices,
         suspects: &[GroupId],
         waits: bool,
     ) -> Trial {
-        let script = chain.script(&played.starts);
+        let script = chain.script(&simulated.starts);
         let mut choices = Recording::new(Borrowed(choices));
         let (effects, states) = with_script(&mut chain.scenario, script.clone(), |scenario| {
-            let (mut aftermath, states) = Aftermath::observe(scenario, &played.run, &mut choices);
+            let (mut aftermath, states) = Aftermath::observe(scenario, &simulated.run, &mut choices);
             if waits {
-                aftermath.wait(scenario, &played.run);
+                aftermath.wait(scenario, &simulated.run);
             }
-            (Effects::of(&Observed { scenario, played }, aftermath, &states, suspects), states)
+            (Effects::of(&CompletedRun { scenario, simulated }, aftermath, &states, suspects), states)
         });
         let mut assumptions = AssumptionSet::default();
-        played.run.assumptions.iter().for_each(|one| assumptions.insert(*one));
+        simulated.run.assumptions.iter().for_each(|one| assumptions.insert(*one));
         Trial {
             harms: effects.harms(&chain.scenario.estate),
-            owners: played.run.last.groups.iter().map(|role| role.owner).collect(),
+            owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
             decisions: choices.decisions,
             assumptions,
             effects,
@@ -84,23 +85,24 @@ impl Trial {
         self.effects.cluster_stop.is_some()
     }
 
-    /// The services that clients miss at any time.
+    /// The services that are unavailable to clients at any time.
     pub(super) fn interrupted(&self) -> BTreeSet<ResourceId> {
         self.effects.roles.iter().flat_map(|impact| impact.resources.iter().copied()).collect()
     }
 
     /// Adds the risks of this run.
-    pub(super) fn add_risks(&self, risks: &mut Vec<Risk>, scenario: &mut Scenario) -> Search {
+    pub(super) fn add_risks(&self, risks: &mut Vec<Risk>, scenario: &mut Scenario) -> RiskSearchStats {
         let search = with_script(scenario, Vec::new(), |scenario| {
             next_failure::add_risks(risks, scenario, &self.states)
         });
-        // A failure that was asked about is no further one.
+        // A fault that is part of the what-if itself is not a further failure.
         risks.retain(|risk| risk.lasts || self.script.iter().all(|step| step.action != risk.fault));
         search
     }
 }
 
-/// Lends a scenario with another script, so that a large estate need not be copied. Script and horizon are restored.
+/// Calls `body` with the scenario's script temporarily replaced, to avoid copying a large estate. The script
+/// and the time limit are restored afterwards.
 pub(super) fn with_script<T>(
     scenario: &mut Scenario,
     script: Vec<ScriptStep>,
@@ -112,15 +114,15 @@ pub(super) fn with_script<T>(
     result
 }
 
-/// Choices that belong to the caller.
+/// A [`Choices`] that forwards to a borrowed one.
 struct Borrowed<'a, C>(&'a mut C);
 
 impl<C: Choices> Choices for Borrowed<'_, C> {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         self.0.pick(site, weights)
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         self.0.duration(site, nominal, range)
     }
 }

@@ -1,7 +1,7 @@
-//! The unread facts that matter to a run, apart from those that a variant can simulate.
+//! Finds the unknown settings that matter to a run, other than those that `variants` simulates.
 
 use super::causes::OfflineCause;
-use super::effects::{Effects, Observed, is_displaced};
+use super::effects::{CompletedRun, Effects, is_displaced};
 use super::variants::{can_add_witness, is_unread, is_varied};
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
@@ -10,37 +10,38 @@ use crate::model::object::Object;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Verb;
 
-/// An unread fact that matters to an answer.
+/// A setting that was not imported and that affects the result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Unread {
     /// The object and its key.
     pub fact: UnknownFact,
-    /// The part of the answer that depends on it.
+    /// The part of the result that depends on it.
     pub influence: Influence,
 }
 
-/// The part of an answer that depends on an unread fact. The strongest comes first.
+/// The part of a result that depends on an unknown setting. The strongest comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Influence {
     /// Whether the run ends well.
     Verdict,
-    /// Whether one more failure would cost a role.
+    /// Whether one more failure would take a role offline.
     Risk,
-    /// A time or a node, or a policy whose default is used.
+    /// Only a time or a node in the result, or a policy whose default is used.
     Detail,
 }
 
 /// The keys that matter only to SSIS and its clients, for which [`MissingEvidence`](super::MissingEvidence) has reasons.
-const OF_SSIS: [&str; 9] =
+const SSIS_ONLY_KEYS: [&str; 9] =
     ["directory", "share", "checkpoint", "registry", "file", "folder", "volumes", "packages", "dcom-access"];
 
 impl UnknownFact {
-    /// Whether it matters to the cluster itself, not only to the configuration of SSIS or to its clients.
+    /// Whether the setting matters to the cluster itself, not only to the configuration of SSIS or to its
+    /// clients.
     pub fn concerns_clustering(&self) -> bool {
-        !OF_SSIS.contains(&self.key)
+        !SSIS_ONLY_KEYS.contains(&self.key)
     }
 
-    /// Whether it decides which votes the cluster has.
+    /// Whether the setting affects the quorum votes.
     pub fn is_about_votes(&self) -> bool {
         matches!(
             self.key,
@@ -49,7 +50,8 @@ impl UnknownFact {
     }
 }
 
-/// The roles whose resources were not read. They have no outage in a simulation, and one on the real cluster.
+/// The roles whose resources were not imported. They show no outage in a simulation, although they have one
+/// on the real cluster.
 pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId> {
     let lacks_resources = is_unread(estate, Object::Cluster, "resource");
     estate.groups.ids().filter(move |id| {
@@ -57,7 +59,7 @@ pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId>
     })
 }
 
-/// The unread facts on which the state of a node, a role or a resource rests.
+/// The unknown settings that the state of a node, role or resource depends on.
 pub fn unread_state(estate: &Estate, subject: Subject) -> Vec<Unread> {
     let decides = |fact: &&UnknownFact| match (subject, fact.of, fact.key) {
         (Subject::Node(node), Object::Node(of), "state") => of == node,
@@ -79,17 +81,17 @@ fn is_for_clients(estate: &Estate, role: GroupId) -> bool {
     !estate.groups[role].core && estate.groups[role].name != "Available Storage"
 }
 
-/// The kinds of things that a run is about.
-struct Subjects {
+/// The parts of the cluster that a run touches.
+struct TouchedParts {
     members: bool,
     networks: bool,
     roles: Vec<GroupId>,
 }
 
-impl Subjects {
-    fn of(run: &Observed<'_>, effects: &Effects) -> Subjects {
+impl TouchedParts {
+    fn of(run: &CompletedRun<'_>, effects: &Effects) -> TouchedParts {
         let estate = run.estate();
-        let mut subjects = Subjects {
+        let mut subjects = TouchedParts {
             members: false,
             networks: false,
             roles: effects.roles.iter().map(|hit| hit.role).collect(),
@@ -113,13 +115,14 @@ impl Subjects {
     }
 }
 
-/// The facts that no variant covers: whole lists that were not read, times, and policies.
-pub(super) fn not_varied(run: &Observed<'_>, effects: &Effects) -> Vec<Unread> {
+/// The relevant unknown settings that no variant covers: whole lists that were not imported, times, and
+/// policies.
+pub(super) fn not_varied(run: &CompletedRun<'_>, effects: &Effects) -> Vec<Unread> {
     let estate = run.estate();
     if estate.unknown.is_empty() {
         return Vec::new();
     }
-    let about = Subjects::of(run, effects);
+    let about = TouchedParts::of(run, effects);
     let any_role_moves =
         || estate.groups.ids().any(|role| is_for_clients(estate, role) && is_displaced(run, role));
     let influence = |fact: &UnknownFact| match (fact.of, fact.key) {

@@ -1,14 +1,15 @@
-//! Other values that the unread facts of an estate could have.
+//! Alternative values for the unknown settings of an estate.
 //!
-//! The simulation takes an unread key as left out. A [`Variant`] gives it another value that Windows allows, so that a
-//! driver can simulate again and compare. A key of roles or resources is varied for all of them at once, because roles
-//! rarely affect each other; a key of nodes is varied node by node, and for several nodes together.
+//! The simulation uses the default for an unknown setting. A [`Variant`] gives it another value that Windows
+//! allows, so that a caller can simulate again and compare. A key of roles or resources is varied for all of
+//! them at once, because roles rarely affect each other. A key of nodes is varied node by node, and for
+//! several nodes together.
 
 use std::collections::BTreeSet;
 
 use super::availability::{SYNCHRONIZATION_STATE, unknown_facts};
 use crate::decisions::placement::possible_owners;
-use crate::engine::start::is_out_of_place;
+use crate::engine::start::is_unusable_address;
 use crate::impact;
 use crate::model::availability_group::SynchronizationState;
 use crate::model::cluster::{Witness, WitnessKind};
@@ -21,16 +22,16 @@ use crate::model::resource::{Resource, ResourceKind};
 use crate::model::time::Millis;
 use crate::model::unknown::UnknownFact;
 
-/// Another value for one unread key of some objects.
+/// An alternative value for one unknown key of some objects.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Variant {
-    /// The facts that get the value. All have the same key.
+    /// The settings that get the value. All have the same key.
     pub(super) facts: Vec<UnknownFact>,
-    value: Value,
+    value: AlternativeValue,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Value {
+enum AlternativeValue {
     /// The resource can run only on its present owner and on these nodes.
     RunsOnlyOn(NodeSet),
     /// An address is in this network, if its owner is.
@@ -44,7 +45,7 @@ enum Value {
     VetoesMoves,
     NoRestarts,
     WitnessOffline,
-    /// The replicas of an availability group whose state was not read have not caught up, except on these nodes.
+    /// The replicas of unknown synchronization state have not caught up, except on these nodes.
     SynchronizedOnlyOn(NodeSet),
     OwnedBy(NodeId),
     Prefers(NodeId),
@@ -63,8 +64,8 @@ enum Value {
 
 /// The variants that are worth simulating, the simplest of each key first.
 ///
-/// Nodes in `singled_out` are tried one by one. The state of those in `presumed` is not varied, because the question
-/// takes it for granted.
+/// Nodes in `singled_out` are tried one by one. The state of those in `presumed` is not varied, because the
+/// what-if takes it for granted.
 pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet) -> Vec<Variant> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
     for fact in &unknown_facts(estate) {
@@ -87,30 +88,36 @@ pub(super) fn variants(estate: &Estate, singled_out: NodeSet, presumed: NodeSet)
     all
 }
 
-/// Whether other values of a fact are simulated. The others are times, names, and policies whose default few change.
+/// Whether other values of an unknown setting are simulated. Times, names and rarely changed policies are
+/// not.
 pub(super) fn is_varied(estate: &Estate, fact: &UnknownFact) -> bool {
     let nodes = estate.cluster.nodes.ids().take(1).collect();
     values(estate, fact, nodes).iter().any(|value| value.fits(estate, fact.of, NodeSet::EMPTY))
 }
 
-/// The table of keys that can decide a verdict.
-fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Value> {
-    let nowhere_else = Value::RunsOnlyOn(NodeSet::EMPTY);
-    let each_node = |value: fn(NodeId) -> Value| nodes.iter().map(value);
+/// The alternative values to try for an unknown setting; empty for a key that cannot decide a verdict.
+fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<AlternativeValue> {
+    let nowhere_else = AlternativeValue::RunsOnlyOn(NodeSet::EMPTY);
+    let each_node = |value: fn(NodeId) -> AlternativeValue| nodes.iter().map(value);
     let networks_were_read = !is_unread(estate, Object::Cluster, "network");
     match (fact.of, fact.key) {
         (Object::Resource(_), "possible-owners") => {
             let but_one = nodes.iter().map(|node| estate.cluster.all_nodes().difference(NodeSet::of(node)));
             let one_more = nodes.iter().map(NodeSet::of);
-            [NodeSet::EMPTY].into_iter().chain(one_more).chain(but_one).map(Value::RunsOnlyOn).collect()
+            [NodeSet::EMPTY]
+                .into_iter()
+                .chain(one_more)
+                .chain(but_one)
+                .map(AlternativeValue::RunsOnlyOn)
+                .collect()
         }
         // The service behind it may be missing on the other nodes.
         (Object::Resource(_), "service-name" | "type") => vec![nowhere_else],
         (Object::Resource(_), "network") if networks_were_read => {
-            estate.cluster.networks.ids().map(Value::InNetwork).collect()
+            estate.cluster.networks.ids().map(AlternativeValue::InNetwork).collect()
         }
         (Object::Resource(_), "network") => vec![nowhere_else],
-        (Object::Resource(_), "depends-on") => vec![Value::DependsOnAll],
+        (Object::Resource(_), "depends-on") => vec![AlternativeValue::DependsOnAll],
         (Object::Resource(_), SYNCHRONIZATION_STATE) => {
             // The loss of a partner is a new risk only if it was the last one that had caught up.
             let unread: NodeSet = estate
@@ -120,29 +127,29 @@ fn values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<Value> {
                 .flat_map(|one| estate.replica_nodes(one).iter())
                 .collect();
             let last = nodes.intersection(unread).iter().filter(|_| unread.len() > 1).map(NodeSet::of);
-            [NodeSet::EMPTY].into_iter().chain(last).map(Value::SynchronizedOnlyOn).collect()
+            [NodeSet::EMPTY].into_iter().chain(last).map(AlternativeValue::SynchronizedOnlyOn).collect()
         }
-        (Object::Resource(_), "locked") => vec![Value::Locked],
-        (Object::Resource(_), "vetoes-moves") => vec![Value::VetoesMoves],
-        (Object::Resource(_), "restart-threshold") => vec![Value::NoRestarts],
-        (Object::Resource(_), "state") => vec![Value::WitnessOffline],
-        (Object::Group(_), "owner-node") => each_node(Value::OwnedBy).collect(),
-        (Object::Group(_), "preferred-owners") => each_node(Value::Prefers).collect(),
-        (Object::Group(_), "failover-threshold") => vec![Value::NoFailovers],
+        (Object::Resource(_), "locked") => vec![AlternativeValue::Locked],
+        (Object::Resource(_), "vetoes-moves") => vec![AlternativeValue::VetoesMoves],
+        (Object::Resource(_), "restart-threshold") => vec![AlternativeValue::NoRestarts],
+        (Object::Resource(_), "state") => vec![AlternativeValue::WitnessOffline],
+        (Object::Group(_), "owner-node") => each_node(AlternativeValue::OwnedBy).collect(),
+        (Object::Group(_), "preferred-owners") => each_node(AlternativeValue::Prefers).collect(),
+        (Object::Group(_), "failover-threshold") => vec![AlternativeValue::NoFailovers],
         (Object::Group(_), "anti-affinity-class-names") if estate.cluster.enforced_anti_affinity => {
-            vec![Value::KeptApart]
+            vec![AlternativeValue::KeptApart]
         }
-        (Object::Node(_), "state") => vec![Value::NodeDown, Value::NodePaused],
-        (Object::Node(_), "node-weight") => vec![Value::NoVote],
-        (Object::Node(_), "service") => vec![Value::ServicesMissing],
-        (Object::Network(_), "nodes") => vec![Value::NetworkOfOwners],
-        (Object::Network(_), "role") => vec![Value::NetworkUnused],
+        (Object::Node(_), "state") => vec![AlternativeValue::NodeDown, AlternativeValue::NodePaused],
+        (Object::Node(_), "node-weight") => vec![AlternativeValue::NoVote],
+        (Object::Node(_), "service") => vec![AlternativeValue::ServicesMissing],
+        (Object::Network(_), "nodes") => vec![AlternativeValue::NetworkOfOwners],
+        (Object::Network(_), "role") => vec![AlternativeValue::NetworkUnused],
         (Object::Cluster, "quorum" | "quorum-resource" | "quorum-type") => {
-            vec![Value::WithWitness, Value::DiskOnly]
+            vec![AlternativeValue::WithWitness, AlternativeValue::DiskOnly]
         }
-        (Object::Cluster, "dynamic-quorum") => vec![Value::StaticQuorum],
-        (Object::Cluster, "drain-on-shutdown") => vec![Value::NoDrainOnShutdown],
-        (Object::Cluster, "cluster-enforced-anti-affinity") => vec![Value::EnforcedAntiAffinity],
+        (Object::Cluster, "dynamic-quorum") => vec![AlternativeValue::StaticQuorum],
+        (Object::Cluster, "drain-on-shutdown") => vec![AlternativeValue::NoDrainOnShutdown],
+        (Object::Cluster, "cluster-enforced-anti-affinity") => vec![AlternativeValue::EnforcedAntiAffinity],
         _ => Vec::new(),
     }
 }
@@ -155,7 +162,8 @@ pub(super) fn is_unread(estate: &Estate, of: Object, key: &'static str) -> bool 
     estate.unknown.contains(&UnknownFact { of, key })
 }
 
-/// For nodes: each one, all but each one, and all. For other objects: all.
+/// The sets of objects to vary together. For nodes: each one, all but each one, and all. For other objects:
+/// all.
 fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>> {
     let single =
         facts.iter().filter(|fact| matches!(fact.of, Object::Node(node) if singled_out.contains(node)));
@@ -170,7 +178,7 @@ fn subsets(facts: &[UnknownFact], singled_out: NodeSet) -> Vec<Vec<UnknownFact>>
 }
 
 impl Variant {
-    /// Gives the facts their value, as far as this estate lacks them.
+    /// Sets the alternative value in an estate, for the settings that are unknown there.
     pub(super) fn apply(&self, estate: &mut Estate) {
         let unread: BTreeSet<UnknownFact> = unknown_facts(estate).into_iter().collect();
         let objects: Vec<Object> =
@@ -186,37 +194,46 @@ impl Variant {
         }
     }
 
-    /// The facts that belong to some roles; all of them if none does.
+    /// The varied settings that belong to `roles`, or all of them if none does.
     pub(super) fn facts_of(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
         let own: Vec<UnknownFact> = self.facts.iter().copied().filter(is_of_role).collect();
         if own.is_empty() { self.facts.clone() } else { own }
     }
 
-    /// Whether the value decides which services a fault interrupts at all, so that a further interruption counts.
+    /// Whether the value changes which services a fault interrupts at all, so that an additional interruption
+    /// counts as worse.
     pub(super) fn changes_who_is_hit(&self) -> bool {
-        matches!(self.value, Value::OwnedBy(_) | Value::DependsOnAll)
+        matches!(self.value, AlternativeValue::OwnedBy(_) | AlternativeValue::DependsOnAll)
     }
 }
 
-impl Value {
-    /// Whether the rest of the estate leaves room for this value.
+impl AlternativeValue {
+    /// Whether this value is consistent with the rest of the estate.
     fn fits(self, estate: &Estate, object: Object, presumed: NodeSet) -> bool {
         let witness = estate.cluster.witness;
         match (self, object) {
-            (Value::WitnessOffline, Object::Resource(one)) => {
+            (AlternativeValue::WitnessOffline, Object::Resource(one)) => {
                 witness.is_some_and(|witness| witness.resource == one)
             }
-            (Value::NodeDown, Object::Node(node)) => {
+            (AlternativeValue::NodeDown, Object::Node(node)) => {
                 !presumed.contains(node) && !is_known_to_run(estate, node)
             }
-            (Value::NodePaused, Object::Node(node)) => !presumed.contains(node),
-            (Value::WithWitness, _) => witness.is_none() && can_add_witness(estate),
-            (Value::DiskOnly, _) => witness.is_some_and(|witness| witness.kind == WitnessKind::Disk),
-            (Value::NetworkUnused, Object::Network(network)) => addresses_in(estate, network).is_empty(),
-            // The cluster itself keeps the owners of the witness and of its own name complete.
-            (Value::RunsOnlyOn(_), Object::Resource(one)) => !estate.groups[estate.resources[one].group].core,
-            (Value::KeptApart | Value::Prefers(_), Object::Group(role)) => !estate.groups[role].core,
+            (AlternativeValue::NodePaused, Object::Node(node)) => !presumed.contains(node),
+            (AlternativeValue::WithWitness, _) => witness.is_none() && can_add_witness(estate),
+            (AlternativeValue::DiskOnly, _) => {
+                witness.is_some_and(|witness| witness.kind == WitnessKind::Disk)
+            }
+            (AlternativeValue::NetworkUnused, Object::Network(network)) => {
+                addresses_in(estate, network).is_empty()
+            }
+            // The cluster itself keeps all nodes as possible owners of the witness and of its own name.
+            (AlternativeValue::RunsOnlyOn(_), Object::Resource(one)) => {
+                !estate.groups[estate.resources[one].group].core
+            }
+            (AlternativeValue::KeptApart | AlternativeValue::Prefers(_), Object::Group(role)) => {
+                !estate.groups[role].core
+            }
             _ => true,
         }
     }
@@ -226,22 +243,24 @@ impl Value {
         let networks = &estate.cluster.networks;
         let resource = &mut estate.resources[id];
         match self {
-            Value::RunsOnlyOn(nodes) => {
+            AlternativeValue::RunsOnlyOn(nodes) => {
                 resource.possible_owners =
                     resource.possible_owners.intersection(nodes.union(NodeSet::of(owner)));
             }
-            Value::InNetwork(network)
+            AlternativeValue::InNetwork(network)
                 if matches!(resource.kind, ResourceKind::IpAddress { .. })
                     && networks[network].role == NetworkRole::ClusterAndClient
                     && networks[network].nodes.contains(owner) =>
             {
                 resource.kind = ResourceKind::IpAddress { network: Some(network) };
             }
-            Value::Locked => resource.locked = true,
-            Value::VetoesMoves => resource.vetoes_moves = true,
-            Value::NoRestarts => resource.restart_threshold = 0,
-            Value::WitnessOffline => (resource.starts_online, resource.persistent_state) = (false, false),
-            Value::SynchronizedOnlyOn(nodes) => {
+            AlternativeValue::Locked => resource.locked = true,
+            AlternativeValue::VetoesMoves => resource.vetoes_moves = true,
+            AlternativeValue::NoRestarts => resource.restart_threshold = 0,
+            AlternativeValue::WitnessOffline => {
+                (resource.starts_online, resource.persistent_state) = (false, false)
+            }
+            AlternativeValue::SynchronizedOnlyOn(nodes) => {
                 for replica in estate.replicas.ids() {
                     if estate.replicas[replica].availability_group == id
                         && is_unread_partner(estate, replica)
@@ -251,22 +270,22 @@ impl Value {
                     }
                 }
             }
-            Value::DependsOnAll => depend_on_all(estate, id),
+            AlternativeValue::DependsOnAll => depend_on_all(estate, id),
             _ => {}
         }
     }
 
     fn set_of_role(self, estate: &mut Estate, id: GroupId) {
         match self {
-            Value::OwnedBy(node) => {
+            AlternativeValue::OwnedBy(node) => {
                 let is_possible = possible_owners(estate, id).contains(node);
                 if is_possible && estate.cluster.nodes[node].starts_up {
                     estate.groups[id].owner_node = node;
                 }
             }
-            Value::Prefers(node) => estate.groups[id].preferred_owners = vec![node],
-            Value::NoFailovers => estate.groups[id].failover_threshold = Some(0),
-            Value::KeptApart => {
+            AlternativeValue::Prefers(node) => estate.groups[id].preferred_owners = vec![node],
+            AlternativeValue::NoFailovers => estate.groups[id].failover_threshold = Some(0),
+            AlternativeValue::KeptApart => {
                 let stated =
                     estate.groups.iter().flat_map(|role| role.anti_affinity_class_names.iter().cloned());
                 let classes: BTreeSet<String> = stated.chain([String::from("unread")]).collect();
@@ -278,10 +297,10 @@ impl Value {
 
     fn set_of_node(self, estate: &mut Estate, id: NodeId) {
         match self {
-            Value::NodeDown => estate.cluster.nodes[id].starts_up = false,
-            Value::NodePaused => estate.cluster.nodes[id].starts_paused = true,
-            Value::NoVote => estate.cluster.nodes[id].node_weight = false,
-            Value::ServicesMissing => {
+            AlternativeValue::NodeDown => estate.cluster.nodes[id].starts_up = false,
+            AlternativeValue::NodePaused => estate.cluster.nodes[id].starts_paused = true,
+            AlternativeValue::NoVote => estate.cluster.nodes[id].node_weight = false,
+            AlternativeValue::ServicesMissing => {
                 for resource in estate.resources.iter_mut() {
                     let runs_here = resource.starts_online && estate.groups[resource.group].owner_node == id;
                     if let ResourceKind::GenericService { installed, .. } = &mut resource.kind
@@ -297,10 +316,10 @@ impl Value {
 
     fn set_of_network(self, estate: &mut Estate, id: NetworkId) {
         match self {
-            Value::NetworkUnused => estate.cluster.networks[id].role = NetworkRole::None,
+            AlternativeValue::NetworkUnused => estate.cluster.networks[id].role = NetworkRole::None,
             _ => {
                 for address in addresses_in(estate, id) {
-                    Value::RunsOnlyOn(NodeSet::EMPTY).set_of_resource(estate, address);
+                    AlternativeValue::RunsOnlyOn(NodeSet::EMPTY).set_of_resource(estate, address);
                 }
             }
         }
@@ -308,17 +327,17 @@ impl Value {
 
     fn set_of_cluster(self, estate: &mut Estate) {
         match self {
-            Value::WithWitness if estate.cluster.witness.is_none() => add_witness(estate),
-            Value::DiskOnly => estate.cluster.disk_only = true,
-            Value::StaticQuorum => estate.cluster.dynamic_quorum = false,
-            Value::NoDrainOnShutdown => estate.cluster.drain_on_shutdown = false,
-            Value::EnforcedAntiAffinity => estate.cluster.enforced_anti_affinity = true,
+            AlternativeValue::WithWitness if estate.cluster.witness.is_none() => add_witness(estate),
+            AlternativeValue::DiskOnly => estate.cluster.disk_only = true,
+            AlternativeValue::StaticQuorum => estate.cluster.dynamic_quorum = false,
+            AlternativeValue::NoDrainOnShutdown => estate.cluster.drain_on_shutdown = false,
+            AlternativeValue::EnforcedAntiAffinity => estate.cluster.enforced_anti_affinity = true,
             _ => {}
         }
     }
 }
 
-/// A node that owns a resource which was read as Online is not Down.
+/// Whether a node owns a resource that was imported as Online, so that it can't be Down.
 fn is_known_to_run(estate: &Estate, node: NodeId) -> bool {
     let owned = estate
         .groups
@@ -335,7 +354,8 @@ fn addresses_in(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
     estate.resources.ids().filter(is_in).collect()
 }
 
-/// A provider that depends on the resource itself is left out, so no cycle can arise.
+/// Makes a resource depend on every suitable resource of its role. Its own dependents are left out, so that
+/// no cycle can arise.
 fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
     let role = estate.resources[dependent].group;
     let services = impact::services(estate, role);
@@ -351,7 +371,7 @@ fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
             }
         };
         fits && estate.resources[*one].starts_online
-            && !is_out_of_place(estate, *one, estate.groups[role].owner_node)
+            && !is_unusable_address(estate, *one, estate.groups[role].owner_node)
             && estate.requirement(*one, dependent).is_empty()
     };
     let providers: Vec<ResourceId> =
@@ -362,7 +382,8 @@ fn depend_on_all(estate: &mut Estate, dependent: ResourceId) {
     }
 }
 
-/// A witness needs the core group, and takes its policies from some resource.
+/// Whether a witness can be added to the estate. That needs the core group, and some resource to copy
+/// policies from.
 pub(super) fn can_add_witness(estate: &Estate) -> bool {
     estate.core_group().is_some() && !estate.resources.is_empty()
 }

@@ -1,42 +1,45 @@
-//! The only source of nondeterminism. Option 0 and `nominal` are the typical outcome; a handler cannot tell which
-//! source of decisions it has been given.
+//! The only source of randomness in the engine.
+//!
+//! Option 0 and `nominal` are the typical outcome. An event handler cannot tell which implementation of
+//! [`Choices`] it is using.
 
 use std::ops::RangeInclusive;
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
-pub use crate::model::decision::{Chosen, Decision, Site};
+pub use crate::model::decision::{ChoicePoint, Chosen, Decision};
 use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 
-/// A source of decisions.
+/// A source of outcomes for the engine's random choices.
 pub trait Choices {
     /// Picks an option; `weights[i]` is how likely option `i` is, at least one is not zero.
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize;
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize;
     /// Picks a duration within `range`; `nominal` is the typical one.
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
 
-    /// Announces that the next decision concerns one role. Any other decision concerns the whole cluster.
+    /// Announces that the next choice affects only this role. Otherwise a choice affects the whole cluster.
     fn next_concerns(&mut self, _role: GroupId) {}
 
-    /// Whether only typical outcomes are taken. Then a run takes what its scenario states in `[[choice]]` instead.
+    /// Whether this source always returns the typical outcome. If so, a run applies its scenario's
+    /// `[[choice]]` entries instead.
     fn is_textbook(&self) -> bool {
         false
     }
 
-    /// Picks a memoryless duration: the quantile that a duration among [`QUANTILES`] names.
-    fn exponential(&mut self, site: Site, mean: Millis) -> Millis {
+    /// Picks an exponentially distributed duration, by drawing a quantile from [`QUANTILES`].
+    fn exponential(&mut self, site: ChoicePoint, mean: Millis) -> Millis {
         exponential(mean, self.duration(site, MEAN_QUANTILE, QUANTILES))
     }
 }
 
-/// The quantiles of a memoryless duration, in millionths.
+/// The range of quantiles of an exponential distribution, in millionths.
 pub const QUANTILES: RangeInclusive<Millis> = Millis(1)..=Millis(999_999);
-/// The quantile of the mean.
+/// The quantile at which an exponential distribution has its mean, in millionths.
 const MEAN_QUANTILE: Millis = Millis(632_121);
 
-/// The memoryless duration of a quantile.
+/// The value of an exponential distribution at a quantile, which is given in millionths.
 pub fn exponential(mean: Millis, quantile: Millis) -> Millis {
     if quantile == MEAN_QUANTILE {
         return mean;
@@ -45,16 +48,16 @@ pub fn exponential(mean: Millis, quantile: Millis) -> Millis {
     Millis((-survival.ln() * mean.0 as f64).round() as u64)
 }
 
-/// Always the typical outcome.
+/// A [`Choices`] that always returns the typical outcome.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Nominal;
 
 impl Choices for Nominal {
-    fn pick(&mut self, _: Site, _: &[u32]) -> usize {
+    fn pick(&mut self, _: ChoicePoint, _: &[u32]) -> usize {
         0
     }
 
-    fn duration(&mut self, _: Site, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, _: ChoicePoint, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
         nominal
     }
 
@@ -68,28 +71,28 @@ impl Choices for Nominal {
 pub struct Seeded(ChaCha12Rng);
 
 impl Seeded {
-    /// The stream of a seed.
+    /// Creates a generator from a seed.
     pub fn new(seed: u64) -> Self {
         Seeded(ChaCha12Rng::seed_from_u64(seed))
     }
 }
 
 impl Choices for Seeded {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         Drawn(&mut self.0).pick(site, weights)
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         Drawn(&mut self.0).duration(site, nominal, range)
     }
 }
 
-/// Draws from a generator that others draw from as well.
+/// A [`Choices`] that draws from a borrowed random number generator.
 #[derive(Debug)]
 pub struct Drawn<'a>(pub &'a mut ChaCha12Rng);
 
 impl Choices for Drawn<'_> {
-    fn pick(&mut self, _: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {
         let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
         let mut draw = self.0.random_range(0..total);
         for (option, weight) in weights.iter().enumerate() {
@@ -101,16 +104,16 @@ impl Choices for Drawn<'_> {
         unreachable!("the draw is below the sum of the weights")
     }
 
-    fn duration(&mut self, _: Site, _: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, _: ChoicePoint, _: Millis, range: RangeInclusive<Millis>) -> Millis {
         Millis(self.0.random_range(range.start().0..=range.end().0))
     }
 }
 
-/// Passes decisions through and writes them down.
+/// Wraps a [`Choices`] and records its outcomes.
 #[derive(Debug, Clone)]
 pub struct Recording<C> {
     inner: C,
-    /// The decisions so far.
+    /// The outcomes recorded so far.
     pub decisions: Vec<Decision>,
 }
 
@@ -122,13 +125,13 @@ impl<C> Recording<C> {
 }
 
 impl<C: Choices> Choices for Recording<C> {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         let option = self.inner.pick(site, weights);
         self.decisions.push(Decision::Picked(site, option));
         option
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         let lasted = self.inner.duration(site, nominal, range);
         self.decisions.push(Decision::Lasted(site, lasted));
         lasted
@@ -139,8 +142,8 @@ impl<C: Choices> Choices for Recording<C> {
     }
 }
 
-/// Repeats recorded decisions. After the last one, or where the recording belongs to another run, it
-/// takes the typical outcome and says so.
+/// Replays recorded outcomes. If they run out or do not match the run, it returns the typical outcome and
+/// sets [`Replay::diverged`].
 #[derive(Debug, Clone)]
 pub struct Replay {
     decisions: std::vec::IntoIter<Decision>,
@@ -160,7 +163,7 @@ impl Replay {
 }
 
 impl Choices for Replay {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self.decisions.next() {
             Some(Decision::Picked(at, option)) if at == site && option < weights.len() => option,
             _ => {
@@ -170,7 +173,7 @@ impl Choices for Replay {
         }
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         match self.decisions.next() {
             Some(Decision::Lasted(at, lasted)) if at == site && range.contains(&lasted) => lasted,
             _ => {
@@ -181,7 +184,8 @@ impl Choices for Replay {
     }
 }
 
-/// The typical outcome, but for the decisions that are stated: each by its number among all of a run.
+/// A [`Choices`] that returns fixed outcomes at given positions in the run, and the typical outcome
+/// elsewhere.
 #[derive(Debug, Clone)]
 pub struct Stated<'a> {
     chosen: &'a [Chosen],
@@ -189,7 +193,7 @@ pub struct Stated<'a> {
 }
 
 impl<'a> Stated<'a> {
-    /// These decisions, in any order.
+    /// Creates a source from fixed outcomes, which may be in any order.
     pub fn new(chosen: &'a [Chosen]) -> Self {
         Stated { chosen, calls: 0 }
     }
@@ -197,7 +201,7 @@ impl<'a> Stated<'a> {
     fn next(&mut self) -> Option<Decision> {
         let number = self.calls;
         self.calls += 1;
-        // Where all decisions are stated, each stands at its number.
+        // Fast path: if every choice is fixed, each one is at the index of its number.
         self.chosen
             .get(number)
             .into_iter()
@@ -208,20 +212,25 @@ impl<'a> Stated<'a> {
 }
 
 impl Choices for Stated<'_> {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         match self.next() {
             Some(Decision::Picked(at, option)) if at == site && option < weights.len() => option,
             _ => 0,
         }
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         match self.next() {
             Some(Decision::Lasted(at, lasted)) if at == site && range.contains(&lasted) => lasted,
             _ => nominal,
         }
     }
 }
+
+/// Former name of [`ChoicePoint`].
+#[deprecated(note = "renamed: `ChoicePoint`")]
+#[doc(hidden)]
+pub use self::ChoicePoint as Site;
 
 #[cfg(test)]
 mod tests {
@@ -231,7 +240,7 @@ mod tests {
     fn a_seeded_pick_never_takes_an_option_without_weight() {
         let mut choices = Seeded::new(7);
         for _ in 0..200 {
-            assert_ne!(choices.pick(Site::Placement, &[1, 0, 3]), 1);
+            assert_ne!(choices.pick(ChoicePoint::Placement, &[1, 0, 3]), 1);
         }
     }
 
@@ -239,13 +248,13 @@ mod tests {
     fn a_replay_repeats_and_reports_what_does_not_fit() {
         let mut recording = Recording::new(Seeded::new(3));
         let range = Millis(4001)..=Millis(5000);
-        let picked = recording.pick(Site::Placement, &[1, 1, 1]);
-        let lasted = recording.duration(Site::HeartbeatPhase, Millis(5000), range.clone());
+        let picked = recording.pick(ChoicePoint::Placement, &[1, 1, 1]);
+        let lasted = recording.duration(ChoicePoint::HeartbeatPhase, Millis(5000), range.clone());
         let mut replay = Replay::new(recording.decisions);
-        assert_eq!(replay.pick(Site::Placement, &[1, 1, 1]), picked);
-        assert_eq!(replay.duration(Site::HeartbeatPhase, Millis(5000), range), lasted);
+        assert_eq!(replay.pick(ChoicePoint::Placement, &[1, 1, 1]), picked);
+        assert_eq!(replay.duration(ChoicePoint::HeartbeatPhase, Millis(5000), range), lasted);
         assert!(!replay.diverged());
-        assert_eq!(replay.pick(Site::Placement, &[1]), 0);
+        assert_eq!(replay.pick(ChoicePoint::Placement, &[1]), 0);
         assert!(replay.diverged());
     }
 }

@@ -1,9 +1,9 @@
-//! Who hears whom, as a graph: components and cliques (`wsfc:W-RG-04`, `W-RG-05`). Pure.
+//! Graph algorithms on heartbeat connectivity: components and cliques (`wsfc:W-RG-04`, `W-RG-05`).
 
 use crate::model::ids::{Id, NodeId, NodeSet};
 
-/// The members that `from` reaches over others that hear each other, itself included. `deaf_to` is whom a member does
-/// not hear.
+/// The connected component of `from` among `members`, using only two-way links. `deaf_to` gives the nodes
+/// whose heartbeats a member does not receive.
 pub fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> NodeSet) -> NodeSet {
     if !members.contains(from) {
         return NodeSet::EMPTY;
@@ -21,10 +21,11 @@ pub fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> Nod
     members.difference(unreached)
 }
 
-/// Cliques tried before the search ends with the largest found so far: more than any real cluster needs.
-const MOST_CLIQUES: u32 = 200_000;
+/// Maximum cliques tried before the search returns the largest found so far. No real cluster needs that many.
+const MAX_CLIQUES: u32 = 200_000;
 
-/// The largest set of members that all hear each other; of equally large ones the one with the lowest ids.
+/// The largest set of members that all receive each other's heartbeats. Ties go to the set with the lowest
+/// ids.
 pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -> NodeSet {
     let mut peers = [NodeSet::EMPTY; NodeSet::CAPACITY];
     for node in members.iter() {
@@ -33,20 +34,20 @@ pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -
             .filter(|other| *other != node && hear(node, *other) && hear(*other, node))
             .collect();
     }
-    let mut search = Search { peers, best: NodeSet::EMPTY, left: MOST_CLIQUES };
+    let mut search = CliqueSearch { peers, best: NodeSet::EMPTY, tries_left: MAX_CLIQUES };
     search.extend(NodeSet::EMPTY, members);
     search.best
 }
 
-struct Search {
-    /// Whom each node hears and is heard by.
+struct CliqueSearch {
+    /// For each node, the nodes that it has a two-way link with.
     peers: [NodeSet; NodeSet::CAPACITY],
     best: NodeSet,
-    left: u32,
+    tries_left: u32,
 }
 
-impl Search {
-    /// How many colors a greedy coloring needs: no clique among the nodes is larger.
+impl CliqueSearch {
+    /// The number of colors in a greedy coloring, which is an upper bound on the clique size.
     fn colors(&self, mut uncolored: NodeSet) -> u32 {
         let mut colors = 0;
         while !uncolored.is_empty() {
@@ -60,17 +61,18 @@ impl Search {
         colors
     }
 
-    /// Tries the lowest candidate first, so that of equally large cliques the lowest is found first.
+    /// Grows a clique by backtracking. The lowest candidate is tried first, so that ties go to the lowest
+    /// ids.
     fn extend(&mut self, clique: NodeSet, candidates: NodeSet) {
         if clique.len() > self.best.len() {
             self.best = clique;
         }
         let mut rest = candidates;
         for node in candidates.iter() {
-            if self.left == 0 || clique.len() + self.colors(rest) <= self.best.len() {
+            if self.tries_left == 0 || clique.len() + self.colors(rest) <= self.best.len() {
                 return;
             }
-            self.left -= 1;
+            self.tries_left -= 1;
             rest.remove(node);
             let mut with = clique;
             with.insert(node);
@@ -88,7 +90,7 @@ mod tests {
         nodes.iter().map(|node| NodeId::from_index(*node)).collect()
     }
 
-    /// Every graph of up to five nodes against every subset of its nodes.
+    /// Compares with a brute-force search on every graph of up to five nodes.
     #[test]
     fn the_largest_clique_is_the_first_of_the_largest_for_every_small_graph() {
         for count in 1..=5usize {
@@ -115,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_only_heard_or_only_hears_is_in_no_clique_with_the_other() {
+    fn one_way_links_form_no_clique() {
         let nodes = set(&[0, 1, 2]);
         assert_eq!(largest_clique(nodes, |a, b| a.index() < b.index()), set(&[0]));
         assert_eq!(largest_clique(nodes, |a, b| a.index() > b.index()), set(&[0]));
@@ -123,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_component_goes_through_others_and_no_further() {
+    fn a_component_includes_indirect_peers_only() {
         let deaf = |a: NodeId| set([&[2, 3][..], &[3], &[0, 3], &[0, 1]][a.index()]);
         assert_eq!(component(NodeId::from_index(0), set(&[0, 1, 2, 3]), deaf), set(&[0, 1, 2]));
         assert_eq!(component(NodeId::from_index(3), set(&[0, 1, 2, 3]), deaf), set(&[3]));

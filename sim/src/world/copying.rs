@@ -1,9 +1,9 @@
-//! Copies of a world: what both have in common already is left alone, so that one world can be used for many what-ifs.
+//! `Clone` for `World`. `clone_from` skips shared data, so that one allocation can be reused for many runs.
 
 use crate::world::World;
 
-/// A copy, field by field; a field that is forgotten does not compile.
-macro_rules! copies {
+/// Implements `Clone` field by field. A missing field is a compile error.
+macro_rules! impl_clone {
     ($($field:ident),* $(,)?) => {
         impl Clone for World {
             fn clone(&self) -> World {
@@ -17,7 +17,7 @@ macro_rules! copies {
     };
 }
 
-copies! {
+impl_clone! {
     now, estate, nodes, groups, resources, services, alive, view, forced, forming, others, missed, drains,
     waiting, blocked, failbacks, failovers, restarts, links, networks, leaving, waited_for, database, votes,
     witness_lost_at, witness_reachable, dns_lost, ad_lost, files, checkpoints, packages, running, polls,

@@ -1,98 +1,109 @@
-//! What `sp_server_diagnostics` has last said, and when (`wsfc:W-SQL-01`). Results come at the moment the instance came
-//! online and every third of HealthCheckTimeout after it. None is an event: the last one follows from when the instance
-//! stopped answering. Like a health check, a result comes before anything else of its moment.
+//! The latest result of SQL Server's `sp_server_diagnostics` (`wsfc:W-SQL-01`).
+//!
+//! A result arrives when the instance comes online, and then at every third of HealthCheckTimeout. Results
+//! are not queued as events: the latest one is computed from when the instance stopped responding. Like a
+//! health check, a result comes before all other events at the same time.
 
 use crate::model::ids::{IdVec, ResourceId};
 use crate::model::resource::Components;
 use crate::model::time::{Millis, SimTime};
 
-/// The results of one instance. For any other resource only whether it answers.
+/// The `sp_server_diagnostics` state of one instance. For other resources, only `hung` is used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Diagnostics {
-    /// Its process runs and does not answer.
+    /// Whether the process is running but not responding.
     pub hung: bool,
-    /// The last result before it last stopped answering.
+    /// The time of the last result before the latest hang.
     silent_since: SimTime,
-    /// When it last began to answer again.
-    mended_at: SimTime,
-    /// What results have said since the components last changed, and what they said before.
+    /// The time at which the latest hang ended.
+    recovered_at: SimTime,
+    /// The component errors reported since `changed_at`.
     components: Components,
     components_before: Components,
     changed_at: SimTime,
 }
 
-/// A result.
+/// One result of `sp_server_diagnostics`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct ServerResult {
-    /// When it came.
+    /// The time of the result.
     pub at: SimTime,
-    /// What it said.
+    /// The component errors that it reports.
     pub components: Components,
 }
 
 impl Diagnostics {
-    /// The instance came online.
+    /// The state of an instance that has just come online.
     pub fn started(now: SimTime, components: Components) -> Diagnostics {
         let at = now;
         Diagnostics {
             hung: false,
             silent_since: at,
-            mended_at: at,
+            recovered_at: at,
             components,
             components_before: components,
             changed_at: at,
         }
     }
 
-    /// The last result up to `at`, of an instance that came online at `phase`, while nothing changes.
+    /// The latest result up to `at`, for an instance that came online at `phase`, assuming no further
+    /// changes.
     pub fn last(&self, phase: SimTime, interval: Millis, at: SimTime) -> ServerResult {
         let due = phase + interval.times(at.since(phase).0 / interval.0.max(1));
-        let at = if self.hung || due <= self.mended_at { self.silent_since } else { due };
+        let at = if self.hung || due <= self.recovered_at { self.silent_since } else { due };
         let components = if at > self.changed_at { self.components } else { self.components_before };
         ServerResult { at, components }
     }
 
-    /// Whether nothing but the last result matters, and that is the one that was due last before `now`.
-    pub(crate) fn is_regular(&self, phase: SimTime, interval: Millis, now: SimTime) -> bool {
+    /// Whether results arrive on schedule and the latest one is current, so that no earlier history matters.
+    pub(crate) fn is_on_schedule(&self, phase: SimTime, interval: Millis, now: SimTime) -> bool {
         let last = self.last(phase, interval, now);
         let said = last.at > self.changed_at || self.components == self.components_before;
         !self.hung && now.since(last.at) < interval && said
     }
 
-    /// The same on another scale of time.
-    pub(crate) fn restate_times(&mut self, on_scale: impl Fn(SimTime) -> SimTime) {
-        for at in [&mut self.silent_since, &mut self.mended_at, &mut self.changed_at] {
-            *at = on_scale(*at);
+    /// Maps every stored time through `rebase_time`.
+    pub(crate) fn map_times(&mut self, rebase_time: impl Fn(SimTime) -> SimTime) {
+        for at in [&mut self.silent_since, &mut self.recovered_at, &mut self.changed_at] {
+            *at = rebase_time(*at);
         }
     }
 
-    /// Whether all its times are this one.
-    pub(crate) fn is_all_of(&self, at: SimTime) -> bool {
-        [self.silent_since, self.mended_at, self.changed_at] == [at; 3]
+    /// Whether every stored time equals `at`.
+    pub(crate) fn all_times_equal(&self, at: SimTime) -> bool {
+        [self.silent_since, self.recovered_at, self.changed_at] == [at; 3]
     }
 
-    /// Whether it answers, without what its results have said: they begin again when it comes online.
+    /// A copy that keeps only `hung`. The results are reset anyway when the instance comes online.
     pub(crate) fn without_results(&self) -> Diagnostics {
         Diagnostics { hung: self.hung, ..Diagnostics::default() }
     }
 
-    /// It stops answering.
+    /// Marks the instance as not responding from `now` on.
     pub fn hang(&mut self, phase: SimTime, interval: Millis, now: SimTime) {
         self.silent_since = self.last(phase, interval, now).at;
         self.hung = true;
-        // An earlier silence that cost no result can't matter, and would tell equal states apart.
+        // An earlier hang that missed no result has no effect, but would make equivalent states compare
+        // unequal.
         if now.since(self.silent_since) < interval {
-            self.mended_at = self.silent_since;
+            self.recovered_at = self.silent_since;
         }
     }
 
-    /// It answers again.
-    pub fn mend(&mut self, now: SimTime) {
+    /// Marks the instance as responding again from `now` on.
+    pub fn recover(&mut self, now: SimTime) {
         self.hung = false;
-        self.mended_at = now;
+        self.recovered_at = now;
     }
 
-    /// The components are in another state from now on.
+    /// Former name of [`Self::recover`].
+    #[deprecated(note = "renamed: `recover`")]
+    #[doc(hidden)]
+    pub fn mend(&mut self, now: SimTime) {
+        self.recover(now);
+    }
+
+    /// Changes the component errors that results report from `now` on.
     pub fn restate(&mut self, phase: SimTime, interval: Millis, now: SimTime, components: Components) {
         if components != self.components {
             self.components_before = self.last(phase, interval, now).components;
@@ -105,21 +116,26 @@ impl Diagnostics {
 /// How a run simulates health checks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub enum Polls {
-    /// Only those that find something.
+    /// Simulates only the health checks that detect a problem.
     #[default]
     Skipped,
-    /// Each of them, for tests: with what was last seen of each resource.
-    Every(IdVec<ResourceId, Seen>),
+    /// Simulates every health check, for tests, and stores the latest result for each resource.
+    Every(IdVec<ResourceId, PollResults>),
 }
 
-/// What health checks that were really simulated have seen.
+/// The latest health check results of a resource, when every check is simulated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Seen {
+pub struct PollResults {
     /// The last result of `sp_server_diagnostics`.
     pub result: ServerResult,
-    /// The health check that has not returned.
+    /// The start time of a health check that has not returned.
     pub stuck_since: Option<SimTime>,
 }
+
+/// Former name of [`PollResults`].
+#[deprecated(note = "renamed: `PollResults`")]
+#[doc(hidden)]
+pub use self::PollResults as Seen;
 
 #[cfg(test)]
 mod tests {
@@ -132,25 +148,25 @@ mod tests {
     }
 
     #[test]
-    fn a_hang_at_the_moment_of_a_result_comes_after_it_and_so_does_its_end() {
+    fn a_result_precedes_a_hang_or_recovery_at_the_same_time() {
         let mut diagnostics = Diagnostics::started(at(1), Components::default());
         let last = |diagnostics: &Diagnostics, now| diagnostics.last(at(1), INTERVAL, now).at;
         assert_eq!(last(&diagnostics, at(20)), at(11));
         diagnostics.hang(at(1), INTERVAL, at(21));
         assert_eq!(last(&diagnostics, at(99)), at(21));
-        diagnostics.mend(at(31));
+        diagnostics.recover(at(31));
         assert_eq!([last(&diagnostics, at(40)), last(&diagnostics, at(41))], [at(21), at(41)]);
-        // Between two results nobody notices a hang; one before the first result after a hang prolongs it.
+        // A hang between two results goes unnoticed. A second hang before the next result prolongs the first.
         let mut again = diagnostics;
         again.hang(at(1), INTERVAL, at(35));
         assert_eq!(last(&again, at(99)), at(21));
         diagnostics.hang(at(1), INTERVAL, at(42));
-        diagnostics.mend(at(50));
+        diagnostics.recover(at(50));
         assert_eq!(last(&diagnostics, at(51)), at(51));
     }
 
     #[test]
-    fn what_a_component_says_is_known_from_the_next_result_on() {
+    fn a_component_error_appears_in_the_next_result() {
         let mut diagnostics = Diagnostics::started(at(0), Components::default());
         let error = Components { system: true, ..Components::default() };
         diagnostics.restate(at(0), INTERVAL, at(10), error);
@@ -159,7 +175,7 @@ mod tests {
         diagnostics.hang(at(0), INTERVAL, at(25));
         diagnostics.restate(at(0), INTERVAL, at(26), Components::default());
         assert_eq!(said(&diagnostics, at(99)), error);
-        diagnostics.mend(at(31));
+        diagnostics.recover(at(31));
         assert_eq!([said(&diagnostics, at(39)), said(&diagnostics, at(40))], [error, Components::default()]);
     }
 }

@@ -1,27 +1,27 @@
-//! Something that is due to happen, named for what will be true when it fires.
+//! The events in the simulation's queue, each named for what is true when it fires.
 
 use crate::model::ids::{
     CheckpointId, GroupId, GroupSetId, NetworkId, NodeId, ReplicaId, ResourceId, ServiceId,
 };
 
-/// A due event.
+/// A scheduled event of the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     /// The scenario begins: votes are counted.
     ScenarioStarted,
-    /// A line of the script is due.
+    /// The script step with this index is due.
     ScriptStepDue(u16),
     /// A member has missed `Threshold` heartbeats of another on every route between them.
     HeartbeatsMissed(NodeId, NodeId),
-    /// A member has missed 40 % of those heartbeats.
+    /// A member has missed 40 % of the threshold of another member's heartbeats.
     HeartbeatsLate(NodeId, NodeId),
-    /// The nodes that reach each other agree on a new view; named by the lowest of them.
+    /// A set of connected nodes agrees on the new cluster membership. The field is the lowest of those nodes.
     RegroupSettled(NodeId),
-    /// Arbitration for the witness has ended; identified like a regroup.
+    /// Arbitration for the witness has ended. The field is the lowest node of the side that started it.
     WitnessArbitrated(NodeId),
-    /// A change of a cluster network is noticed.
+    /// The cluster detects a change in a cluster network.
     NetworkNoticed(NetworkId),
-    /// NetFT has waited ClusSvcHangTimeout for a node's Cluster service.
+    /// The cluster network driver (NetFT) has waited ClusSvcHangTimeout for a node's Cluster service.
     ClusterServiceHangSeen(NodeId),
     /// A member has answered no update of the cluster database for RequestReplyTimeout.
     RepliesTimedOut(NodeId),
@@ -29,21 +29,21 @@ pub enum Event {
     ResiliencyPeriodEnded(GroupId),
     /// A node's quarantine is over.
     QuarantineEnded(NodeId),
-    /// The others have seen a node leave cleanly.
+    /// The other members have detected that a node left cleanly.
     NodeLeft(NodeId),
     /// A stopping node has waited `ShutdownTimeoutInMinutes` for its resources.
     ShutdownTimeoutExpired(NodeId),
     /// A node's operating system is up.
     NodeBooted(NodeId),
-    /// A node's Cluster service has been answered, or not, by an active node.
+    /// A node's attempt to join the cluster ends, whether or not an active node answered.
     JoinSettled(NodeId),
     /// The cluster tries its failed witness again.
     WitnessRetryDue,
-    /// Somebody brings a group online that nothing brought online.
+    /// An administrator brings a group online that did not fail over automatically.
     HelpArrived(GroupId),
     /// A group has a new owner, which now brings it online.
     GroupArrived(GroupId),
-    /// What a group waits for before it starts has taken its longest time.
+    /// A group's wait before starting has timed out.
     GroupWaitOver(GroupId),
     /// StartupDelay has passed since a group set reached its StartupSetting.
     GroupSetReady(GroupSetId),
@@ -53,33 +53,34 @@ pub enum Event {
     OnlineCompleted(ResourceId),
     /// The resource DLL reports offline.
     OfflineCompleted(ResourceId),
-    /// The watchdog's patience with a pending call ends.
+    /// A pending online or offline call has timed out.
     PendingExpired(ResourceId),
     /// A pending call has not returned for DeadlockTimeout.
     CallDeadlocked(ResourceId),
-    /// The first health check that can find what is wrong; with every health check simulated, the next one.
+    /// A health check is due: the first that can detect a problem, or the next one if every check is
+    /// simulated.
     HealthCheckDue(ResourceId),
     /// RestartDelay has passed.
     RestartDue(ResourceId),
     /// RetryPeriodOnFailure has passed.
     RetryDue(ResourceId),
-    /// The SCM's recovery action is due.
+    /// The Service Control Manager's recovery action for a service is due.
     ServiceRecoveryDue(ServiceId),
-    /// A change below a checkpointed key reaches the checkpoint.
+    /// A registry change is saved to the checkpoint that covers its key.
     CheckpointSaveDue(CheckpointId),
-    /// A running package ends; the number is the run's.
+    /// A running package ends. The field is its index in `World::running`.
     PackageFinished(u16),
-    /// As [`Event::HeartbeatsMissed`], where the second member still hears the first.
+    /// Like [`Event::HeartbeatsMissed`], but the second member still receives the first one's heartbeats.
     HeartbeatsMissedOneWay(NodeId, NodeId),
-    /// The SCM restarts a Cluster service that crashed.
+    /// The Service Control Manager restarts a Cluster service that crashed.
     ClusterServiceRestartDue(NodeId),
-    /// The members adjust their votes to a witness that failed.
+    /// The members adjust their votes after the witness has failed.
     VotesDue,
     /// The lease of an availability group has not been renewed in time.
     LeaseExpired(ResourceId),
     /// The cluster stops waiting for a failed resource that does not respond.
     TerminateEnded(ResourceId),
-    /// The interruption that a line of the script began is over.
+    /// The temporary fault started by the script step with this index ends.
     InterruptionEnded(u16),
     /// A secondary replica has been silent for its session timeout.
     SessionTimedOut(ReplicaId),
@@ -88,7 +89,7 @@ pub enum Event {
 }
 
 impl Event {
-    /// The resource for which it is the one thing that is due.
+    /// The resource whose timer this event is, if any. A resource has at most one timer.
     pub fn timed_resource(self) -> Option<ResourceId> {
         match self {
             Event::OnlineCompleted(resource)

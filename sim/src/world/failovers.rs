@@ -1,4 +1,5 @@
-//! Counting failovers within FailoverPeriod, in both readings of the sheet (`wsfc:W-FO-05`, `W-FO-09`).
+//! Counts a group's failovers within FailoverPeriod, under both interpretations of Microsoft's documentation
+//! (`wsfc:W-FO-05`, `W-FO-09`).
 
 use std::collections::VecDeque;
 
@@ -9,13 +10,13 @@ use crate::model::time::{Millis, SimTime};
 pub enum MoveCause {
     /// The owner left membership.
     NodeDown,
-    /// A resource exhausted its restarts.
+    /// A resource reached its restart threshold.
     ResourceFailure,
-    /// An operator asked.
+    /// An administrator moved the group.
     Operator,
     /// The owner is drained, or shutting down cleanly.
     Drain,
-    /// A better owner is up again.
+    /// A more preferred owner is up again.
     Failback,
     /// The cluster has just formed.
     ColdStart,
@@ -23,7 +24,7 @@ pub enum MoveCause {
     WitnessFailure,
 }
 
-/// The changes of owner of one group. Every question costs the same however many there were.
+/// The recent owner changes of one group. Queries take amortized constant time.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Failovers {
     recent: VecDeque<(SimTime, MoveCause)>,
@@ -33,7 +34,7 @@ pub struct Failovers {
 }
 
 impl Failovers {
-    /// The group changed its owner at this moment.
+    /// Records an owner change at `now`.
     pub fn record(&mut self, now: SimTime, cause: MoveCause, period: Millis) {
         self.forget_before(now, period);
         if cause == MoveCause::ResourceFailure {
@@ -53,29 +54,36 @@ impl Failovers {
         }
     }
 
-    /// The same as of `now`, on another scale of time: what will never count again is forgotten.
-    pub(crate) fn restate(&mut self, now: SimTime, period: Millis, on_scale: impl Fn(SimTime) -> SimTime) {
+    /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
+    pub(crate) fn normalize(
+        &mut self,
+        now: SimTime,
+        period: Millis,
+        rebase_time: impl Fn(SimTime) -> SimTime,
+    ) {
         self.forget_before(now, period);
         if self.chained(now, period) == 0 {
             self.chain = 0;
             self.last_failure = None;
         }
-        self.recent.iter_mut().for_each(|(at, _)| *at = on_scale(*at));
-        self.last_failure = self.last_failure.map(on_scale);
+        self.recent.iter_mut().for_each(|(at, _)| *at = rebase_time(*at));
+        self.last_failure = self.last_failure.map(rebase_time);
     }
 
-    /// The changes that may still count, in order.
+    /// The owner changes that may still count toward the failover threshold, oldest first.
     pub fn recent(&self) -> impl Iterator<Item = (SimTime, MoveCause)> + '_ {
         self.recent.iter().copied()
     }
 
-    /// Changes for a cause in the interval of that length that ends now. Exactly the period ago no longer counts.
+    /// Counts the owner changes with this cause in the last `period`. One exactly `period` ago no longer
+    /// counts.
     pub fn within(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
         self.forget_before(now, period);
         self.counts[cause as usize]
     }
 
-    /// Failures in a chain in which each came within the period of the one before, up to now.
+    /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
+    /// `period` apart.
     pub fn chained(&self, now: SimTime, period: Millis) -> u32 {
         match self.last_failure {
             Some(last) if now.since(last) < period => self.chain,
@@ -104,15 +112,15 @@ mod tests {
     }
 
     #[test]
-    fn what_will_never_count_again_leaves_nothing_behind() {
+    fn expired_entries_are_dropped() {
         let (at, period) = (SimTime, Millis(600));
         let mut failovers = Failovers::default();
         failovers.record(at(0), MoveCause::ResourceFailure, period);
         failovers.record(at(400), MoveCause::ResourceFailure, period);
         let mut past = failovers.clone();
-        past.restate(at(1_000), period, |time| time);
+        past.normalize(at(1_000), period, |time| time);
         assert_eq!(past, Failovers::default());
-        failovers.restate(at(599), period, |time| SimTime(time.0 + 10));
+        failovers.normalize(at(599), period, |time| SimTime(time.0 + 10));
         let counted = failovers.within(at(609), period, MoveCause::ResourceFailure);
         assert_eq!((counted, failovers.chained(at(609), period)), (2, 2));
     }

@@ -1,4 +1,4 @@
-//! What is cut between nodes, and who can still talk to whom (`wsfc:W-HB-01`). Pure.
+//! The network links that are cut, and the resulting connectivity between nodes (`wsfc:W-HB-01`).
 
 use std::collections::BTreeSet;
 
@@ -6,26 +6,33 @@ use crate::model::cluster::Cluster;
 use crate::model::ids::*;
 use crate::model::network::{NetworkRole, Reach, Route};
 
-/// Everything that is cut at one moment.
+/// The networks, adapters and routes that are currently cut.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Links {
     networks: BTreeSet<NetworkId>,
     adapters: BTreeSet<(NetworkId, NodeId)>,
     routes: BTreeSet<Route>,
-    /// The machines that stand still: they have their links, and send nothing.
+    /// The frozen machines. Their links are up, but they send nothing.
     pub(crate) frozen: NodeSet,
 }
 
 impl Links {
-    /// Whether nothing is cut.
-    pub fn whole(&self) -> bool {
+    /// Whether no link is cut and no machine is frozen.
+    pub fn is_intact(&self) -> bool {
         self.networks.is_empty()
             && self.adapters.is_empty()
             && self.routes.is_empty()
             && self.frozen.is_empty()
     }
 
-    /// Whether both cut the same of a network.
+    /// Former name of [`Self::is_intact`].
+    #[deprecated(note = "renamed: `is_intact`")]
+    #[doc(hidden)]
+    pub fn whole(&self) -> bool {
+        self.is_intact()
+    }
+
+    /// Whether `self` and `other` have the same cuts in a network.
     pub fn same_on(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
             let adapters = links.adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
@@ -35,7 +42,7 @@ impl Links {
         of(self) == of(other)
     }
 
-    /// Cuts.
+    /// Disconnects the links that `reach` names.
     pub fn cut(&mut self, cluster: &Cluster, reach: &Reach) {
         match *reach {
             Reach::Everything => {}
@@ -47,7 +54,7 @@ impl Links {
         }
     }
 
-    /// Heals what `reach` names and whatever is cut inside it.
+    /// Reconnects the links that `reach` names, including smaller cuts within it.
     pub fn heal(&mut self, cluster: &Cluster, reach: &Reach) {
         match *reach {
             Reach::Everything => *self = Links { frozen: self.frozen, ..Links::default() },
@@ -86,7 +93,7 @@ impl Links {
 
     /// Whether two nodes can talk: some route between them carries heartbeats.
     pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
-        if self.whole() || a == b {
+        if self.is_intact() || a == b {
             return true;
         }
         if self.frozen.contains(a) || self.frozen.contains(b) {
@@ -109,7 +116,7 @@ impl Links {
         networks.peek().is_none() || networks.any(|network| !self.adapters.contains(&(network, node)))
     }
 
-    /// The nodes whose interface in a network has no link: their cable, or the whole network.
+    /// The nodes whose interface in a network has no link, because their cable or the whole network is cut.
     pub fn unplugged(&self, cluster: &Cluster, network: NetworkId) -> NodeSet {
         let nodes = cluster.networks[network].nodes;
         match self.networks.contains(&network) {
@@ -118,9 +125,9 @@ impl Links {
         }
     }
 
-    /// The nodes whose interface in a network fails: it has no link, or reaches none of the members that other networks reach.
-    /// Where a peer in the same site has lost its link, a node can tell that the fault is not its own; across sites it can't
-    /// (`observed:O-041`).
+    /// The nodes whose interface in a network has failed: it has no link, or reaches none of the members that
+    /// are reachable over other networks. If a peer in the same site loses its link, a node can tell that its
+    /// own interface works; across sites it can't (`observed:O-041`).
     pub fn failed_interfaces(&self, cluster: &Cluster, network: NetworkId, members: NodeSet) -> NodeSet {
         let unplugged = self.unplugged(cluster, network);
         let is_lost = |one: NodeId, other: NodeId| {
@@ -138,8 +145,9 @@ impl Links {
         alone.union(unplugged).union(self.without_routed_peer(cluster, network, members))
     }
 
-    /// The only member in a client network, if its interface there has no peer left to reach. Such an interface is judged by its
-    /// routes to the client networks of the members that it hears over a stretched private network (`observed:O-041`).
+    /// The only member in a client network, if its interface there can reach no peer; otherwise the empty
+    /// set. Such an interface is tested by its routes to the client networks of the members that it reaches
+    /// over a stretched private network (`observed:O-041`).
     pub(crate) fn without_routed_peer(
         &self,
         cluster: &Cluster,
@@ -175,7 +183,7 @@ impl Links {
         self.adapters.contains(&(network, node))
     }
 
-    /// The state of a network as its interfaces show it.
+    /// The state of a network, derived from its interfaces.
     pub fn state(&self, cluster: &Cluster, network: NetworkId) -> NetworkState {
         let nodes = cluster.networks[network].nodes;
         if !nodes.is_empty() && self.unplugged(cluster, network) == nodes {
@@ -198,7 +206,7 @@ pub enum NetworkState {
 }
 
 impl NetworkState {
-    /// Microsoft's name.
+    /// The state's name in Windows.
     pub fn name(self) -> &'static str {
         match self {
             NetworkState::Up => "Up",

@@ -1,4 +1,5 @@
-//! Everything that changes while a scenario runs: cheap to clone, comparable, hashable, no text.
+//! The simulation state: everything that changes during a run. It is cheap to clone, comparable and hashable,
+//! and holds no strings.
 
 pub mod choices;
 pub mod connectivity;
@@ -43,62 +44,65 @@ pub use crate::world::waiting::*;
 /// The length of a day.
 pub const DAY: Millis = Millis::hours(24);
 
-/// Each checkpoint's values, as one cluster database has them.
+/// The saved values of each registry checkpoint, in one copy of the cluster database.
 pub type SavedCopies = Shared<CheckpointId, Option<Vec<Option<DataId>>>>;
 
-/// The state of the whole estate at one moment.
+/// The simulation state of the whole estate at one point in time.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct World {
-    /// The moment.
+    /// The current simulated time.
     pub now: SimTime,
-    /// Which of the scenario's estates is in force.
+    /// The current version of the scenario's estate.
     pub estate: EstateId,
-    /// Each node.
+    /// The state of each node.
     pub nodes: Shared<NodeId, NodeWorld>,
-    /// Each group.
+    /// The state of each group.
     pub groups: Shared<GroupId, GroupWorld>,
-    /// Each resource.
+    /// The state of each resource.
     pub resources: Shared<ResourceId, ResourceWorld>,
-    /// Each service; `None` when it does not run.
+    /// The state of each Windows service; `None` if it is not running.
     pub services: Shared<ServiceId, Option<RunningService>>,
-    /// The nodes whose Cluster service works as a member, seen or not; kept beside their states because nothing is
-    /// asked more often.
+    /// The nodes whose Cluster service really runs as a member, whatever the others believe. It is cached
+    /// here because it is read so often.
     pub(crate) alive: NodeSet,
-    /// The members of the cluster as its members agreed; empty while the cluster is down.
+    /// The cluster membership that the nodes last agreed on; empty while the cluster is down.
     pub view: NodeSet,
-    /// Whether the running cluster was started by force and has not enough votes yet (`wsfc:W-Q-21`).
+    /// Whether the cluster runs with forced quorum and does not have a majority yet (`wsfc:W-Q-21`).
     pub forced: bool,
     /// Whether the cluster has just formed and its core group has not settled yet (`wsfc:W-GRP-05`).
     pub forming: bool,
-    /// Partitions that the running cluster does not see: about to stop, or started by force beside it.
+    /// The partitions outside the running cluster: those about to lose quorum, and those started with forced
+    /// quorum.
     pub others: Vec<Partition>,
-    /// Members of its view that a node hears no more.
+    /// For each node, the members whose heartbeats it no longer receives.
     pub missed: Sparse<NodeId, NodeSet>,
-    /// The drains under way.
+    /// The node drains in progress.
     pub drains: Sparse<NodeId, Drain>,
-    /// What groups wait for before they come online.
+    /// The groups that are waiting to come online, and what each waits for.
     pub waiting: Sparse<GroupId, StartWait>,
-    /// Why anti-affinity keeps a group offline, while it does (`wsfc:W-PLC-10`).
+    /// The groups that anti-affinity keeps offline (`wsfc:W-PLC-10`).
     pub blocked: Sparse<GroupId, Blocked>,
-    /// Where a group goes as soon as it has settled (`wsfc:W-FB-02`).
+    /// The failbacks that start as soon as their group has settled (`wsfc:W-FB-02`).
     pub failbacks: Sparse<GroupId, Failback>,
-    /// When a group changed its owner, and why: what FailoverThreshold counts.
+    /// The recent owner changes of each group, which count toward FailoverThreshold.
     pub failovers: Sparse<GroupId, Failovers>,
-    /// A resource's restarts on its node that may still count (`wsfc:W-RST-02`).
+    /// The recent restarts of each resource on its node, which count toward RestartThreshold
+    /// (`wsfc:W-RST-02`).
     pub restarts: Sparse<ResourceId, Restarts>,
-    /// What is cut between nodes.
+    /// The network links that are cut.
     pub links: Links,
     /// Each cluster network as the members see it.
     pub networks: Shared<NetworkId, NetworkWorld>,
-    /// Members that said goodbye and that the others have not dropped yet (`wsfc:W-HB-07`).
+    /// The members that announced a clean stop and have not been removed yet (`wsfc:W-HB-07`).
     pub leaving: NodeSet,
-    /// Members whose silence the regroup under way has already allowed for.
+    /// The unresponsive members whose timeout the current membership change has already waited for.
     pub waited_for: NodeSet,
     /// The nodes that have the newest cluster database (`wsfc:W-Q-18`, `W-Q-19`).
     pub database: NodeSet,
-    /// The dynamic weights.
+    /// The current quorum votes.
     pub votes: Votes,
-    /// When the witness was lost, by a fault or with the host of its share, while it is.
+    /// The time at which the witness became unavailable, through a fault or with the host of its share;
+    /// `None` while it is available.
     pub witness_lost_at: Option<SimTime>,
     /// False while a fault keeps every node from the witness. See also [`World::witness_is_lost`].
     pub witness_reachable: bool,
@@ -108,73 +112,77 @@ pub struct World {
     pub ad_lost: bool,
     /// Each file's content; `None` where there is no such file.
     pub files: Shared<FileId, Option<ContentId>>,
-    /// Each checkpoint's values; `None` while the key is not registered.
+    /// The saved values of each registry checkpoint; `None` while the checkpoint does not exist.
     pub checkpoints: SavedCopies,
     /// Which store holds which package.
     pub packages: Arc<BTreeSet<(StoreId, PackageId)>>,
-    /// Packages that run through the SSIS service, by number; `None` once ended.
+    /// The packages started through the SSIS service, in start order; `None` once ended.
     pub running: Vec<Option<RunningPackage>>,
     /// How health checks are simulated.
     pub polls: Polls,
-    /// Each group set.
+    /// The readiness of each group set.
     pub group_sets: Shared<GroupSetId, GroupSetWorld>,
-    /// The cluster's local time of day when the scenario began; a `clock` line moves it.
+    /// The cluster's local time of day at the start of the scenario. A `clock` step shifts it.
     pub clock: Millis,
-    /// What is due.
+    /// The scheduled events.
     pub queue: Queue,
-    /// What the nodes know that have not met the cluster since it was started by force: who has the newest database, and the votes.
+    /// The state before a forced start, as the nodes that have not reconnected since remember it: who has the
+    /// newest database, and the votes.
     pub before_force: Option<(NodeSet, Votes)>,
     /// Availability groups and their replicas.
     pub replication: replicas::Replication,
 }
 
-/// A node.
+/// The runtime state of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct NodeWorld {
-    /// The machine.
+    /// The power state of the machine.
     pub machine: Machine,
-    /// Its Cluster service.
+    /// The state of the Cluster service.
     pub cluster: ClusterService,
-    /// Its registry.
+    /// The current registry values.
     pub registry: Shared<EntryId, Option<DataId>>,
-    /// The saved copies in its own cluster database, when that is not the newest (`wsfc:W-Q-21`).
+    /// The registry checkpoints in the node's own cluster database, if that copy is out of date
+    /// (`wsfc:W-Q-21`).
     pub old_copies: Option<SavedCopies>,
-    /// How its Cluster service is to start once its machine runs.
+    /// The option with which the Cluster service starts once the machine has booted.
     pub start: StartKind,
-    /// Its Cluster service runs and answers nobody (`wsfc:W-NODE-12`).
+    /// Whether the Cluster service is running but not responding (`wsfc:W-NODE-12`).
     pub hung: bool,
-    /// Started so that it only joins and never forms (`wsfc:W-Q-22`).
+    /// Whether the node was started with `-PreventQuorum`, so that it can join a cluster but not form one
+    /// (`wsfc:W-Q-22`).
     pub prevent_quorum: bool,
-    /// When it lost its membership in the last hour (`wsfc:W-NODE-10`).
+    /// The times in the last hour at which the node lost cluster membership (`wsfc:W-NODE-10`).
     pub losses: Vec<SimTime>,
-    /// Until when it may not join (`wsfc:W-NODE-10`).
+    /// The end of the node's quarantine, during which it may not join (`wsfc:W-NODE-10`).
     pub quarantined_until: Option<SimTime>,
     /// Whether it is paused; that survives a reboot (`wsfc:W-NODE-06`).
     pub paused: bool,
-    /// Its second axis (`wsfc:W-NODE-02`).
+    /// `StatusInformation`, such as Isolated or DrainFailed (`wsfc:W-NODE-02`).
     pub status: NodeStatus,
-    /// The properties in its own cluster database, when that is not the newest (`wsfc:W-Q-21`).
+    /// The estate version in the node's own cluster database, if that copy is out of date (`wsfc:W-Q-21`).
     pub old_settings: Option<EstateId>,
-    /// The others have dropped it, and are still waiting for the witness.
+    /// Whether the other members have removed the node, but are still arbitrating for the witness.
     pub dropped: bool,
-    /// Nobody reaches it: it has no working adapter, or stands still.
+    /// Whether the node is unreachable, because it has no working adapter or is frozen.
     pub cut_off: bool,
-    /// The roles that it takes for its own, while the running cluster has them on another node (`observed:O-017`).
+    /// The roles that the node believes it owns, although the running cluster has moved them to another node
+    /// (`observed:O-017`).
     pub stale_roles: Vec<GroupId>,
 }
 
-/// Whether a machine runs.
+/// The power state of a machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Machine {
     /// No power, or shut down.
     Off,
-    /// Starting.
+    /// Booting Windows.
     Booting,
-    /// Running.
+    /// Running Windows.
     On,
 }
 
-/// The Cluster service of a node.
+/// The state of a node's Cluster service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ClusterService {
     /// Not running.
@@ -183,13 +191,13 @@ pub enum ClusterService {
     Joining,
     /// Running without quorum, waiting for others (`wsfc:W-NODE-03`, `W-NODE-05`).
     Waiting,
-    /// A member.
+    /// Running as a member of the cluster.
     Member,
-    /// A member on its way out (`wsfc:W-NODE-07`).
+    /// A member that is stopping cleanly (`wsfc:W-NODE-07`).
     Stopping(StopClass),
 }
 
-/// Why a member is on its way out.
+/// The kind of clean stop that a member is performing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the variants mirror `StopKind`")]
 pub enum StopClass {
@@ -208,55 +216,56 @@ impl From<StopKind> for StopClass {
     }
 }
 
-/// A group.
+/// The runtime state of a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct GroupWorld {
     /// The node that owns it.
     pub owner: NodeId,
-    /// Where it is going, while it moves.
+    /// The move in progress, if any.
     pub moving: Option<Moving>,
     /// Whether it has just changed its owner and is about to be brought online there.
     pub arriving: bool,
     /// `DefaultOwner`: where an operator last put it (`wsfc:W-START-07`).
     pub default_owner: Option<NodeId>,
-    /// `PersistentState` (`wsfc:W-START-06`).
+    /// `PersistentState`: whether the group is meant to be online (`wsfc:W-START-06`).
     pub persistent: bool,
-    /// Whether it is to leave a node that is drained, and its turn has not come.
+    /// Whether the group is queued to move off a draining node.
     pub queued: bool,
     /// The node it was drained from and may return to (`wsfc:W-DRAIN-03`).
     pub drained_from: Option<NodeId>,
-    /// Virtual machines that stay on a node that dropped out (`wsfc:W-NODE-09`).
+    /// Whether the group's virtual machines stay, unmonitored, on a node that lost membership
+    /// (`wsfc:W-NODE-09`).
     pub unmonitored: bool,
-    /// Whether the machine they were on has stopped meanwhile.
+    /// Whether the host of those unmonitored virtual machines has stopped since.
     pub stopped_unseen: bool,
 }
 
-/// A move under way: resources go offline on the owner before `to` takes over.
+/// A move in progress: the resources go offline on the owner before `to` takes over.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Moving {
     /// The node that takes over.
     pub to: NodeId,
-    /// Why.
+    /// The cause of the move.
     pub cause: MoveCause,
 }
 
-/// A resource.
+/// The runtime state of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ResourceWorld {
-    /// `Resource State`.
+    /// The state that the cluster reports.
     pub state: ResourceState,
     /// `PersistentState`: whether it is meant to be online (`wsfc:W-RES-11`).
     pub wanted: bool,
-    /// When it entered its state: while Online the phase of its health checks (`wsfc:W-HP-04`), while pending the last
-    /// thing its DLL has said unless it reports progress.
+    /// The time at which it entered its state. While it is Online, health checks are timed from here
+    /// (`wsfc:W-HP-04`). While it is pending, so is the timeout, unless its DLL reports progress.
     pub since: SimTime,
-    /// Its process has ended by itself.
+    /// Whether its process has crashed.
     pub broken: bool,
-    /// Its pending call could be complete, but its process does not answer.
+    /// Whether its pending call is overdue because its process is not responding.
     pub stalled: bool,
-    /// Whether its process answers, and what `sp_server_diagnostics` has said.
+    /// Whether its process responds, and the results of `sp_server_diagnostics`.
     pub diagnostics: Diagnostics,
-    /// What else is wrong.
+    /// Its other active faults.
     pub faults: Faults,
     /// `MaintenanceMode` as the cluster last saw it.
     pub maintenance: MaintenanceMode,
@@ -264,22 +273,23 @@ pub struct ResourceWorld {
     pub own_monitor: bool,
     /// Whether a call into its DLL has deadlocked before (`wsfc:W-HP-08`).
     pub deadlocked: bool,
-    /// Marked to go offline as soon as its dependents are.
+    /// Whether it goes offline as soon as its dependents are offline.
     pub going_down: bool,
-    /// Left alone until an operator, a retry or another node takes it up.
+    /// Whether the cluster has stopped starting it, until a command, a retry or a move to another node.
     pub parked: bool,
-    /// Kept offline by a start that its group does not take part in, until an operator brings it online.
+    /// Whether it stays offline until an administrator brings it online, because its group was excluded from
+    /// an automatic start.
     pub held: bool,
-    /// A disk whose reservation must be taken from a dead owner (`wsfc:W-DISK-04`).
+    /// Whether it is a disk whose reservation must first be taken from a lost owner (`wsfc:W-DISK-04`).
     pub seized: bool,
     /// Whether its one retry has been used (`retry-mode = "once"`).
     pub retried: bool,
-    /// The one event that is due for it.
+    /// The resource's scheduled event. It has at most one.
     pub timer: Option<Timer>,
 }
 
 impl ResourceWorld {
-    /// Its process is gone, and with it what was wrong with the process.
+    /// Clears the faults that end when the resource's process ends.
     pub fn process_is_gone(&mut self) {
         self.broken = false;
         self.stalled = false;
@@ -297,36 +307,36 @@ pub struct NetworkWorld {
     pub failed: NodeSet,
 }
 
-/// A service that runs.
+/// The state of a running Windows service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RunningService {
     /// The resource that started it; `None` outside the cluster.
     pub by: Option<ResourceId>,
     /// For an SSIS service: the configuration it read when it started.
     pub loaded: Option<Loaded>,
-    /// The process runs but does not answer.
+    /// Whether the process is running but not responding.
     pub hung: bool,
 }
 
-/// The configuration a service works with, read once at its start.
+/// The configuration that an SSIS service read when it started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Loaded {
-    /// Where it came from.
+    /// The file or defaults that it was read from.
     pub source: LoadedFrom,
-    /// Its content at that moment.
+    /// The content at the time it was read.
     pub content: ContentId,
 }
 
-/// Where a service's configuration came from (`ssis.md` section 3).
+/// The source of the configuration that an SSIS service runs with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LoadedFrom {
-    /// The file the registry names.
+    /// The file that the registry points to.
     Configured(FileId),
     /// The file setup installed, after event 274.
     DefaultFile(FileId),
     /// No file: built-in defaults, after event 272 or 273.
     BuiltIn {
-        /// 272 or 273.
+        /// The event that the service logged: 272 (file missing) or 273 (file invalid).
         event: u16,
         /// The file that was tried.
         tried: Option<FileId>,
@@ -336,26 +346,26 @@ pub enum LoadedFrom {
 /// A package that runs through the SSIS service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RunningPackage {
-    /// Which.
+    /// The package that is running.
     pub package: PackageId,
-    /// Through which service; it runs on that service's node.
+    /// The SSIS service that runs it, on that service's node.
     pub service: ServiceId,
     /// When it started.
     pub since: SimTime,
 }
 
 impl World {
-    /// The nodes whose Cluster service works as a member at this moment, seen or not.
+    /// The nodes whose Cluster service really runs as a member now, whatever the other nodes believe.
     pub fn alive(&self) -> NodeSet {
         self.alive
     }
 
-    /// Whether a node's Cluster service works as a member at this moment.
+    /// Whether a node's Cluster service really runs as a member now.
     pub fn is_alive(&self, node: NodeId) -> bool {
         self.alive.contains(node)
     }
 
-    /// A node's Cluster service is in another state from now on.
+    /// Sets the state of a node's Cluster service.
     pub fn set_cluster_service(&mut self, node: NodeId, cluster: ClusterService) {
         self.nodes[node].cluster = cluster;
         match cluster {
@@ -370,19 +380,20 @@ impl World {
         }
     }
 
-    /// The members of its view that a node hears no more.
+    /// The members whose heartbeats `node` no longer receives.
     pub fn missed(&self, node: NodeId) -> NodeSet {
         self.missed.get(node).copied().unwrap_or_default()
     }
 
-    /// Some nodes hear another no more.
+    /// Records that `nodes` no longer receive heartbeats from `silent`.
     pub fn miss(&mut self, nodes: NodeSet, silent: NodeId) {
         for node in nodes.iter() {
             self.missed.entry(node).insert(silent);
         }
     }
 
-    /// Some nodes hear others again, or those are none of their view any more.
+    /// Records that `nodes` no longer miss the heartbeats of `others`, because those are back or were removed
+    /// from membership.
     pub fn hear(&mut self, nodes: NodeSet, others: NodeSet) {
         self.missed.retain(|node, missed| {
             if nodes.contains(node) {
@@ -408,11 +419,11 @@ impl World {
         }
     }
 
-    /// A node no longer belongs to a partition that the running cluster does not see.
+    /// Removes a node from the partitions outside the running cluster.
     pub fn leave_others(&mut self, node: NodeId) {
         for partition in &mut self.others {
             partition.nodes.remove(node);
-            if partition.is_rival() {
+            if partition.is_second_cluster() {
                 partition.view.remove(node);
             }
         }
@@ -431,7 +442,7 @@ impl World {
         !self.witness_reachable || self.witness_lost_at.is_some()
     }
 
-    /// The groups that some nodes own.
+    /// The groups owned by any of `nodes`.
     pub fn groups_of(&self, nodes: NodeSet) -> Vec<GroupId> {
         self.groups.positions(|group| nodes.contains(group.owner))
     }
@@ -445,14 +456,15 @@ impl World {
         owned
     }
 
-    /// The state of a node that is a member.
+    /// The state that a node has as a member: Up or Paused.
     pub fn member_state(&self, node: NodeId) -> NodeState {
         if self.nodes[node].paused { NodeState::Paused } else { NodeState::Up }
     }
 
-    /// A node as the cluster sees it.
+    /// The state of a node, as the cluster reports it.
     pub fn node_state(&self, node: NodeId) -> NodeState {
-        let runs_beside = |partition: &Partition| partition.is_rival() && partition.nodes.contains(node);
+        let runs_beside =
+            |partition: &Partition| partition.is_second_cluster() && partition.nodes.contains(node);
         match self.nodes[node].cluster {
             _ if self.view.contains(node) && !self.nodes[node].dropped
                 || self.others.iter().any(runs_beside) =>
@@ -466,7 +478,8 @@ impl World {
 
     /// The state of a group.
     pub fn group_state(&self, estate: &Estate, group: GroupId) -> GroupState {
-        // A role without resources is as it is meant to be (`observed:O-044`), but Available Storage is Offline.
+        // A role without resources shows its persistent state (`observed:O-044`), but Available Storage is
+        // Offline.
         if estate.groups[group].resources.is_empty()
             && !estate.groups[group].available_storage
             && self.groups[group].persistent
@@ -482,7 +495,7 @@ impl World {
         self.groups[estate.resources[resource].group].owner
     }
 
-    /// The service a target stands for now: that of a resource on the node which owns it.
+    /// Resolves a target to a service. For a resource, that is its service on the current owner node.
     pub(crate) fn service_of(&self, estate: &Estate, target: ServiceTarget) -> Option<ServiceId> {
         match target {
             ServiceTarget::Service(service) => Some(service),
@@ -490,7 +503,8 @@ impl World {
         }
     }
 
-    /// Whether a resource really works: it is online, its process answers, its node is there, detected or not.
+    /// Whether clients can really use a resource: it is online, its process responds and its node is up,
+    /// whatever the cluster has detected so far.
     pub fn serving(&self, estate: &Estate, resource: ResourceId) -> bool {
         let group = &self.groups[estate.resources[resource].group];
         let node = &self.nodes[group.owner];
@@ -527,8 +541,8 @@ impl World {
             ResourceKind::IpAddress { network: Some(network) } => {
                 self.networks[network].failed.contains(self.owner_of(estate, resource))
             }
-            // Whichever network it is in, it needs one for clients.
-            ResourceKind::IpAddress { network: None } if !self.links.whole() => {
+            // Its network is unknown, but it needs a working interface in some client network.
+            ResourceKind::IpAddress { network: None } if !self.links.is_intact() => {
                 let owner = self.owner_of(estate, resource);
                 let mut usable = estate.cluster.networks.pairs().filter(|(_, network)| {
                     network.role == NetworkRole::ClusterAndClient && network.nodes.contains(owner)
@@ -565,7 +579,7 @@ impl World {
         Millis((self.clock.0 + self.now.0 % DAY.0) % DAY.0)
     }
 
-    /// What it takes of memory, in bytes, if it shares nothing with another.
+    /// The approximate memory use in bytes, ignoring data shared with other worlds.
     pub fn size(&self) -> usize {
         size_of::<World>()
             + self.nodes.size()
@@ -578,7 +592,7 @@ impl World {
             + self.nodes.iter().map(|node| node.registry.size()).sum::<usize>()
     }
 
-    /// How long since some moment.
+    /// The simulated time that has passed since `earlier`.
     pub fn since(&self, earlier: SimTime) -> Millis {
         self.now.since(earlier)
     }

@@ -1,51 +1,51 @@
-//! What members agree on: who they are, and who votes (`wsfc.md` sections 3 and 4).
+//! Cluster membership and quorum votes, as agreed within one partition (`wsfc:W-RG-01`, `W-Q-01`).
 
 use crate::model::ids::NodeSet;
 
-/// Dynamic weights: which nodes vote now, and whether the witness does (`wsfc.md` section 4).
+/// The current quorum votes of the nodes and the witness (`wsfc:W-Q-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Votes {
-    /// `DynamicWeight` of each node.
+    /// The nodes whose `DynamicWeight` is 1.
     pub nodes: NodeSet,
-    /// `WitnessDynamicWeight`.
+    /// Whether `WitnessDynamicWeight` is 1.
     pub witness: bool,
 }
 
 impl Votes {
-    /// All votes there are.
+    /// The total number of votes.
     pub fn total(self) -> u32 {
         self.nodes.len() + u32::from(self.witness)
     }
 
-    /// The majority (`wsfc:W-Q-01`).
+    /// The number of votes needed for quorum: more than half (`wsfc:W-Q-01`).
     pub fn needed(self) -> u32 {
         self.total() / 2 + 1
     }
 
-    /// The votes of some nodes, with or without the witness.
+    /// The number of votes that `nodes` hold, optionally including the witness.
     pub fn held_by(self, nodes: NodeSet, with_witness: bool) -> u32 {
         self.nodes.intersection(nodes).len() + u32::from(self.witness && with_witness)
     }
 }
 
-/// What the nodes of a partition agreed on.
+/// One side of a network split, with the membership and votes that its nodes last agreed on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Partition {
-    /// The nodes that belong to it.
+    /// The nodes that are running in this partition.
     pub nodes: NodeSet,
-    /// Its members as they last agreed.
+    /// The cluster membership that they last agreed on.
     pub view: NodeSet,
-    /// The weights as they last agreed.
+    /// The votes that they last agreed on.
     pub votes: Votes,
-    /// Whether it runs whatever its votes (`wsfc:W-Q-21`).
+    /// Whether it runs with forced quorum, regardless of votes (`wsfc:W-Q-21`).
     pub forced: bool,
     /// Whether it formed by its own votes, without knowing of a forced start (`wsfc:W-Q-23`).
     pub unaware: bool,
 }
 
 impl Partition {
-    /// Whether it runs as a second cluster, rather than being about to find out that it has lost.
-    pub(crate) fn is_rival(&self) -> bool {
+    /// Whether it runs as a second cluster, rather than being about to lose quorum.
+    pub(crate) fn is_second_cluster(&self) -> bool {
         self.forced || self.unaware
     }
 }

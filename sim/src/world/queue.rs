@@ -1,5 +1,5 @@
-//! What is due. Ordered by time; at one time health checks come first, by resource, and everything else is first
-//! in, first out.
+//! The event queue, ordered by time. At equal times, health checks come first in resource order, and the
+//! other events are first in, first out.
 
 use std::hash::{Hash, Hasher};
 
@@ -7,55 +7,55 @@ use crate::model::ids::Id;
 use crate::model::time::SimTime;
 use crate::world::event::Event;
 
-/// Names one scheduled event, so that it can be called off.
+/// A handle for canceling a scheduled event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Timer {
     due: SimTime,
     event: Event,
 }
 
-/// The events that are due, soonest first: a heap of four children to a parent, ordered by keys of one word. An event
-/// that was taken out leaves its place at the top for the one that is scheduled next.
+/// A priority queue of scheduled events: a 4-ary min-heap with 64-bit keys. A pop leaves the root vacant, so
+/// that the next scheduled event can reuse it.
 #[derive(Debug, Default)]
 pub struct Queue {
-    due: Vec<Due>,
-    /// Whether the top is free.
-    hollow: bool,
+    due: Vec<HeapEntry>,
+    /// Whether the root of the heap is vacant.
+    is_root_vacant: bool,
     next_number: u64,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Due {
+struct HeapEntry {
     key: u64,
     event: Event,
 }
 
-/// The low bits of a key say what comes first at one moment.
+/// The number of low bits of a key that order events with the same time.
 const ORDER_BITS: u32 = 22;
-/// Set for everything but health checks. A health check sees the world as it was before anything else happens, whenever
-/// the health check was scheduled: a fault at the very moment of a health check comes after it.
-const NOT_A_POLL: u64 = 1 << (ORDER_BITS - 1);
-/// The key of a free top: nothing comes before it.
-const FREE: u64 = 0;
+/// The key bit that sorts all other events after the health checks of the same time, whenever those were
+/// scheduled. So a health check does not see a fault that happens at the same instant.
+const NOT_A_HEALTH_CHECK: u64 = 1 << (ORDER_BITS - 1);
+/// The key of a vacant root, which sorts before every event.
+const VACANT: u64 = 0;
 const CHILDREN: usize = 4;
 
-/// The last moment that can be told apart from later ones: more than a century.
+/// The latest time that the queue can represent, which is more than a century.
 pub const LAST: SimTime = SimTime((1 << (u64::BITS - ORDER_BITS)) - 1);
 
-fn due_of(key: u64) -> SimTime {
+fn time_of_key(key: u64) -> SimTime {
     SimTime(key >> ORDER_BITS)
 }
 
 impl Queue {
-    /// Schedules an event; what is due after [`LAST`] is due then.
+    /// Schedules an event. Times after [`LAST`] are clamped to it.
     pub fn schedule(&mut self, due: SimTime, event: Event) -> Timer {
         let due = due.min(LAST);
         let key = due.0 << ORDER_BITS | self.order_of(event);
-        if std::mem::take(&mut self.hollow) {
-            self.sift_down(0, Due { key, event });
+        if std::mem::take(&mut self.is_root_vacant) {
+            self.sift_down(0, HeapEntry { key, event });
         } else {
-            self.due.push(Due { key, event });
-            self.sift_up(self.due.len() - 1, Due { key, event });
+            self.due.push(HeapEntry { key, event });
+            self.sift_up(self.due.len() - 1, HeapEntry { key, event });
         }
         Timer { due, event }
     }
@@ -64,60 +64,61 @@ impl Queue {
         if let Event::HealthCheckDue(resource) = event {
             return resource.index() as u64;
         }
-        // As the line of a script that it stands for.
+        // It sorts like a script step that ends the fault would.
         if let Event::InterruptionEnded(line) = event {
-            return NOT_A_POLL - (1 << u16::BITS) + u64::from(line);
+            return NOT_A_HEALTH_CHECK - (1 << u16::BITS) + u64::from(line);
         }
-        if self.next_number == NOT_A_POLL {
+        if self.next_number == NOT_A_HEALTH_CHECK {
             self.renumber();
         }
         let number = self.next_number;
         self.next_number += 1;
-        NOT_A_POLL | number
+        NOT_A_HEALTH_CHECK | number
     }
 
-    /// Numbers what is due from zero, in the order in which it comes.
+    /// Restarts the sequence numbers from zero, keeping the order of the events.
     fn renumber(&mut self) {
         let mut due = self.in_order();
         self.next_number = 0;
-        for Due { key, .. } in &mut due {
-            if *key & NOT_A_POLL != 0 {
-                *key = due_of(*key).0 << ORDER_BITS | NOT_A_POLL | self.next_number;
+        for HeapEntry { key, .. } in &mut due {
+            if *key & NOT_A_HEALTH_CHECK != 0 {
+                *key = time_of_key(*key).0 << ORDER_BITS | NOT_A_HEALTH_CHECK | self.next_number;
                 self.next_number += 1;
             }
         }
-        assert!(self.next_number < NOT_A_POLL, "more than two million events are due");
-        // What is sorted is a heap.
+        assert!(self.next_number < NOT_A_HEALTH_CHECK, "more than two million events are due");
+        // A sorted vector is a valid heap.
         self.due = due;
-        self.hollow = false;
+        self.is_root_vacant = false;
     }
 
-    /// Calls an event off; a timer that has fired is nothing to call off.
+    /// Cancels an event. It does nothing if the event has already fired.
     pub fn cancel(&mut self, timer: Timer) {
-        let is_it = |due: &Due| due_of(due.key) == timer.due && due.event == timer.event;
-        let first = usize::from(self.hollow);
-        if let Some(place) = self.occupied().iter().position(is_it) {
-            self.remove(first + place);
+        let is_it = |due: &HeapEntry| time_of_key(due.key) == timer.due && due.event == timer.event;
+        let first = usize::from(self.is_root_vacant);
+        if let Some(index) = self.occupied().iter().position(is_it) {
+            self.remove(first + index);
         }
     }
 
-    /// Takes the next event out.
+    /// Removes and returns the next event, with its time.
     pub fn pop(&mut self) -> Option<(SimTime, Event)> {
-        if self.hollow {
-            self.hollow = false;
+        if self.is_root_vacant {
+            self.is_root_vacant = false;
             self.remove(0);
         }
         let top = self.due.first_mut()?;
-        let Due { key, event } = *top;
-        top.key = FREE;
-        self.hollow = true;
-        Some((due_of(key), event))
+        let HeapEntry { key, event } = *top;
+        top.key = VACANT;
+        self.is_root_vacant = true;
+        Some((time_of_key(key), event))
     }
 
     /// When the next event is due.
     pub fn next_due(&self) -> Option<SimTime> {
-        let top = if self.hollow { 1..self.due.len().min(CHILDREN + 1) } else { 0..self.due.len().min(1) };
-        self.due[top].iter().map(|due| due.key).min().map(due_of)
+        let top =
+            if self.is_root_vacant { 1..self.due.len().min(CHILDREN + 1) } else { 0..self.due.len().min(1) };
+        self.due[top].iter().map(|due| due.key).min().map(time_of_key)
     }
 
     /// The event that is due next, and when.
@@ -126,96 +127,96 @@ impl Queue {
             .iter()
             .take(CHILDREN)
             .min_by_key(|due| due.key)
-            .map(|due| (due_of(due.key), due.event))
+            .map(|due| (time_of_key(due.key), due.event))
     }
 
-    /// Calls off every event that `condemned` selects.
-    pub fn cancel_all(&mut self, condemned: impl Fn(Event) -> bool) {
-        let Some(last) = self.occupied().iter().rposition(|due| condemned(due.event)) else { return };
-        // Most often it is one, and the heap need not be built again.
-        if !self.occupied()[..last].iter().any(|due| condemned(due.event)) {
-            return self.remove(usize::from(self.hollow) + last);
+    /// Cancels every event that satisfies the predicate.
+    pub fn cancel_all(&mut self, should_cancel: impl Fn(Event) -> bool) {
+        let Some(last) = self.occupied().iter().rposition(|due| should_cancel(due.event)) else { return };
+        // Usually only one event matches, and the heap need not be rebuilt.
+        if !self.occupied()[..last].iter().any(|due| should_cancel(due.event)) {
+            return self.remove(usize::from(self.is_root_vacant) + last);
         }
-        if std::mem::take(&mut self.hollow) {
+        if std::mem::take(&mut self.is_root_vacant) {
             self.due.swap_remove(0);
         }
-        self.due.retain(|due| !condemned(due.event));
+        self.due.retain(|due| !should_cancel(due.event));
         for parent in (0..self.due.len().div_ceil(CHILDREN)).rev() {
             self.sift_down(parent, self.due[parent]);
         }
     }
 
-    /// The due events that `wanted` selects, soonest first.
+    /// The scheduled events that satisfy `wanted`, with their times, soonest first.
     pub fn find(&self, wanted: impl Fn(Event) -> bool) -> Vec<(SimTime, Event)> {
-        let mut selected: Vec<&Due> = self.occupied().iter().filter(|due| wanted(due.event)).collect();
+        let mut selected: Vec<&HeapEntry> = self.occupied().iter().filter(|due| wanted(due.event)).collect();
         selected.sort_unstable_by_key(|due| due.key);
-        selected.into_iter().map(|due| (due_of(due.key), due.event)).collect()
+        selected.into_iter().map(|due| (time_of_key(due.key), due.event)).collect()
     }
 
-    /// How many events are due.
+    /// The number of scheduled events.
     pub fn len(&self) -> usize {
         self.occupied().len()
     }
 
-    /// Whether nothing is due.
+    /// Whether no event is scheduled.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Every event that is due.
+    /// Iterates over the scheduled events, in no particular order.
     pub fn events(&self) -> impl Iterator<Item = Event> + '_ {
         self.occupied().iter().map(|due| due.event)
     }
 
-    /// Whether some due event satisfies `wanted`.
+    /// Whether any scheduled event satisfies `wanted`.
     pub fn has(&self, wanted: impl Fn(Event) -> bool) -> bool {
         self.events().any(wanted)
     }
 
-    fn occupied(&self) -> &[Due] {
-        &self.due[usize::from(self.hollow)..]
+    fn occupied(&self) -> &[HeapEntry] {
+        &self.due[usize::from(self.is_root_vacant)..]
     }
 
-    fn in_order(&self) -> Vec<Due> {
+    fn in_order(&self) -> Vec<HeapEntry> {
         let mut due = self.occupied().to_vec();
         due.sort_unstable_by_key(|due| due.key);
         due
     }
 
-    fn remove(&mut self, place: usize) {
-        self.due.swap_remove(place);
-        if let Some(moved) = self.due.get(place).copied() {
-            self.sift_down(place, moved);
-            self.sift_up(place, self.due[place]);
+    fn remove(&mut self, index: usize) {
+        self.due.swap_remove(index);
+        if let Some(moved) = self.due.get(index).copied() {
+            self.sift_down(index, moved);
+            self.sift_up(index, self.due[index]);
         }
     }
 
-    /// Puts something in a place, or above it where it comes sooner than what is there.
-    fn sift_up(&mut self, mut place: usize, due: Due) {
-        while place > 0 {
-            let parent = (place - 1) / CHILDREN;
+    /// Stores an entry at a heap index, moving it up while it is earlier than its parent.
+    fn sift_up(&mut self, mut index: usize, due: HeapEntry) {
+        while index > 0 {
+            let parent = (index - 1) / CHILDREN;
             if self.due[parent].key <= due.key {
                 break;
             }
-            self.due[place] = self.due[parent];
-            place = parent;
+            self.due[index] = self.due[parent];
+            index = parent;
         }
-        self.due[place] = due;
+        self.due[index] = due;
     }
 
-    /// Puts something in a place, or below it where something there comes sooner.
-    fn sift_down(&mut self, mut place: usize, due: Due) {
-        while let Some((child, soonest)) = self.soonest_child(place)
+    /// Stores an entry at a heap index, moving it down while a child is earlier.
+    fn sift_down(&mut self, mut index: usize, due: HeapEntry) {
+        while let Some((child, soonest)) = self.soonest_child(index)
             && soonest.key < due.key
         {
-            self.due[place] = soonest;
-            place = child;
+            self.due[index] = soonest;
+            index = child;
         }
-        self.due[place] = due;
+        self.due[index] = due;
     }
 
-    fn soonest_child(&self, place: usize) -> Option<(usize, Due)> {
-        let first = place * CHILDREN + 1;
+    fn soonest_child(&self, index: usize) -> Option<(usize, HeapEntry)> {
+        let first = index * CHILDREN + 1;
         let at = match self.due.get(first..first + CHILDREN) {
             Some([a, b, c, d]) => {
                 let (left, right) = (usize::from(b.key < a.key), 2 + usize::from(d.key < c.key));
@@ -232,14 +233,14 @@ impl Clone for Queue {
         Queue { due: self.due.clone(), ..*self }
     }
 
-    /// Keeps the memory it has.
+    /// Reuses the existing allocation.
     fn clone_from(&mut self, other: &Queue) {
         self.due.clone_from(&other.due);
-        (self.hollow, self.next_number) = (other.hollow, other.next_number);
+        (self.is_root_vacant, self.next_number) = (other.is_root_vacant, other.next_number);
     }
 }
 
-/// Two queues are the same when the same comes in the same order.
+/// Two queues are equal if they yield the same events at the same times, in the same order.
 impl PartialEq for Queue {
     fn eq(&self, other: &Self) -> bool {
         let due = |queue: &Queue| queue.find(|_| true);
@@ -285,9 +286,9 @@ mod tests {
         assert_eq!(order, [2, 0, 3].map(Event::ScriptStepDue));
     }
 
-    /// A queue and a list that is sorted again each time, given the same orders.
+    /// Compares the queue with a sorted list under random operations.
     #[test]
-    fn whatever_is_scheduled_called_off_and_taken_out_comes_in_order() {
+    fn random_operations_match_a_sorted_list() {
         let (mut queue, mut list, mut seed) = (Queue::default(), Vec::new(), 7_u64);
         let mut random = |below: u64| {
             seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -323,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn queues_are_the_same_when_the_same_comes_in_the_same_order() {
+    fn queues_with_the_same_events_in_the_same_order_are_equal() {
         let lines = [4, 2, 9].map(|due| (SimTime(due), Event::ScriptStepDue(due as u16)));
         let (mut one, mut other) = (Queue::default(), Queue::default());
         for (due, event) in lines {

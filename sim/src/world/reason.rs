@@ -1,20 +1,20 @@
-//! Why something happened. Each reason is one row: its sentence, the rules that decided, and the Windows events that
-//! tell it.
+//! The reasons for state changes. Each is one table row with its message, the ids of the rules behind it, and
+//! the Windows events that report it.
 
 use std::fmt;
 
 use crate::model::cluster::WitnessKind;
-use crate::model::time::{Millis, Usual};
+use crate::model::time::{Millis, TypicalDuration};
 
-/// What happened for a reason when Windows logs an event that tells the reason; `windows_events` adds those of the
-/// fact itself.
+/// The situation in which Windows logs an event that is specific to a reason. `windows_events` adds the
+/// events for the change itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Occasion {
+pub(crate) enum EventTrigger {
     /// A resource failed.
     Failed,
-    /// A witness failed while it came online, by its kind.
+    /// A witness of this kind failed to come online.
     WitnessNotStarted(WitnessKind),
-    /// An order was refused.
+    /// A command was refused.
     Refused,
     /// A node joined the cluster.
     Joined,
@@ -22,7 +22,7 @@ pub(crate) enum Occasion {
     Removed,
     /// Nodes could not form the cluster.
     NotFormed,
-    /// Quorum was lost, because the share that is the witness was not won.
+    /// Quorum was lost, because arbitration for the file share witness failed.
     ShareNotWon,
     /// A service stopped.
     ServiceStopped,
@@ -34,12 +34,12 @@ pub(crate) enum Occasion {
     SqlServerReports,
 }
 
-/// `Name { fields } (sentence) rules, events;`
+/// Defines [`Reason`] from rows of the form `Name { fields } (message) rules, events;`.
 macro_rules! reasons {
     (@events) => { &[] };
     (@events $events:expr) => { $events };
     ($($name:ident $({ $($field:ident: $type:ty),* })? ($($sentence:tt)*) $rules:expr $(, $events:expr)?;)*) => {
-        /// A reason.
+        /// The reason for a recorded change. `Display` gives the message for users.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[allow(missing_docs, reason = "the sentence of each says what it means")]
         pub enum Reason {
@@ -48,16 +48,16 @@ macro_rules! reasons {
 
         #[allow(unused_variables, reason = "a row names every field")]
         impl Reason {
-            /// The rules that decided, with their sheets.
+            /// The ids of the rules behind this reason, such as `wsfc:W-HB-01`.
             pub fn rules(self) -> &'static [&'static str] {
                 match self {
                     $(Reason::$name $({ $($field),* })? => $rules,)*
                 }
             }
 
-            /// The events that tell the reason, by the occasion on which they are logged.
-            fn events(self) -> &'static [(Occasion, &'static [u16])] {
-                use Occasion::*;
+            /// The Windows event ids that report this reason, by situation.
+            fn events(self) -> &'static [(EventTrigger, &'static [u16])] {
+                use EventTrigger::*;
                 match self {
                     $(Reason::$name $({ $($field),* })? => reasons!(@events $($events)?),)*
                 }
@@ -140,12 +140,12 @@ reasons! {
     NothingToWaitFor ("it has no dependencies") &["wsfc:W-DEP-03"];
     OperatorOnline ("an administrator brings it online") &["wsfc:W-RES-08", "wsfc:W-RES-11"];
     OperatorOffline ("an administrator takes it offline") &["wsfc:W-RES-10", "wsfc:W-RES-11"];
-    OnlineTook { challenge: Millis, time: Usual } ("{}", online_took(challenge, time))
+    OnlineTook { challenge: Millis, time: TypicalDuration } ("{}", online_took(challenge, time))
         match challenge {
             Millis::ZERO => &["wsfc:W-RES-02"],
             _ => &["wsfc:W-RES-02", "wsfc:W-DISK-04", "wsfc:W-Q-17m"],
         };
-    OfflineTook { time: Usual } ("{}", took(time)) &["wsfc:W-RES-02"];
+    OfflineTook { time: TypicalDuration } ("{}", took(time)) &["wsfc:W-RES-02"];
     DependentsOffline ("nothing that depends on it is online") &["wsfc:W-DEP-07"];
     ProviderLost ("a resource that it depends on is no longer online") &["wsfc:W-DEP-05"];
     HealthCheck { interval: Millis } ("a health check (every {}) found it stopped", interval.spoken())
@@ -362,15 +362,15 @@ reasons! {
         &["ag:AG-110"];
 }
 
-/// What a resource needed to come online, and how long a disk's reservation kept it.
-fn online_took(challenge: Millis, time: Usual) -> String {
+/// Describes how long a resource took to come online, including any disk arbitration.
+fn online_took(challenge: Millis, time: TypicalDuration) -> String {
     match challenge {
         Millis::ZERO => took(time),
         _ => format!("took {} for disk arbitration, then {time}", challenge.spoken()),
     }
 }
 
-fn took(time: Usual) -> String {
+fn took(time: TypicalDuration) -> String {
     format!("{} {time}", if time.varies { "takes" } else { "took" })
 }
 
@@ -380,18 +380,19 @@ impl Reason {
         matches!(self, Reason::RestartsExhausted { .. } | Reason::RetryUsedUp | Reason::AlternativeNotNeeded)
     }
 
-    /// The events that Windows logs on an occasion to tell this reason.
-    pub(crate) fn events_when(self, occasion: Occasion) -> &'static [u16] {
-        self.events().iter().find(|(when, _)| *when == occasion).map_or(&[], |(_, events)| events)
+    /// The Windows event ids that report this reason in a situation.
+    pub(crate) fn events_when(self, trigger: EventTrigger) -> &'static [u16] {
+        self.events().iter().find(|(when, _)| *when == trigger).map_or(&[], |(_, events)| events)
     }
 
     /// The number of SQL Server's error or message for this reason.
     pub fn sql_error(self) -> Option<u16> {
-        self.events_when(Occasion::SqlServerReports).first().copied()
+        self.events_when(EventTrigger::SqlServerReports).first().copied()
     }
 
-    /// The events of a type that say why a resource failed; 1069 follows them (`wsfc:W-GS-02`, `W-DISK-03`).
+    /// The type-specific Windows events that say why a resource failed. Event 1069 follows them
+    /// (`wsfc:W-GS-02`, `W-DISK-03`).
     pub fn failure_events(self) -> &'static [u16] {
-        self.events_when(Occasion::Failed)
+        self.events_when(EventTrigger::Failed)
     }
 }

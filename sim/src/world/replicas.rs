@@ -8,9 +8,9 @@ use crate::world::World;
 /// The state of all availability groups. It is empty where the estate has none.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Replication {
-    /// Each availability group with replicas, by its resource.
+    /// The state of each availability group with replicas, by its resource.
     pub groups: Sparse<ResourceId, AvailabilityGroupWorld>,
-    /// Each replica.
+    /// The state of each replica.
     pub replicas: Sparse<ReplicaId, ReplicaWorld>,
     /// The nodes on which SQL Server has crashed, for each availability group whose replicas are not stated.
     pub stopped_instances: Sparse<ResourceId, NodeSet>,
@@ -24,14 +24,15 @@ impl Replication {
     }
 }
 
-/// An availability group with replicas.
+/// The runtime state of an availability group with replicas.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct AvailabilityGroupWorld {
     /// The primary replica, or the last one while the group is not online.
     pub primary: ReplicaId,
-    /// Whether the possible owners that the estate states still hold (`ag:AG-40`).
+    /// Whether the possible owners from the estate still apply, because SQL Server has not overwritten them
+    /// (`ag:AG-40`).
     pub keeps_stated_possible_owners: bool,
-    /// The same for the preferred owners of its role.
+    /// Whether the role's preferred owners from the estate still apply.
     pub keeps_stated_preferred_owners: bool,
     /// Whether quorum was forced, so that only a forced failover brings it online (`ag:AG-62`).
     pub needs_forced_failover: bool,
@@ -48,16 +49,16 @@ pub struct AvailabilityGroupWorld {
 pub struct FailoverRequest {
     /// The replica on which it was run.
     pub to: ReplicaId,
-    /// `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+    /// Whether it is a `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
     pub is_forced: bool,
     /// Whether the cluster has begun to carry it out.
     pub(crate) has_begun: bool,
 }
 
-/// A replica.
+/// The runtime state of a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ReplicaWorld {
-    /// Its modes.
+    /// The current availability and failover modes.
     pub modes: ReplicaModes,
     /// Its session with the primary.
     pub session: Session,
@@ -67,7 +68,7 @@ pub struct ReplicaWorld {
     pub is_suspended: bool,
     /// Whether it is synchronous and never catches up, as the estate states.
     pub stays_behind: bool,
-    /// Whether its readiness still rests on a state that was not read.
+    /// Whether its failover readiness still depends on a synchronization state that was not imported.
     pub state_is_unknown: bool,
     /// Whether it was the primary before a forced failover, and can have transactions that the new one lacks (`ag:AG-64`).
     pub has_diverged: bool,
@@ -82,13 +83,13 @@ pub struct ReplicaWorld {
 /// The session between a secondary replica and the primary (`ag:AG-06`, `AG-08`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Session {
-    /// It receives the log as the primary writes it.
+    /// The secondary receives the log as the primary writes it.
     Connected,
-    /// It does not answer, and its session timeout has not passed.
+    /// The secondary does not respond, but the session has not timed out yet.
     Silent,
-    /// The primary goes on without it.
+    /// The primary continues without the secondary.
     Disconnected,
-    /// It receives the log that it missed.
+    /// The secondary is receiving the log that it missed.
     CatchingUp,
 }
 

@@ -1,10 +1,11 @@
-//! Counting restarts within RestartPeriod, in both readings of the page (`wsfc:W-RST-07`).
+//! Counts a resource's restarts within RestartPeriod, under both interpretations of Microsoft's documentation
+//! (`wsfc:W-RST-07`).
 
 use std::collections::VecDeque;
 
 use crate::model::time::{Millis, SimTime};
 
-/// The restarts of one resource on one node. Every question costs the same however many there were.
+/// The recent restarts of one resource on one node. Queries take amortized constant time.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Restarts {
     recent: VecDeque<SimTime>,
@@ -13,7 +14,7 @@ pub struct Restarts {
 }
 
 impl Restarts {
-    /// A restart at this moment.
+    /// Records a restart at `now`.
     pub fn record(&mut self, now: SimTime, period: Millis) {
         if self.anchored(now, period) == 0 {
             self.anchor = Some(now);
@@ -23,20 +24,21 @@ impl Restarts {
         self.recent.push_back(now);
     }
 
-    /// Forgets restarts that will never count again.
+    /// Drops the restarts that are at least `period` old.
     pub fn forget_before(&mut self, now: SimTime, period: Millis) {
         while self.recent.front().is_some_and(|at| now.since(*at) >= period) {
             self.recent.pop_front();
         }
     }
 
-    /// Restarts in the interval of that length that ends now. Exactly the period ago no longer counts.
+    /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
+    /// counts.
     pub fn sliding(&mut self, now: SimTime, period: Millis) -> u32 {
         self.forget_before(now, period);
         u32::try_from(self.recent.len()).unwrap_or(u32::MAX)
     }
 
-    /// Restarts since the first one, until the period has passed since it.
+    /// Counts the restarts in a fixed window of length `period` that began with the first restart.
     pub fn anchored(&self, now: SimTime, period: Millis) -> u32 {
         match self.anchor {
             Some(first) if now.since(first) < period => self.since_anchor,
@@ -44,15 +46,20 @@ impl Restarts {
         }
     }
 
-    /// The same as of `now`, on another scale of time: what will never count again is forgotten.
-    pub(crate) fn restate(&mut self, now: SimTime, period: Millis, on_scale: impl Fn(SimTime) -> SimTime) {
+    /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
+    pub(crate) fn normalize(
+        &mut self,
+        now: SimTime,
+        period: Millis,
+        rebase_time: impl Fn(SimTime) -> SimTime,
+    ) {
         self.forget_before(now, period);
         if self.anchored(now, period) == 0 {
             self.anchor = None;
             self.since_anchor = 0;
         }
-        self.recent.iter_mut().for_each(|at| *at = on_scale(*at));
-        self.anchor = self.anchor.map(on_scale);
+        self.recent.iter_mut().for_each(|at| *at = rebase_time(*at));
+        self.anchor = self.anchor.map(rebase_time);
     }
 }
 
@@ -73,17 +80,17 @@ mod tests {
         assert_eq!((restarts.clone().sliding(at(1000), period), restarts.anchored(at(1000), period)), (2, 1));
     }
 
-    /// Two worlds are one when all that differs will never count again.
+    /// Two states must compare equal if they differ only in expired restarts.
     #[test]
-    fn what_will_never_count_again_leaves_nothing_behind() {
+    fn expired_entries_are_dropped() {
         let (at, period) = (SimTime, Millis(900));
         let mut restarts = Restarts::default();
         restarts.record(at(0), period);
         restarts.record(at(800), period);
         let mut past = restarts.clone();
-        past.restate(at(1_700), period, |time| time);
+        past.normalize(at(1_700), period, |time| time);
         assert_eq!(past, Restarts::default());
-        restarts.restate(at(899), period, |time| SimTime(time.0 + 10));
+        restarts.normalize(at(899), period, |time| SimTime(time.0 + 10));
         assert_eq!((restarts.sliding(at(909), period), restarts.anchored(at(909), period)), (2, 2));
     }
 }

@@ -1,22 +1,22 @@
-//! What stands between a group and where it is to be: a drain, a turn to wait for, a conflict, a failback.
+//! The pending work of groups: drains, start order waits, anti-affinity conflicts and failbacks.
 
 use crate::model::ids::NodeId;
 use crate::world::queue::Timer;
 
-/// A node that is being emptied (`wsfc:W-DRAIN-01`, `W-NODE-07`).
+/// The state of a drain, which moves all groups off a node (`wsfc:W-DRAIN-01`, `W-NODE-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Drain {
-    /// The only node that is to take its groups, when one was named.
+    /// The destination for all groups, if the command named one.
     pub to: Option<NodeId>,
-    /// What happens to a group that no node can take.
+    /// The treatment of a group that no node can take.
     pub stuck: UndrainableGroup,
     /// Whether a group could not be moved.
     pub failed: bool,
-    /// Whether it is in the trace that lower priorities wait.
+    /// Whether the trace already records that lower priorities are waiting.
     pub told: bool,
 }
 
-/// What happens to a group that cannot be drained.
+/// The treatment of a group that cannot be drained.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UndrainableGroup {
     /// It stays online where it is, and the drain fails (`wsfc:W-DRAIN-02`).
@@ -27,44 +27,44 @@ pub enum UndrainableGroup {
     Stops,
 }
 
-/// A group that is to come online and may not yet (`wsfc.md` section 9.2).
+/// The state of a group that is waiting for its turn to come online (`wsfc:W-START-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct StartWait {
-    /// For what; one follows the other in the order of the enumeration.
+    /// The condition that it waits for. Stages are passed in declaration order.
     pub stage: StartStage,
-    /// Whether the wait is in the trace.
+    /// Whether the trace already records this wait.
     pub told: bool,
-    /// The longest it waits for that.
+    /// The timer for the stage's timeout.
     pub timer: Option<Timer>,
-    /// Whether that time has passed.
+    /// Whether the stage has timed out.
     pub over: bool,
 }
 
-/// What a group waits for before it comes online.
+/// A condition that a group waits for before it comes online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StartStage {
     /// The core group has settled (`wsfc:W-START-05`).
     Core,
-    /// The node it belongs to is up (`wsfc:W-START-07`).
+    /// Its default or preferred owner is up (`wsfc:W-START-07`).
     Owner(NodeId),
     /// The sets that its set depends on are ready (`wsfc:W-START-09`).
     Sets,
     /// No group of a higher priority is pending (`wsfc:W-START-02`).
     Priority,
-    /// GroupStartDelay has passed (`wsfc:W-START-08`).
+    /// The group's start delay (GroupStartDelay) has passed (`wsfc:W-START-08`).
     Delay,
 }
 
 /// Why anti-affinity keeps a group offline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Blocked {
-    /// Every node that could run it hosts a group it may not be with.
+    /// Every node that could run it owns a conflicting group.
     Everywhere,
-    /// It gave up on its owner, and every other node hosts such a group.
+    /// It reached its restart threshold on its owner, and every other node owns a conflicting group.
     Elsewhere,
 }
 
-/// A failback that is due.
+/// The destination of a pending failback.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Failback {
     /// To its best preferred owner (`wsfc:W-FB-02`).
@@ -73,16 +73,18 @@ pub enum Failback {
     To(NodeId),
 }
 
-/// A group set.
+/// The readiness of a group set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct GroupSetWorld {
     /// Whether enough of its groups have reached its StartupSetting.
     pub reached: bool,
-    /// Whether StartupDelay has passed since (`wsfc:W-START-09`).
+    /// Whether StartupDelay has passed since enough groups started (`wsfc:W-START-09`).
     pub ready: bool,
-    /// When it will have.
+    /// The timer for the end of StartupDelay.
     pub timer: Option<Timer>,
 }
 
-/// The same as [`UndrainableGroup`], for programs that know it by this name.
+/// Former name of [`UndrainableGroup`].
+#[deprecated(note = "renamed: `UndrainableGroup`")]
+#[doc(hidden)]
 pub use self::UndrainableGroup as Stuck;

@@ -1,5 +1,5 @@
-use callboard_sim::run::Verdict;
-use callboard_sim::telling;
+use callboard_sim::record_text;
+use callboard_sim::run::RunVerdict;
 use callboard_validator::check;
 
 fn main() {
@@ -9,10 +9,10 @@ fn main() {
 
     let run = rehearsal.simulate();
     for record in &run.trace {
-        println!("{} {}", record.at, telling::sentence(&rehearsal.scenario.estate, record));
+        println!("{} {}", record.at, record_text::sentence(&rehearsal.scenario.estate, record));
     }
     for missed in run.judgements.iter().filter(|judgement| !judgement.held) {
         println!("{}: {}", missed.text, missed.detail);
     }
-    assert_eq!(run.verdict(), Verdict::Pass);
+    assert_eq!(run.verdict(), RunVerdict::Pass);
 }

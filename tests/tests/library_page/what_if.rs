@@ -12,7 +12,7 @@ fn main() {
         Err(error) => panic!("{error:?}"),
     };
 
-    let outcome = chain::play(&chain, &mut Nominal).expect("one action cannot come too late");
+    let outcome = chain::simulate(&chain, &mut Nominal).expect("one action cannot come too late");
     let estate = &chain.scenario.estate;
     for outage in &outcome.run.outages {
         let resource = &estate.resources[outage.resource].name;

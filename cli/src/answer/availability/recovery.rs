@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::verdict::OrderFailure;
-use callboard_sim::verdict::availability::{GroupCause, GroupOutage, Obstacle, Refusal, UnfitReplica};
+use callboard_sim::verdict::availability::{GroupCause, GroupOutage, Obstacle, ReplicaRefusal, UnfitReplica};
 use callboard_sim::world::reason::Reason;
 
 use super::group;
@@ -197,7 +197,7 @@ pub(super) fn remedy(estate: &Estate, unfit: &UnfitReplica) -> String {
 pub(in crate::answer) fn of_order(
     estate: &Estate,
     failure: OrderFailure,
-    refusal: &Refusal,
+    refusal: &ReplicaRefusal,
     what: &str,
 ) -> (String, Option<String>) {
     let name = group(estate, refusal.availability_group);
@@ -222,7 +222,7 @@ pub(in crate::answer) fn of_order(
     (clause + &stays.unwrap_or_default(), way_forward(estate, failure, refusal))
 }
 
-fn way_forward(estate: &Estate, failure: OrderFailure, refusal: &Refusal) -> Option<String> {
+fn way_forward(estate: &Estate, failure: OrderFailure, refusal: &ReplicaRefusal) -> Option<String> {
     let name = &estate.resources[refusal.availability_group].name;
     let is_by_cluster =
         matches!(failure, OrderFailure::DrainFailed(_) | OrderFailure::Refused(Verb::Move, _));

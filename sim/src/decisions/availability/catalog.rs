@@ -1,10 +1,10 @@
-//! What the SSIS catalog needs when its database is in an availability group (`ag:AG-110` to `AG-113`).
+//! Manual tasks for the SSIS catalog when its database is in an availability group (`ag:AG-110` to `AG-113`).
 
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::version::SqlVersion;
 
-/// Something that no failover or update does for SSISDB.
+/// A task that an administrator must do for SSISDB, because a failover or update does not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CatalogDuty {
     /// Packages that ran during the failover are lost, and must be started again (`ag:AG-110`).
@@ -19,7 +19,7 @@ pub enum CatalogDuty {
     RemoveBeforeUpdate,
 }
 
-/// The duties after a failover; none without SSISDB.
+/// The SSISDB tasks after a failover; empty if the group does not contain SSISDB.
 pub fn at_failover(estate: &Estate, group: &AvailabilityGroup) -> Vec<CatalogDuty> {
     let master_key = match estate.sql_server.is_some_and(|release| release < SqlVersion::Sql2016) {
         true => CatalogDuty::EncryptMasterKey,
@@ -29,7 +29,7 @@ pub fn at_failover(estate: &Estate, group: &AvailabilityGroup) -> Vec<CatalogDut
     if group.has_ssisdb() { duties.to_vec() } else { Vec::new() }
 }
 
-/// The duty before an update of SQL Server; none without SSISDB.
+/// The SSISDB task before an update of SQL Server; `None` if the group does not contain SSISDB.
 pub fn at_update(group: &AvailabilityGroup) -> Option<CatalogDuty> {
     group.has_ssisdb().then_some(CatalogDuty::RemoveBeforeUpdate)
 }

@@ -12,7 +12,7 @@ impl GroupView<'_> {
         self.world.availability_group(self.group.resource).request.filter(|request| request.to == replica)
     }
 
-    /// The kind of failover by which a replica comes online; `None` where the primary just goes on.
+    /// The kind of failover that brings a replica online; `None` if it is already the primary.
     pub(crate) fn failover_kind(self, replica: ReplicaId) -> Option<FailoverKind> {
         match self.request_for(replica) {
             Some(request) if request.is_forced => Some(FailoverKind::Forced),
@@ -39,7 +39,7 @@ impl GroupView<'_> {
         }
     }
 
-    /// Checks what only a forced failover can do without.
+    /// Checks the quorum and synchronization conditions that only a forced failover skips.
     fn may_take_over(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
         match kind {
             Some(FailoverKind::Forced) => Ok(()),
@@ -81,19 +81,20 @@ impl GroupView<'_> {
         if !super::listener::has_address_on(self.estate, self.group.resource, node) {
             return Err(Reason::NoListenerAddress);
         }
-        match Eligibility::whatever_sql_server_allows(self.estate, self.world, role).nodes().contains(node) {
+        match Eligibility::for_sql_server_failover(self.estate, self.world, role).nodes().contains(node) {
             true => Ok(()),
             false => Err(Reason::TargetNotEligible),
         }
     }
 
-    /// Whether a replica is on a node that was started by force while the cluster runs elsewhere (`wsfc:W-Q-21`).
+    /// Whether a replica is on a node that was started with forced quorum while the cluster runs elsewhere
+    /// (`wsfc:W-Q-21`).
     pub(crate) fn is_in_second_cluster(self, replica: ReplicaId) -> bool {
         let node = self.node_of(replica);
         self.world.others.iter().any(|side| side.forced && side.nodes.contains(node))
     }
 
-    /// The target of a planned failover that names none: the first ready secondary, automatic ones first.
+    /// The default target of a planned failover: the first ready secondary, preferring automatic ones.
     pub fn planned_target(self) -> Option<ReplicaId> {
         let ready = self.secondaries().filter(|replica| self.may_fail_over(*replica, false).is_ok());
         ready.min_by_key(|replica| !self.world.replica(*replica).modes.is_automatic())

@@ -1,4 +1,5 @@
-//! What DNS holds of a listener, and what that means for its clients (`ag:AG-80` to `AG-85`).
+//! The DNS registration of availability group listeners, and the delays that it causes for clients
+//! (`ag:AG-80` to `AG-85`).
 
 use crate::model::availability_group::Listener;
 use crate::model::estate::Estate;
@@ -16,7 +17,7 @@ pub fn addresses(estate: &Estate, listener: ResourceId) -> impl Iterator<Item = 
     providers.filter(|provider| matches!(estate.resources[*provider].kind, ResourceKind::IpAddress { .. }))
 }
 
-/// Those of them that are online.
+/// The addresses of a listener that are online.
 pub fn online_addresses(estate: &Estate, world: &World, listener: ResourceId) -> Vec<ResourceId> {
     addresses(estate, listener)
         .filter(|address| world.resources[*address].state == ResourceState::Online)
@@ -36,14 +37,14 @@ pub fn has_address_on(estate: &Estate, availability_group: ResourceId, node: Nod
     listeners.all(|listener| estate.resources[listener.resource].depends_on.satisfied(fits))
 }
 
-/// A listener as it last came online.
+/// The DNS registration that a listener made when it last came online.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Registration {
     /// The listener, with the settings that it had then (`ag:AG-86`).
     pub listener: Listener,
-    /// The addresses that DNS holds (`ag:AG-81`).
+    /// The addresses that are registered in DNS (`ag:AG-81`).
     pub registered: Vec<ResourceId>,
-    /// The addresses that answer.
+    /// The addresses that are online.
     pub online: Vec<ResourceId>,
 }
 
@@ -58,7 +59,7 @@ impl Registration {
         Registration { listener, registered, online }
     }
 
-    /// What a client notices that got its addresses from an earlier registration, or from this one.
+    /// The delay for a client that cached the addresses of `earlier`, which may be this same registration.
     pub fn delay(&self, earlier: &Registration, multi_subnet_failover: bool) -> ClientDelay {
         if !self.online.is_empty() && !earlier.registered.iter().any(|address| self.online.contains(address))
         {
@@ -71,17 +72,17 @@ impl Registration {
     }
 }
 
-/// What keeps a client from a listener that is online.
+/// A delay that a client has when it connects to an online listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientDelay {
-    /// Nothing (`ag:AG-83`).
+    /// No delay (`ag:AG-83`).
     None,
-    /// It tries one address after the other, and waits [`OFFLINE_ADDRESS_TIMEOUT`] whenever an offline one comes first.
-    /// That is so at any time, not only after a failover (`ag:AG-84`).
+    /// The client tries the addresses in turn, and waits [`OFFLINE_ADDRESS_TIMEOUT`] whenever an offline one
+    /// comes first. This happens at any time, not only after a failover (`ag:AG-84`).
     TriesOfflineAddress,
-    /// It has cached only addresses that are offline now (`ag:AG-85`).
+    /// The client has cached only addresses that are now offline (`ag:AG-85`).
     KeepsOldAddress {
-        /// `HostRecordTTL`. The time that DNS servers need among themselves comes on top.
+        /// `HostRecordTTL`. Replication between DNS servers adds to it.
         up_to: Millis,
     },
 }

@@ -1,4 +1,4 @@
-//! Questions about availability groups with replicas (`ag:AG-01` to `AG-113`). Pure decisions.
+//! Read-only queries about availability groups with replicas (`ag:AG-01` to `AG-113`).
 
 pub mod catalog;
 pub mod failover;
@@ -14,12 +14,12 @@ use crate::model::ids::{NodeId, NodeSet, ReplicaId};
 use crate::world::replicas::Session;
 use crate::world::{ClusterService, ResourceState, World};
 
-/// An availability group at one moment.
+/// A read-only view of one availability group in a simulation state.
 #[derive(Debug, Clone, Copy)]
 pub struct GroupView<'a> {
-    /// The estate in force.
+    /// The current estate.
     pub estate: &'a Estate,
-    /// The state.
+    /// The simulation state.
     pub world: &'a World,
     /// The availability group.
     pub group: &'a AvailabilityGroup,
@@ -47,7 +47,7 @@ impl<'a> GroupView<'a> {
         self.world.owner_of(self.estate, self.group.resource)
     }
 
-    /// The node of a replica. That of a failover cluster instance is its active node (`ag:AG-91`).
+    /// The node of a replica. For a failover cluster instance, that is its active node (`ag:AG-91`).
     pub fn node_of(self, replica: ReplicaId) -> NodeId {
         match self.estate.replicas[replica].instance {
             Instance::StandAlone(service) => self.estate.services[service].node,
@@ -55,7 +55,8 @@ impl<'a> GroupView<'a> {
         }
     }
 
-    /// The replica on a node. Where a failover cluster instance has joined another replica, the primary counts.
+    /// The replica on a node. If a failover cluster instance has moved to the node of another replica, the
+    /// primary is preferred.
     pub fn replica_at(self, node: NodeId) -> Option<ReplicaId> {
         std::iter::once(self.primary())
             .chain(self.secondaries())
@@ -146,7 +147,7 @@ impl<'a> GroupView<'a> {
             || world.votes.held_by(reached, has_witness) >= world.votes.needed()
     }
 
-    /// Whether the instance of the primary runs on a node that takes roles.
+    /// Whether the primary's instance runs on a cluster member that is not paused or stopping.
     pub(crate) fn is_primary_available(self) -> bool {
         let node = self.node_of(self.primary());
         let state = &self.world.nodes[node];

@@ -46,7 +46,11 @@ fn in_role<'a>(estate: &'a Estate, world: &'a World, role: GroupId) -> Option<Gr
 
 /// The availability group of a role with its possible owners now, if it has replicas.
 #[inline]
-pub(crate) fn possible(estate: &Estate, world: &World, role: GroupId) -> Option<(ResourceId, NodeSet)> {
+pub(crate) fn possible_in_role(
+    estate: &Estate,
+    world: &World,
+    role: GroupId,
+) -> Option<(ResourceId, NodeSet)> {
     in_role(estate, world, role).map(|view| (view.group.resource, view.possible_owners()))
 }
 

@@ -1,4 +1,5 @@
-//! What a person can do for an availability group that is down (`ag:AG-13`, `AG-32`, `AG-50`, `AG-51`, `AG-61` to `AG-63`).
+//! Manual recovery of an availability group that is down (`ag:AG-13`, `AG-32`, `AG-50`, `AG-51`, `AG-61` to
+//! `AG-63`).
 
 use super::GroupView;
 use crate::model::ids::ReplicaId;
@@ -7,29 +8,29 @@ use crate::world::ResourceState;
 /// The way to bring an availability group online with the instances that run now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Recovery {
-    /// The replica to go on with: one that loses nothing, if there is one.
+    /// The replica to make primary: one without data loss, if there is one.
     pub replica: ReplicaId,
     /// Whether quorum must be forced on its node first.
     pub forces_quorum: bool,
-    /// What to do then.
+    /// The command to run.
     pub action: RecoveryAction,
     /// Whether committed transactions can be lost. Bringing the primary back instead loses none.
     pub can_lose_data: bool,
 }
 
-/// The order that brings an availability group online.
+/// The command that brings an availability group online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryAction {
     /// Start the role, on the node of its primary.
     StartRole,
-    /// `ALTER AVAILABILITY GROUP ... FAILOVER`.
+    /// A failover without data loss: `ALTER AVAILABILITY GROUP ... FAILOVER`.
     PlannedFailover,
-    /// `ALTER AVAILABILITY GROUP ... FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+    /// A failover that may lose data: `ALTER AVAILABILITY GROUP ... FORCE_FAILOVER_ALLOW_DATA_LOSS`.
     ForcedFailover,
 }
 
 impl GroupView<'_> {
-    /// The way forward; `None` while the group is online, and when no instance could take it.
+    /// The way to bring the group online; `None` if it is online already, or if no instance could take it.
     pub fn recovery(self) -> Option<Recovery> {
         let is_online = self.world.resources[self.group.resource].state == ResourceState::Online;
         if is_online && self.world.is_alive(self.owner()) {

@@ -19,13 +19,14 @@ pub enum UpgradeStep {
     Patch(NodeId),
 }
 
-/// The steps that patch some nodes in the given order, or without any all nodes in the best order.
+/// The steps to patch `nodes` in the given order. If `nodes` is empty, all nodes are patched in the
+/// recommended order.
 pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<UpgradeStep> {
     let mut groups: Vec<GroupUpgrade<'_>> = GroupView::all(estate, world).map(GroupUpgrade::new).collect();
     let mut nodes = nodes.to_vec();
     if nodes.is_empty() {
         nodes.extend(estate.cluster.nodes.ids());
-        nodes.sort_by_key(|node| groups.iter().map(|group| group.turn_of(*node)).max());
+        nodes.sort_by_key(|node| groups.iter().map(|group| group.patch_order_of(*node)).max());
     }
     let set_automatic_ones = |groups: &[GroupUpgrade<'_>], mode| -> Vec<UpgradeStep> {
         let replicas = groups.iter().flat_map(|group| &group.view.group.replicas).copied();
@@ -43,9 +44,9 @@ pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<
     steps
 }
 
-/// When a node is patched, earliest first.
+/// The position of a node in the patching order, earliest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Turn {
+enum PatchOrder {
     NoActiveReplica,
     Asynchronous,
     RemoteSynchronous,
@@ -53,7 +54,7 @@ enum Turn {
     Primary,
 }
 
-/// An availability group in the course of an upgrade.
+/// The state of one availability group while the upgrade steps are planned.
 struct GroupUpgrade<'a> {
     /// The group before the first step.
     view: GroupView<'a>,
@@ -79,13 +80,13 @@ impl<'a> GroupUpgrade<'a> {
         self.view.world.replica(replica).modes.is_synchronous() || self.made_synchronous.contains(&replica)
     }
 
-    fn turn_of(&self, node: NodeId) -> Turn {
+    fn patch_order_of(&self, node: NodeId) -> PatchOrder {
         match self.view.replica_at(node) {
-            None => Turn::NoActiveReplica,
-            Some(replica) if replica == self.primary => Turn::Primary,
-            Some(replica) if !self.is_synchronous(replica) => Turn::Asynchronous,
-            Some(_) if self.is_remote(node) => Turn::RemoteSynchronous,
-            Some(_) => Turn::LocalSynchronous,
+            None => PatchOrder::NoActiveReplica,
+            Some(replica) if replica == self.primary => PatchOrder::Primary,
+            Some(replica) if !self.is_synchronous(replica) => PatchOrder::Asynchronous,
+            Some(_) if self.is_remote(node) => PatchOrder::RemoteSynchronous,
+            Some(_) => PatchOrder::LocalSynchronous,
         }
     }
 
@@ -132,7 +133,8 @@ impl<'a> GroupUpgrade<'a> {
         (self.primary, self.primary_node) = (target, view.node_of(target));
     }
 
-    /// Fails back from a replica that is meant to be asynchronous, and makes it so again.
+    /// Adds the steps that make replicas asynchronous again, failing back first if one of them is the
+    /// primary.
     fn restore_asynchronous(&self, steps: &mut Vec<UpgradeStep>) {
         if self.primary != self.view.primary() && self.made_synchronous.contains(&self.primary) {
             steps.push(UpgradeStep::FailOver(self.view.primary()));

@@ -1,6 +1,7 @@
-//! What a handler may do. Every change of state goes through a verb here, so every change is in the trace.
+//! The context of event handlers. Every state change goes through one of its methods, so every change is in
+//! the trace.
 
-mod news;
+mod notifications;
 
 use std::collections::VecDeque;
 
@@ -17,13 +18,13 @@ use crate::model::rates::Chance;
 use crate::model::scenario::Scenario;
 use crate::model::states::NodeStatus;
 use crate::model::time::{Millis, Timing};
-use crate::world::choices::{Choices, Site};
+use crate::world::choices::{ChoicePoint, Choices};
 use crate::world::event::Event;
 use crate::world::queue::Timer;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, GroupState, Machine, ResourceState, ResourceWorld, World};
 
-pub(crate) use news::News;
+pub(crate) use notifications::Notification;
 
 pub(crate) struct StepContext<'a> {
     pub(crate) scenario: &'a Scenario,
@@ -31,7 +32,7 @@ pub(crate) struct StepContext<'a> {
     pub(crate) world: &'a mut World,
     choices: &'a mut dyn Choices,
     step: &'a mut Step,
-    news: VecDeque<News>,
+    notifications: VecDeque<Notification>,
 }
 
 impl<'a> StepContext<'a> {
@@ -42,10 +43,10 @@ impl<'a> StepContext<'a> {
         step: &'a mut Step,
     ) -> Self {
         let estate = scenario.in_force(world.estate);
-        StepContext { scenario, estate, world, choices, step, news: VecDeque::new() }
+        StepContext { scenario, estate, world, choices, step, notifications: VecDeque::new() }
     }
 
-    /// The node on which a thing is.
+    /// The node that an object is currently on, if it is on one.
     pub(crate) fn node_of(&self, object: Object) -> Option<NodeId> {
         match object {
             Object::Node(node) => Some(node),
@@ -63,22 +64,22 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Tells the layers above, which decide once this one is done.
-    pub(crate) fn report(&mut self, news: News) {
-        if news != News::PeersFellSilent || !self.news.contains(&news) {
-            self.news.push_back(news);
+    /// Queues a notification for the higher layers, which handle it after the current handler returns.
+    pub(crate) fn report(&mut self, notifications: Notification) {
+        if notifications != Notification::PeersFellSilent || !self.notifications.contains(&notifications) {
+            self.notifications.push_back(notifications);
         }
     }
 
-    pub(crate) fn has_news(&self) -> bool {
-        !self.news.is_empty()
+    pub(crate) fn has_notifications(&self) -> bool {
+        !self.notifications.is_empty()
     }
 
-    pub(crate) fn next_news(&mut self) -> Option<News> {
-        self.news.pop_front()
+    pub(crate) fn next_notification(&mut self) -> Option<Notification> {
+        self.notifications.pop_front()
     }
 
-    /// The second axis of a node (`wsfc:W-NODE-02`).
+    /// Sets a node's `StatusInformation`, and records a change (`wsfc:W-NODE-02`).
     pub(crate) fn set_node_status(&mut self, node: NodeId, to: NodeStatus, reason: Reason) {
         let from = std::mem::replace(&mut self.world.nodes[node].status, to);
         if from != to {
@@ -86,7 +87,7 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Groups that settled are recorded.
+    /// Records the new state of each group that has settled in this step.
     #[inline]
     pub(crate) fn note_settled(&mut self) {
         if self.step.touched.is_empty() {
@@ -99,7 +100,7 @@ impl<'a> StepContext<'a> {
         self.step.touched = touched;
     }
 
-    /// One group that settled is recorded before something else happens to it.
+    /// Records the new state of one group now if it has settled, before something else changes it.
     pub(crate) fn note_settled_group(&mut self, group: GroupId) {
         if let Some(position) = self.step.touched.iter().position(|(touched, _)| *touched == group) {
             let (_, from) = self.step.touched.remove(position);
@@ -116,8 +117,8 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Another estate of the scenario holds from now on.
-    pub(crate) fn put_in_force(&mut self, estate: EstateId) {
+    /// Switches to another version of the scenario's estate.
+    pub(crate) fn switch_estate(&mut self, estate: EstateId) {
         self.world.estate = estate;
         self.estate = self.scenario.in_force(estate);
     }
@@ -133,19 +134,24 @@ impl<'a> StepContext<'a> {
 
     pub(crate) fn record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
         if self.step.detail != Detail::Nothing {
-            self.tell(node, what, reason);
+            self.push_record(node, what, reason);
         }
     }
 
-    fn tell(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
+    fn push_record(&mut self, node: Option<NodeId>, what: RecordKind, reason: Reason) {
         let events = match self.step.detail {
             Detail::Nothing | Detail::Facts => Vec::new(),
-            Detail::Everything => self.logged(node, &what, &reason),
+            Detail::Everything => self.windows_events_of(node, &what, &reason),
         };
         self.step.records.push(Record { at: self.world.now, node, what, reason, events });
     }
 
-    fn logged(&self, node: Option<NodeId>, what: &RecordKind, reason: &Reason) -> Vec<WindowsEvent> {
+    fn windows_events_of(
+        &self,
+        node: Option<NodeId>,
+        what: &RecordKind,
+        reason: &Reason,
+    ) -> Vec<WindowsEvent> {
         let members = self.world.view.intersection(self.world.alive());
         let mut events = windows_events::of(self.estate, what, reason, node, members);
         events.extend(windows_events::of_sql_server(self.estate, what, reason, node));
@@ -153,7 +159,8 @@ impl<'a> StepContext<'a> {
         events
     }
 
-    /// A machine without power logs nothing, nor does a Cluster service before its restart. One that waits logs only that.
+    /// Whether a node can log an event. A machine without power logs nothing, nor does a Cluster service that
+    /// awaits its restart. One that waits for quorum logs only the events about that.
     fn can_log(&self, event: &WindowsEvent) -> bool {
         let node = &self.world.nodes[event.node];
         let is_silent = || match node.cluster {
@@ -166,51 +173,52 @@ impl<'a> StepContext<'a> {
         node.machine == Machine::On && (event.source != windows_events::CLUSTER || !is_silent())
     }
 
-    /// What happened before is about to decide something, failovers or losses, and whether there were any.
-    pub(crate) fn look_back(&mut self, found_any: bool) {
-        self.step.looked_back = true;
-        self.step.found_past |= found_any;
+    /// Notes that this step depends on past failovers or membership losses, and whether there were any.
+    pub(crate) fn note_history_used(&mut self, found_any: bool) {
+        self.step.used_history = true;
+        self.step.found_history |= found_any;
     }
 
-    /// The text of an assumption is about to decide something that its other values would decide differently.
-    pub(crate) fn assume(&mut self, knob: Assumption) {
-        self.step.assumptions.insert(knob);
+    /// Notes that an assumption affects this step: another value would give another result.
+    pub(crate) fn assume(&mut self, assumption: Assumption) {
+        self.step.assumptions.insert(assumption);
     }
 
-    /// Whether an assumption has this value, where that decides.
-    pub(crate) fn assumed(&mut self, knob: Assumption, word: &str) -> bool {
-        self.assume(knob);
-        self.estate.assumptions.is(knob, word)
+    /// Returns whether an assumption is set to `word`, and notes that it affects this step.
+    pub(crate) fn assumed(&mut self, assumption: Assumption, word: &str) -> bool {
+        self.assume(assumption);
+        self.estate.assumptions.is(assumption, word)
     }
 
-    /// The value of an assumption that is a time, where it decides.
-    pub(crate) fn assumed_time(&mut self, knob: Assumption) -> Millis {
-        self.assume(knob);
-        self.estate.assumptions.time(knob)
+    /// Returns the duration of an assumption, and notes that it affects this step.
+    pub(crate) fn assumed_time(&mut self, assumption: Assumption) -> Millis {
+        self.assume(assumption);
+        self.estate.assumptions.time(assumption)
     }
 
-    pub(crate) fn pick(&mut self, site: Site, options: usize) -> usize {
+    pub(crate) fn pick(&mut self, site: ChoicePoint, options: usize) -> usize {
         if options <= 1 { 0 } else { self.choices.pick(site, &vec![1; options]) }
     }
 
-    /// A pick that concerns one role. A sweep tries those of independent roles side by side.
-    pub(crate) fn pick_for(&mut self, role: GroupId, site: Site, options: usize) -> usize {
+    /// Makes a random pick that affects only one role. A sweep varies the picks of independent roles in the
+    /// same runs.
+    pub(crate) fn pick_for(&mut self, role: GroupId, site: ChoicePoint, options: usize) -> usize {
         if options > 1 {
             self.choices.next_concerns(role);
         }
         self.pick(site, options)
     }
 
-    /// Whether something comes for a role as it mostly does.
-    pub(crate) fn draw_likely_outcome(&mut self, role: GroupId, site: Site, chance: Chance) -> bool {
+    /// Draws whether something succeeds for a role. Success is the typical outcome.
+    pub(crate) fn draw_likely_outcome(&mut self, role: GroupId, site: ChoicePoint, chance: Chance) -> bool {
         chance == Chance::CERTAIN || {
             self.choices.next_concerns(role);
             self.choices.pick(site, &chance.weights()) == 0
         }
     }
 
-    /// A duration that concerns one role.
-    pub(crate) fn timing_for(&mut self, role: GroupId, site: Site, timing: Timing) -> Millis {
+    /// Draws a duration that affects only one role.
+    pub(crate) fn timing_for(&mut self, role: GroupId, site: ChoicePoint, timing: Timing) -> Millis {
         match timing {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low >= high => low,
@@ -221,12 +229,12 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    pub(crate) fn duration(&mut self, site: Site, nominal: Millis, low: Millis) -> Millis {
+    pub(crate) fn duration(&mut self, site: ChoicePoint, nominal: Millis, low: Millis) -> Millis {
         if low >= nominal { nominal } else { self.choices.duration(site, nominal, low..=nominal) }
     }
 
-    /// A duration as the estate states it.
-    pub(crate) fn timing(&mut self, site: Site, timing: Timing) -> Millis {
+    /// Draws a duration from the distribution that the estate gives.
+    pub(crate) fn timing(&mut self, site: ChoicePoint, timing: Timing) -> Millis {
         match timing {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low < high => {
@@ -237,7 +245,7 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Calls off whatever is due for a resource.
+    /// Cancels the scheduled event of a resource, if any.
     pub(crate) fn cancel_timer(&mut self, resource: ResourceId) {
         if let Some(timer) = self.world.resources[resource].timer {
             self.world.queue.cancel(timer);
@@ -245,7 +253,7 @@ impl<'a> StepContext<'a> {
         }
     }
 
-    /// Makes `event` the one thing that is due for a resource.
+    /// Schedules `event` as the timer of a resource, replacing the previous one.
     pub(crate) fn set_timer(&mut self, resource: ResourceId, wait: Millis, event: Event) {
         self.cancel_timer(resource);
         let timer = self.after(wait, event);
@@ -256,7 +264,7 @@ impl<'a> StepContext<'a> {
         self.change_resource(resource, to, reason, |_| ());
     }
 
-    /// A resource enters a state, and what else is true of it changes with that.
+    /// Moves a resource to a new state, applies `change` to its other fields, and records the transition.
     pub(crate) fn change_resource(
         &mut self,
         resource: ResourceId,

@@ -1,4 +1,5 @@
-//! Enforced anti-affinity keeps a group offline, and lets it go (`wsfc:W-PLC-10`).
+//! Keeps groups offline under enforced anti-affinity, and starts them when the conflict ends
+//! (`wsfc:W-PLC-10`).
 
 use super::{attempts, moves, ownership, start_order};
 use crate::decisions::placement;
@@ -8,29 +9,31 @@ use crate::model::ids::*;
 use crate::world::reason::Reason;
 use crate::world::{Blocked, GroupState, MoveCause};
 
-/// Judged at online time only: what is online together stays so until it is recycled.
+/// Whether anti-affinity forbids an offline group to start on its owner. It is checked only at start, so
+/// groups that already run together keep running.
 pub(crate) fn forbids_online(cx: &StepContext<'_>, group: GroupId) -> bool {
     let owner = cx.world.groups[group].owner;
     cx.world.group_state(cx.estate, group) == GroupState::Offline
         && placement::forbidden(cx.estate, cx.world, group, owner)
 }
 
-/// It stays offline where it is.
+/// Keeps a group offline on its current owner.
 pub(crate) fn block_here(cx: &mut StepContext<'_>, group: GroupId) {
     block(cx, group, Blocked::Everywhere);
 }
 
-/// Its owner is lost, and every remaining node has a conflict: one of them owns it.
-pub(super) fn block_on_survivor(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::forget(cx, group);
+/// Gives a group whose owner is lost to a remaining node and keeps it offline, because every remaining node
+/// has a conflict.
+pub(super) fn block_on_remaining_node(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::cancel_wait(cx, group);
     let survivor = placement::eligible(cx.estate, cx.world, group).iter().next();
     if let Some(to) = survivor.filter(|to| *to != cx.world.groups[group].owner) {
-        moves::own_offline(cx, group, to, MoveCause::NodeDown);
+        moves::assign_without_starting(cx, group, to, MoveCause::NodeDown);
     }
     block_here(cx, group);
 }
 
-/// It has given up on its owner, and the other nodes are taken.
+/// Takes a group offline that must leave its owner, because every other node has a conflict.
 pub(super) fn block_elsewhere(cx: &mut StepContext<'_>, group: GroupId) {
     block(cx, group, Blocked::Elsewhere);
     attempts::go_offline(cx, group, Reason::AntiAffinity);
@@ -42,7 +45,8 @@ fn block(cx: &mut StepContext<'_>, group: GroupId, blocked: Blocked) {
     cx.record(Some(owner), RecordKind::OnlineBlocked { group }, Reason::AntiAffinity);
 }
 
-/// Groups that were kept offline come online as soon as a node is free of what they may not be with.
+/// Starts the blocked groups for which a node without a conflict is now available. Returns whether any was
+/// unblocked.
 pub(super) fn retry(cx: &mut StepContext<'_>) -> bool {
     if cx.world.blocked.is_empty() {
         return false;

@@ -1,4 +1,4 @@
-//! A whole group is brought online, or taken offline (`wsfc:W-GRP-04`).
+//! Brings a whole group online, or takes it offline (`wsfc:W-GRP-04`).
 
 use super::anti_affinity;
 use crate::engine::context::StepContext;
@@ -8,7 +8,8 @@ use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// Everything in the group that is meant to be online comes online, unless anti-affinity forbids it here.
+/// Starts every resource of the group that is meant to be online, unless anti-affinity forbids it on this
+/// node.
 pub(crate) fn come_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     let resources = &cx.estate.groups[group].resources;
     if !resources.iter().any(|resource| online::may_start(cx, *resource)) {
@@ -22,7 +23,7 @@ pub(crate) fn come_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reas
     online::bring_group_online(cx, group, reason);
 }
 
-/// Everything in the group goes offline, dependents first.
+/// Takes every resource of the group offline, dependents first.
 pub(crate) fn go_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     let runs = |resource: &ResourceId| cx.world.resources[*resource].state != ResourceState::Offline;
     if cx.estate.groups[group].resources.iter().any(runs) {

@@ -10,13 +10,13 @@ use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 use crate::world::{MoveCause, ResourceState};
 
-/// Updates the replicas, and begins the moves that they call for. Whether one began.
+/// Updates the replicas, and starts the role moves that they require. Returns whether one started.
 #[inline]
 pub(super) fn follow_up(cx: &mut StepContext<'_>) -> bool {
-    !cx.world.replication.is_empty() && follow_all(cx)
+    !cx.world.replication.is_empty() && follow_up_all_groups(cx)
 }
 
-fn follow_all(cx: &mut StepContext<'_>) -> bool {
+fn follow_up_all_groups(cx: &mut StepContext<'_>) -> bool {
     replicas::follow_up(cx);
     let mut began = false;
     for group in &cx.estate.availability_groups {
@@ -29,8 +29,9 @@ fn follow_all(cx: &mut StepContext<'_>) -> bool {
     began
 }
 
-/// Whether the role can be given an order. The owner may be lost without anybody knowing yet.
-fn takes_orders(cx: &StepContext<'_>, role: GroupId) -> bool {
+/// Whether the role can accept a move or online command. Its owner may be lost without the cluster knowing
+/// yet.
+fn accepts_commands(cx: &StepContext<'_>, role: GroupId) -> bool {
     let state = &cx.world.groups[role];
     ownership::owner_works(cx, role)
         && !cx.world.links.frozen.contains(state.owner)
@@ -38,8 +39,8 @@ fn takes_orders(cx: &StepContext<'_>, role: GroupId) -> bool {
         && !state.arriving
 }
 
-/// Whether nothing more is going to be tried for the role, except for a retry much later.
-fn is_at_rest(cx: &StepContext<'_>, role: GroupId) -> bool {
+/// Whether the role has settled and no restart is pending. A much later retry may still be scheduled.
+fn is_idle(cx: &StepContext<'_>, role: GroupId) -> bool {
     let restarts = |resource: &_| {
         let state = &cx.world.resources[*resource];
         state.state == ResourceState::Failed && !state.parked && state.timer.is_some()
@@ -56,17 +57,17 @@ fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: 
     }
     let (target, is_up) = (view.node_of(request.to), view.is_up(request.to));
     let destination = cx.world.groups[role].moving.map_or(view.owner(), |moving| moving.to);
-    let is_over = request.has_begun && (destination != target || is_at_rest(cx, role));
+    let is_over = request.has_begun && (destination != target || is_idle(cx, role));
     if is_over || !is_up {
         cx.world.availability_group_mut(group.resource).request = None;
         return false;
     }
-    if request.has_begun || !takes_orders(cx, role) {
+    if request.has_begun || !accepts_commands(cx, role) {
         return false;
     }
     cx.world.availability_group_mut(group.resource).request =
         Some(FailoverRequest { has_begun: true, ..request });
-    start_order::forget(cx, role);
+    start_order::cancel_wait(cx, role);
     start_order::include_in_start(cx, role);
     cx.world.groups[role].persistent = true;
     let was_online = cx.world.resources[group.resource].state == ResourceState::Online;
@@ -74,11 +75,12 @@ fn follow_request(cx: &mut StepContext<'_>, group: &AvailabilityGroup, request: 
         let is_needed = *resource == group.resource || !cx.estate.resources[*resource].dependents.is_empty();
         cx.world.resources[*resource].wanted |= is_needed && !was_online;
     }
-    bring_to(cx, role, target, MoveCause::Operator, Reason::ManualFailover);
+    bring_online_on(cx, role, target, MoveCause::Operator, Reason::ManualFailover);
     true
 }
 
-/// Sends the role of an availability group to its primary, if that is available. Whether it will go there.
+/// Schedules an availability group's role to return to its primary, if that is available. Returns whether it
+/// will.
 pub(crate) fn send_to_primary(cx: &mut StepContext<'_>, role: GroupId) -> bool {
     let Some(group) = cx.estate.availability_group_in(role) else { return false };
     let view = view(cx, group);
@@ -96,11 +98,12 @@ fn note_return_of_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     state.primary_was_available = is_available;
 }
 
-/// A role that is down goes to its primary as soon as that is back, without waiting for the next retry.
+/// Moves an offline role to its primary as soon as that is back, without waiting for the next retry. Returns
+/// whether it did.
 fn return_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     let (state, role) =
         (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
-    if !state.returns_to_primary || !takes_orders(cx, role) || !is_at_rest(cx, role) {
+    if !state.returns_to_primary || !accepts_commands(cx, role) || !is_idle(cx, role) {
         return false;
     }
     let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
@@ -110,13 +113,13 @@ fn return_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> boo
     let may_own = view.owner() == node || super::drain::may_take(cx, role, node);
     cx.world.availability_group_mut(group.resource).returns_to_primary = false;
     if returns && may_own {
-        bring_to(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
+        bring_online_on(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
     }
     returns && may_own
 }
 
-/// Brings a role online on a node, with a new series of restarts.
-fn bring_to(cx: &mut StepContext<'_>, role: GroupId, node: NodeId, cause: MoveCause, reason: Reason) {
+/// Brings a role online on a node, resetting the restart counts of its failed resources.
+fn bring_online_on(cx: &mut StepContext<'_>, role: GroupId, node: NodeId, cause: MoveCause, reason: Reason) {
     if cx.world.groups[role].owner != node {
         return moves::begin_move(cx, role, node, cause, reason);
     }

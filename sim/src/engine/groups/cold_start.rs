@@ -1,4 +1,5 @@
-//! The cluster has just formed: which groups come online, and where (`wsfc:W-START-05` to `W-START-07`).
+//! Decides which groups come online, and where, when the cluster has just formed (`wsfc:W-START-05` to
+//! `W-START-07`).
 
 use super::{anti_affinity, attempts, failover, moves, ownership, start_order};
 use crate::decisions::placement::{self, ColdPlacement};
@@ -9,11 +10,11 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, StartStage};
 
-/// The core group first; every other group that is to start waits for it.
+/// Starts the core group, and makes every other group that should start wait for it.
 pub(crate) fn start_cold(cx: &mut StepContext<'_>) {
     let all = cx.world.groups.ids().collect();
     for group in ownership::in_start_order(cx, all) {
-        forget_the_past(cx, group);
+        reset_start_state(cx, group);
         match stays_offline(cx, group) {
             None if cx.estate.groups[group].core => start_core(cx, group),
             None => {
@@ -21,15 +22,15 @@ pub(crate) fn start_cold(cx: &mut StepContext<'_>) {
                 start_order::enter(cx, group, StartStage::Core);
             }
             Some(why) => {
-                own_by_a_member(cx, group);
+                ensure_member_owner(cx, group);
                 start_order::exclude_from_start(cx, group, why);
             }
         }
     }
 }
 
-fn forget_the_past(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::forget(cx, group);
+fn reset_start_state(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::cancel_wait(cx, group);
     cx.world.queue.cancel_all(|event| event == Event::HelpArrived(group));
     cx.world.blocked.take(group);
     cx.world.failbacks.take(group);
@@ -62,32 +63,32 @@ fn start_core(cx: &mut StepContext<'_>, group: GroupId) {
     match (owner_may, ownership::choose(cx, group, MoveCause::NodeDown)) {
         (false, Some(to)) => {
             moves::take_over(cx, group, to, MoveCause::ColdStart, Reason::PlacedAtColdStart);
-            start_order::forget(cx, group);
+            start_order::cancel_wait(cx, group);
         }
         (false, None) if !cx.world.view.contains(owner) => failover::assign_offline_owner(cx, group),
         _ => attempts::come_online(cx, group, Reason::GroupComesOnline),
     }
 }
 
-/// The core group is online, or has failed, or there is none.
+/// Whether the core group has finished starting: it is online, has failed, or does not exist.
 pub(super) fn core_has_settled(cx: &StepContext<'_>) -> bool {
     !cx.world.forming
 }
 
-/// DefaultOwner, else the first preferred owner, else the node list.
+/// Places a group on its DefaultOwner, else its first preferred owner, else any eligible node.
 pub(super) fn place(cx: &mut StepContext<'_>, group: GroupId) {
     match placement::cold(cx.estate, cx.world, group) {
-        ColdPlacement::At(node) => settle_at(cx, group, node),
+        ColdPlacement::At(node) => place_on(cx, group, node),
         ColdPlacement::Anywhere => place_anywhere(cx, group),
         ColdPlacement::WaitFor(node) => {
-            own_by_a_member(cx, group);
+            ensure_member_owner(cx, group);
             start_order::enter(cx, group, StartStage::Owner(node));
         }
     }
 }
 
-/// It has its place, and takes its turn there.
-pub(super) fn settle_at(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+/// Makes `to` the group's owner, and queues the group to start there.
+pub(super) fn place_on(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     if cx.world.groups[group].owner == to {
         start_order::enter(cx, group, StartStage::Sets);
     } else {
@@ -95,25 +96,26 @@ pub(super) fn settle_at(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     }
 }
 
-/// The first node of the list that may run it.
+/// Places a group on the first node in its node list that may run it.
 pub(super) fn place_anywhere(cx: &mut StepContext<'_>, group: GroupId) {
     if ownership::is_blocked(cx, group, MoveCause::ColdStart) {
-        return anti_affinity::block_on_survivor(cx, group);
+        return anti_affinity::block_on_remaining_node(cx, group);
     }
     match ownership::choose(cx, group, MoveCause::ColdStart) {
-        Some(to) => settle_at(cx, group, to),
+        Some(to) => place_on(cx, group, to),
         None => failover::assign_offline_owner(cx, group),
     }
 }
 
-/// A group is owned by a member, even while it is offline (`wsfc:W-GRP-02`).
-fn own_by_a_member(cx: &mut StepContext<'_>, group: GroupId) {
+/// Gives a group to a cluster member if its owner is not one, because even an offline group has an owner
+/// (`wsfc:W-GRP-02`).
+fn ensure_member_owner(cx: &mut StepContext<'_>, group: GroupId) {
     if cx.world.view.contains(cx.world.groups[group].owner) {
         return;
     }
     let eligible = placement::eligible(cx.estate, cx.world, group);
     let first = eligible.iter().next().or(cx.world.view.iter().next());
     if let Some(to) = first {
-        moves::own_offline(cx, group, to, MoveCause::ColdStart);
+        moves::assign_without_starting(cx, group, to, MoveCause::ColdStart);
     }
 }

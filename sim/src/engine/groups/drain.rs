@@ -1,9 +1,9 @@
-//! A node is paused, emptied, resumed (`wsfc:W-NODE-06`, `W-DRAIN-01` to `W-DRAIN-03`); a node that shuts down is
-//! emptied in the same way (`wsfc:W-NODE-07`).
+//! Pauses, drains and resumes nodes (`wsfc:W-NODE-06`, `W-DRAIN-01` to `W-DRAIN-03`). A node that shuts down
+//! is drained in the same way (`wsfc:W-NODE-07`).
 
 use super::{attempts, failback, failover, moves, ownership, start_order};
 use crate::decisions::{placement, status};
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
@@ -17,8 +17,8 @@ fn refuse(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Node(node) }, reason);
 }
 
-/// Why nothing can be asked of a node.
-fn unable(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
+/// The reason why a node cannot be paused, drained or resumed, if any.
+fn refusal_reason(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
     match cx.world.nodes[node].cluster {
         ClusterService::Member if cx.world.view.contains(node) => None,
         ClusterService::Stopping(_) => Some(Reason::AlreadyStopping),
@@ -31,9 +31,9 @@ fn unable(cx: &StepContext<'_>, node: NodeId) -> Option<Reason> {
     }
 }
 
-/// The node keeps its vote and what it has, and takes nothing else.
+/// Pauses a node. It keeps its vote and its groups, but accepts no other groups.
 pub(crate) fn pause(cx: &mut StepContext<'_>, node: NodeId) {
-    if let Some(reason) = unable(cx, node) {
+    if let Some(reason) = refusal_reason(cx, node) {
         return refuse(cx, Verb::Pause, node, reason);
     }
     if cx.world.nodes[node].paused {
@@ -56,7 +56,7 @@ pub(crate) fn drain(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, 
     if !cx.estate.cluster.windows.has_priorities() {
         return refuse(cx, Verb::Drain, node, Reason::NotInThisRelease);
     }
-    if let Some(reason) = unable(cx, node) {
+    if let Some(reason) = refusal_reason(cx, node) {
         return refuse(cx, Verb::Drain, node, reason);
     }
     if cx.world.drains.has(node) {
@@ -67,7 +67,7 @@ pub(crate) fn drain(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, 
     begin(cx, node, Drain { to, stuck, failed: false, told: false });
 }
 
-/// Everything on a stopping node moves away, or goes offline where it cannot.
+/// Moves every group off a stopping node, or takes it offline if it cannot move.
 pub(crate) fn evacuate(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.estate.cluster.drain_on_shutdown {
         begin(cx, node, Drain { to: None, stuck: UndrainableGroup::Stops, failed: false, told: false });
@@ -98,7 +98,7 @@ fn owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
     ownership::in_start_order(cx, owned)
 }
 
-/// Continues every drain under way. Whether something moved.
+/// Continues every drain in progress. Returns whether a group moved.
 pub(super) fn advance_all(cx: &mut StepContext<'_>) -> bool {
     let nodes: Vec<NodeId> = cx.world.drains.ids().collect();
     let mut advanced = false;
@@ -109,10 +109,11 @@ pub(super) fn advance_all(cx: &mut StepContext<'_>) -> bool {
     advanced
 }
 
-/// Moves every group whose turn has come.
+/// Moves each queued group off the node, unless it must wait for a higher priority. Returns whether one
+/// moved.
 fn advance(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     if !cx.world.is_alive(node) || !cx.world.view.contains(node) {
-        break_off(cx, node);
+        abort(cx, node);
         return false;
     }
     let mut advanced = false;
@@ -122,7 +123,7 @@ fn advance(cx: &mut StepContext<'_>, node: NodeId) -> bool {
             continue;
         }
         if start_order::is_held_back(cx, group) {
-            tell_wait(cx, node, drain);
+            record_priority_wait(cx, node, drain);
             continue;
         }
         cx.world.groups[group].queued = false;
@@ -133,8 +134,8 @@ fn advance(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     advanced
 }
 
-/// The node is gone, and its drain with it; what it owned is failed over like anything else.
-pub(crate) fn break_off(cx: &mut StepContext<'_>, node: NodeId) {
+/// Aborts the drain of a node that has left the cluster. Its groups fail over as usual.
+pub(crate) fn abort(cx: &mut StepContext<'_>, node: NodeId) {
     let in_progress = cx.world.nodes[node].status == NodeStatus::DrainInProgress;
     if cx.world.drains.take(node).is_some() || in_progress {
         let paused = cx.world.nodes[node].paused;
@@ -143,8 +144,8 @@ pub(crate) fn break_off(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Lower priorities wait until the higher ones are no longer pending (`wsfc:W-START-01`).
-fn tell_wait(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
+/// Records, once per drain, that lower priorities wait for the higher ones (`wsfc:W-START-01`).
+fn record_priority_wait(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
     if !drain.told {
         cx.assume(Assumption::PriorityRelease);
         cx.record(Some(node), RecordKind::LowerPrioritiesWait, Reason::WaitsForPriority);
@@ -179,7 +180,7 @@ pub(super) fn may_take(cx: &StepContext<'_>, group: GroupId, to: NodeId) -> bool
         && !placement::forbidden(cx.estate, cx.world, group, to)
 }
 
-/// A group cannot leave the node that is drained (`wsfc:W-DRAIN-02`).
+/// Marks a drain as failed, because a group cannot leave the node (`wsfc:W-DRAIN-02`).
 pub(super) fn on_move_failed(cx: &mut StepContext<'_>, group: GroupId) {
     let node = cx.world.groups[group].owner;
     if let Some(drain) = cx.world.drains.get_mut(node)
@@ -187,13 +188,13 @@ pub(super) fn on_move_failed(cx: &mut StepContext<'_>, group: GroupId) {
     {
         drain.failed = true;
         let drain = *drain;
-        let reason = why_stuck(cx, group, drain);
+        let reason = why_not_moved(cx, group, drain);
         cx.record(Some(node), RecordKind::DrainMoveFailed { group }, reason);
     }
 }
 
 /// Returns the reason why a drain cannot move a group.
-fn why_stuck(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
+fn why_not_moved(cx: &StepContext<'_>, group: GroupId, drain: Drain) -> Reason {
     let refuses = drain.stuck == UndrainableGroup::Stays && ownership::refuses_moves(cx, group);
     match drain.to {
         _ if refuses && ownership::vetoes_moves(cx, group) => Reason::Vetoed { targeted: drain.to.is_some() },
@@ -212,19 +213,19 @@ pub(super) fn reason(cx: &StepContext<'_>, node: NodeId) -> Reason {
     }
 }
 
-/// Whether a node is emptied whatever happens to its groups.
+/// Whether a node is being drained with `-ForceDrain`.
 pub(super) fn is_forced(cx: &StepContext<'_>, node: NodeId) -> bool {
     cx.world.drains.get(node).is_some_and(|drain| drain.stuck == UndrainableGroup::Forced)
 }
 
-/// It is stopped; another member owns it, and cannot bring it online (`-ForceDrain`).
+/// Gives a stopped group to another member that cannot bring it online, as `-ForceDrain` does.
 pub(super) fn move_as_failed(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     let from = cx.world.groups[group].owner;
     let mut others = cx.world.working_members();
     others.remove(from);
     let to = if others.contains(to) { Some(to) } else { others.iter().next() };
     let Some(to) = to else { return attempts::come_online(cx, group, Reason::TargetGone) };
-    moves::own_offline(cx, group, to, MoveCause::Drain);
+    moves::assign_without_starting(cx, group, to, MoveCause::Drain);
     cx.world.groups[group].drained_from = Some(from);
 }
 
@@ -242,9 +243,9 @@ fn finish_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// The node takes groups again, and drained ones come back as asked.
+/// Resumes a paused node, and fails the drained groups back if that is requested.
 pub(crate) fn resume(cx: &mut StepContext<'_>, node: NodeId, asked: Option<ResumeFailback>) {
-    if let Some(reason) = unable(cx, node) {
+    if let Some(reason) = refusal_reason(cx, node) {
         return refuse(cx, Verb::Resume, node, reason);
     }
     if !cx.world.nodes[node].paused {
@@ -260,16 +261,16 @@ pub(crate) fn resume(cx: &mut StepContext<'_>, node: NodeId, asked: Option<Resum
         state.queued &= state.owner != node;
         state.drained_from = state.drained_from.filter(|from| *from != node);
     }
-    failover::take_up_stranded(cx);
-    ownership::go_on(cx, node);
-    match asked.unwrap_or_else(|| by_default(cx)) {
+    failover::start_stranded_groups(cx);
+    ownership::start_after_resume(cx, node);
+    match asked.unwrap_or_else(|| default_failback_mode(cx)) {
         ResumeFailback::No => {}
-        ResumeFailback::Immediate => failback::bring_back(cx, node, &drained),
+        ResumeFailback::Immediate => failback::queue_drained_groups(cx, node, &drained),
         ResumeFailback::Policy => failback::on_node_up(cx, node),
     }
 }
 
-fn by_default(cx: &mut StepContext<'_>) -> ResumeFailback {
+fn default_failback_mode(cx: &mut StepContext<'_>) -> ResumeFailback {
     cx.assume(Assumption::ResumeFailback);
     let word = cx.estate.assumptions.text(Assumption::ResumeFailback);
     let known = ResumeFailback::NAMED.iter().find(|(name, _)| *name == word);
@@ -280,7 +281,7 @@ pub(crate) fn on_shutdown_timeout_expired(cx: &mut StepContext<'_>, node: NodeId
     leave(cx, node);
 }
 
-/// A stopping node leaves once nothing on it is running, pending or still to be moved.
+/// Lets a stopping node leave the cluster once nothing on it is running, pending or still to be moved.
 pub(crate) fn leave_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
     if !matches!(cx.world.nodes[node].cluster, ClusterService::Stopping(_)) {
         return;
@@ -302,5 +303,5 @@ fn leave(cx: &mut StepContext<'_>, node: NodeId) {
             if cx.world.nodes[node].paused { NodeStatus::DrainCompleted } else { NodeStatus::Normal };
         cx.world.nodes[node].status = status;
     }
-    cx.report(News::NodeEmpty(node));
+    cx.report(Notification::NodeEmpty(node));
 }

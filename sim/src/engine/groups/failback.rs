@@ -1,4 +1,5 @@
-//! Groups go back to a better owner that is up again (`wsfc:W-FB-01` to `W-FB-08`), by the cluster's local time.
+//! Failback: groups return to a more preferred owner that is up again, within their window in local time
+//! (`wsfc:W-FB-01` to `W-FB-08`).
 
 use super::{drain, moves, ownership};
 use crate::decisions::availability::owners;
@@ -14,15 +15,15 @@ use crate::world::{DAY, Failback, MoveCause};
 
 const HOUR: Millis = Millis::hours(1);
 
-/// How a group fails back, if AutoFailbackType allows it.
+/// The failback window of a group, if AutoFailbackType allows failback.
 fn policy(cx: &StepContext<'_>, group: GroupId) -> Option<FailbackWindow> {
     cx.estate.groups[group].failback
 }
 
 /// Preferred owners that rank above the current owner, best first. Without a list there are none, and failback does
 /// nothing (`wsfc:W-FB-01`).
-fn better_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
-    // Once SQL Server has set them, the primary is first, and nothing fails back (`ag:AG-15`).
+fn more_preferred_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
+    // Once SQL Server has set the preferred owners, the primary is first, so nothing fails back (`ag:AG-15`).
     if !owners::keeps_stated_preferred(cx.estate, cx.world, group) {
         return &[];
     }
@@ -32,29 +33,29 @@ fn better_owners<'a>(cx: &StepContext<'a>, group: GroupId) -> &'a [NodeId] {
     &preferred[..rank]
 }
 
-/// A node has come up: groups that would rather be on it go back, now or when their window opens.
+/// Fails back the groups that prefer a node which has just come up, now or when their window opens.
 pub(super) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
     for group in cx.world.groups.ids() {
-        if policy(cx, group).is_some() && better_owners(cx, group).contains(&node) {
-            consider(cx, group);
+        if policy(cx, group).is_some() && more_preferred_owners(cx, group).contains(&node) {
+            queue_if_window_open(cx, group);
         }
     }
 }
 
-/// Inside its window a group goes back as soon as it has settled; outside it waits for the next one.
-fn consider(cx: &mut StepContext<'_>, group: GroupId) {
+/// Queues a group's failback if its window is open, and schedules the window's next opening.
+fn queue_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
     let Some(window) = policy(cx, group) else { return };
     if is_open(cx, window) {
         cx.world.failbacks.set(group, Failback::Policy);
     }
-    watch(cx, group);
+    schedule_window(cx, group);
 }
 
-/// Makes the next opening of a group's window due, when there is a better owner than the one it has.
-pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
+/// Schedules the next opening of a group's failback window, if the group is not on its most preferred owner.
+pub(super) fn schedule_window(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.queue.cancel_all(|event| event == Event::FailbackWindowOpened(group));
     let Some(FailbackWindow::Hours { start, .. }) = policy(cx, group) else { return };
-    if !better_owners(cx, group).is_empty() && opens_at_all(cx, group) {
+    if !more_preferred_owners(cx, group).is_empty() && opens_at_all(cx, group) {
         let start = HOUR.times(u64::from(start)).0;
         let now = cx.world.time_of_day().0;
         let wait = if start > now { start - now } else { start + DAY.0 - now };
@@ -62,7 +63,8 @@ pub(super) fn watch(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Start = end is an empty window, unless the hour of the end belongs to the window (`wsfc:W-FB-05`).
+/// Whether a failback window ever opens. With start = end it is empty, unless the end hour is inclusive
+/// (`wsfc:W-FB-05`).
 fn opens_at_all(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     match policy(cx, group) {
         Some(FailbackWindow::Hours { start, end }) => {
@@ -72,7 +74,7 @@ fn opens_at_all(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     }
 }
 
-/// Whether it is time (`wsfc:W-FB-03` to `W-FB-06`).
+/// Whether a failback window is open now (`wsfc:W-FB-03` to `W-FB-06`).
 fn is_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
     let FailbackWindow::Hours { start, end } = window else { return true };
     let hour = cx.world.time_of_day().0 / HOUR.0;
@@ -85,30 +87,30 @@ fn is_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
     is_within(end)
 }
 
-/// The window is open: a better owner that is up takes the group back.
+/// Handles the opening of a failback window: the group returns to a more preferred owner that is up.
 pub(crate) fn on_window_opened(cx: &mut StepContext<'_>, group: GroupId) {
-    consider(cx, group);
+    queue_if_window_open(cx, group);
 }
 
-/// The scenario begins: better owners that are up take groups back when their windows open.
+/// Schedules the first opening of each group's failback window.
 pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
-    cx.world.groups.ids().for_each(|group| watch(cx, group));
+    cx.world.groups.ids().for_each(|group| schedule_window(cx, group));
 }
 
-/// The cluster's local time of day is set; windows follow it.
+/// Sets the cluster's local time of day, and re-evaluates the failback windows.
 pub(crate) fn set_clock(cx: &mut StepContext<'_>, time_of_day: Millis) {
     cx.world.clock = Millis((time_of_day.0 + DAY.0 - cx.world.now.0 % DAY.0) % DAY.0);
     cx.record(None, RecordKind::ClockSet { time_of_day }, Reason::Script);
     for group in cx.world.groups.ids() {
         match policy(cx, group) {
-            Some(FailbackWindow::Hours { .. }) => consider(cx, group),
+            Some(FailbackWindow::Hours { .. }) => queue_if_window_open(cx, group),
             Some(FailbackWindow::Always) | None => {}
         }
     }
 }
 
-/// What was drained from a node comes back at once (`wsfc:W-DRAIN-03`).
-pub(super) fn bring_back(cx: &mut StepContext<'_>, node: NodeId, drained: &[GroupId]) {
+/// Queues the immediate return of the groups that were drained from a node (`wsfc:W-DRAIN-03`).
+pub(super) fn queue_drained_groups(cx: &mut StepContext<'_>, node: NodeId, drained: &[GroupId]) {
     for group in drained {
         if cx.world.groups[*group].owner != node {
             cx.world.failbacks.set(*group, Failback::To(node));
@@ -116,7 +118,7 @@ pub(super) fn bring_back(cx: &mut StepContext<'_>, node: NodeId, drained: &[Grou
     }
 }
 
-/// Begins the failbacks that are due and whose groups have settled. Whether one began.
+/// Starts the queued failbacks whose groups have settled. Returns whether one started.
 pub(super) fn begin_due(cx: &mut StepContext<'_>) -> bool {
     if cx.world.failbacks.is_empty() {
         return false;
@@ -145,6 +147,7 @@ fn begin(cx: &mut StepContext<'_>, group: GroupId) -> bool {
 
 /// The highest-ranked preferred owner that is available, while the window is open.
 fn best_owner(cx: &mut StepContext<'_>, group: GroupId, window: FailbackWindow) -> Option<NodeId> {
-    let best = better_owners(cx, group).iter().copied().find(|node| drain::may_take(cx, group, *node));
+    let best =
+        more_preferred_owners(cx, group).iter().copied().find(|node| drain::may_take(cx, group, *node));
     best.filter(|_| is_open(cx, window))
 }

@@ -8,71 +8,73 @@ use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::group::Priority;
 use crate::model::ids::*;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, StartStage};
 
-/// What the lost nodes owned gets a new owner among the members (`wsfc:W-FO-03`).
+/// Fails over the groups that the lost nodes owned (`wsfc:W-FO-03`).
 pub(crate) fn assign_new_owners(cx: &mut StepContext<'_>, lost: NodeSet) {
-    let mut orphans = cx.world.groups_of(lost);
-    orphans.retain(|group| !cx.world.groups[*group].unmonitored);
-    for group in ownership::in_start_order(cx, orphans) {
+    let mut ownerless = cx.world.groups_of(lost);
+    ownerless.retain(|group| !cx.world.groups[*group].unmonitored);
+    for group in ownership::in_start_order(cx, ownerless) {
         assign_new_owner(cx, group);
     }
 }
 
-/// One group whose owner is lost.
+/// Fails over one group whose owner is lost.
 pub(crate) fn assign_new_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.groups[group].moving = None;
     let waits_for_its_place = cx.world.waiting.get(group).is_some_and(|wait| wait.stage < StartStage::Sets);
     match ownership::choose(cx, group, MoveCause::NodeDown) {
-        Some(to) if waits_for_its_place => moves::own_offline(cx, group, to, MoveCause::NodeDown),
+        Some(to) if waits_for_its_place => moves::assign_without_starting(cx, group, to, MoveCause::NodeDown),
         Some(to) => fail_over_to(cx, group, to),
         None if ownership::is_blocked(cx, group, MoveCause::NodeDown) => {
-            anti_affinity::block_on_survivor(cx, group);
+            anti_affinity::block_on_remaining_node(cx, group);
         }
         None => assign_offline_owner(cx, group),
     }
 }
 
-/// Priority 0 is moved and not brought online (`wsfc:W-START-03`).
+/// Gives a group to its new owner. A group with priority 0 moves but is not brought online
+/// (`wsfc:W-START-03`).
 fn fail_over_to(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     moves::take_over(cx, group, to, MoveCause::NodeDown, Reason::OwnerLeft);
     if cx.estate.groups[group].priority == Priority::NoAutoStart {
         start_order::exclude_from_start(cx, group, Reason::AutoStartOff);
-    } else if !cx.estate.groups[group].core && needs_help(cx, group) {
+    } else if !cx.estate.groups[group].core && needs_administrator(cx, group) {
         start_order::exclude_from_start(cx, group, Reason::NotCovered);
     }
 }
 
-/// Not every failover works: then the group waits until somebody brings it online (`coverage` of the estate's rates).
-fn needs_help(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+/// Draws whether a failover needs an administrator (`coverage` in the estate's rates), and if so schedules
+/// that help.
+fn needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let rates = &cx.estate.rates;
     if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
         return true;
     }
-    let covered = cx.draw_likely_outcome(group, Site::Failover, rates.coverage);
+    let covered = cx.draw_likely_outcome(group, ChoicePoint::Failover, rates.coverage);
     if !covered {
-        let wait = cx.timing_for(group, Site::ManualRestart, rates.manual_restart);
+        let wait = cx.timing_for(group, ChoicePoint::ManualRestart, rates.manual_restart);
         cx.after(wait, Event::HelpArrived(group));
     }
     !covered
 }
 
-/// No remaining node may run it: one of them owns it, and it stays offline (`wsfc:W-PLC-07`).
+/// Gives a group that no remaining node may run to one of them, where it stays offline (`wsfc:W-PLC-07`).
 pub(super) fn assign_offline_owner(cx: &mut StepContext<'_>, group: GroupId) {
     cx.assume(Assumption::DeadOwnerGroup);
-    start_order::forget(cx, group);
+    start_order::cancel_wait(cx, group);
     let from = cx.world.groups[group].owner;
     cx.record(Some(from), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
     if let Some(to) = cx.world.view.intersection(cx.world.alive()).iter().next() {
-        moves::own_offline(cx, group, to, MoveCause::NodeDown);
+        moves::assign_without_starting(cx, group, to, MoveCause::NodeDown);
     }
 }
 
-/// A node joined or was resumed: groups that nobody could run may be able to run on it.
-pub(crate) fn take_up_stranded(cx: &mut StepContext<'_>) {
+/// Starts the groups that had no eligible node, after a node has joined or was resumed.
+pub(crate) fn start_stranded_groups(cx: &mut StepContext<'_>) {
     let stranded = cx.world.groups.ids().filter(|group| is_stranded(cx, *group)).collect();
     for group in ownership::in_start_order(cx, stranded) {
         let owner = cx.world.groups[group].owner;
@@ -84,7 +86,7 @@ pub(crate) fn take_up_stranded(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Offline on an owner that could not run it, and meant to be online.
+/// Whether a group is meant to be online, but is offline on an owner that could not run it.
 fn is_stranded(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
     let members = || cx.estate.groups[group].resources.iter().map(|resource| &cx.world.resources[*resource]);
@@ -97,7 +99,8 @@ fn is_stranded(cx: &StepContext<'_>, group: GroupId) -> bool {
         && members().any(|resource| resource.wanted && !resource.held && !resource.parked)
 }
 
-/// A resource reached its restart threshold and asks for another node (`wsfc:W-FO-04` to `W-FO-07`).
+/// Fails a group over because a resource reached its restart threshold, unless the failover threshold forbids
+/// it (`wsfc:W-FO-04` to `W-FO-07`).
 pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let owner = cx.world.groups[group].owner;
@@ -111,8 +114,8 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
             RecordKind::FailoverRefused { group, count, limit },
             Reason::BudgetSpent { limit },
         );
-        restart::give_up(cx, resource, Reason::BudgetSpent { limit });
-        return leave_others(cx, group, resource);
+        restart::leave_failed(cx, resource, Reason::BudgetSpent { limit });
+        return handle_healthy_resources(cx, group, resource);
     }
     match ownership::choose(cx, group, MoveCause::ResourceFailure) {
         Some(to) => moves::begin_move(cx, group, to, MoveCause::ResourceFailure, Reason::ResourceGaveUp),
@@ -121,16 +124,16 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId) {
         }
         None => {
             cx.record(Some(owner), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
-            restart::give_up(cx, resource, Reason::NoEligibleNode);
-            leave_others(cx, group, resource);
+            restart::leave_failed(cx, resource, Reason::NoEligibleNode);
+            handle_healthy_resources(cx, group, resource);
         }
     }
 }
 
-/// Failovers that count toward the failover threshold now. The assumptions are named only where they change the
-/// verdict.
+/// Counts the failovers that currently count toward the threshold. An assumption is noted only if it changes
+/// whether the threshold is reached.
 fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> u32 {
-    cx.look_back(cx.world.failovers.has(group));
+    cx.note_history_used(cx.world.failovers.has(group));
     let period = cx.estate.groups[group].failover_period;
     let now = cx.world.now;
     let Some(failovers) = cx.world.failovers.get_mut(group) else { return 0 };
@@ -146,21 +149,23 @@ fn failovers_in_period(cx: &mut StepContext<'_>, group: GroupId, limit: u32) -> 
         (Assumption::FailbackCounts, failed_back),
     ];
     let count = |flipped: Option<Assumption>| {
-        let holds = |knob, word| assumptions.is(knob, word) != (flipped == Some(knob));
-        let counted = others.iter().filter(|(knob, _)| holds(*knob, "true")).map(|(_, more)| more);
+        let holds = |assumption, word| assumptions.is(assumption, word) != (flipped == Some(assumption));
+        let counted =
+            others.iter().filter(|(assumption, _)| holds(*assumption, "true")).map(|(_, more)| more);
         counted.sum::<u32>() + if holds(Assumption::FailoverWindow, "sliding") { failures } else { chained }
     };
-    for knob in others.iter().map(|(knob, _)| *knob).chain([Assumption::FailoverWindow]) {
-        if (count(Some(knob)) >= limit) != (count(None) >= limit) {
-            cx.assume(knob);
+    for assumption in others.iter().map(|(assumption, _)| *assumption).chain([Assumption::FailoverWindow]) {
+        if (count(Some(assumption)) >= limit) != (count(None) >= limit) {
+            cx.assume(assumption);
         }
     }
     count(None)
 }
 
-/// The healthy resources of a group that is not failed over: the assumption decides (`wsfc:W-FO-07`), except where two
-/// groups want the one instance of a service, which is documented to take the group down (`ssis:D-03`).
-fn leave_others(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
+/// Handles the healthy resources of a group that cannot fail over. An assumption decides whether they stay
+/// online (`wsfc:W-FO-07`). If two groups compete for the same service, Microsoft documents that the group
+/// goes down (`ssis:D-03`).
+fn handle_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
     let others: Vec<ResourceId> = cx.estate.groups[group]
         .resources
         .iter()
@@ -169,7 +174,7 @@ fn leave_others(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
             *resource != failed && cx.world.resources[*resource].state == ResourceState::Online
         })
         .collect();
-    let collides = wants_a_service_that_another_has(cx, failed);
+    let collides = competes_for_service(cx, failed);
     if others.is_empty() || (!collides && cx.assumed(Assumption::ThresholdExceededOthers, "keep")) {
         return;
     }
@@ -180,7 +185,7 @@ fn leave_others(cx: &mut StepContext<'_>, group: GroupId, failed: ResourceId) {
     offline::take_these_offline(cx, group, &others, reason);
 }
 
-fn wants_a_service_that_another_has(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn competes_for_service(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let service = cx.estate.service_of(resource, cx.world.owner_of(cx.estate, resource));
     let running = service.and_then(|service| cx.world.services[service]);
     running.and_then(|running| running.by).is_some_and(|other| other != resource)

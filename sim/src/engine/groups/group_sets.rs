@@ -1,4 +1,5 @@
-//! Group sets: which sets are ready, and who starts them (`wsfc:W-START-09`, `W-START-10`).
+//! Tracks which group sets are ready, and starts the sets that others depend on (`wsfc:W-START-09`,
+//! `W-START-10`).
 
 use super::{ownership, start_order};
 use crate::engine::context::StepContext;
@@ -8,20 +9,20 @@ use crate::model::ids::*;
 use crate::world::event::Event;
 use crate::world::{GroupState, ResourceState, StartStage, World};
 
-/// What runs when a scenario begins has been running for long.
-pub(crate) fn start_ready(estate: &Estate, world: &mut World) {
+/// Marks the sets that are already running at the start of a scenario as ready, without their startup delay.
+pub(crate) fn mark_initially_ready(estate: &Estate, world: &mut World) {
     for (set, info) in estate.group_sets.pairs() {
-        let reached = has_reached(estate, world, info);
+        let reached = has_reached_startup_setting(estate, world, info);
         world.group_sets[set].reached = reached;
         world.group_sets[set].ready = reached;
     }
 }
 
-/// Sets that have reached their StartupSetting, or no longer have.
+/// Updates which sets have reached their StartupSetting, and starts or cancels their startup delay.
 pub(super) fn observe(cx: &mut StepContext<'_>) {
     for set in cx.estate.group_sets.ids() {
         let info = &cx.estate.group_sets[set];
-        let reached = has_reached(cx.estate, cx.world, info);
+        let reached = has_reached_startup_setting(cx.estate, cx.world, info);
         if reached == cx.world.group_sets[set].reached {
             continue;
         }
@@ -41,7 +42,7 @@ pub(crate) fn on_group_set_ready(cx: &mut StepContext<'_>, set: GroupSetId) {
     cx.world.group_sets[set].timer = None;
 }
 
-fn has_reached(estate: &Estate, world: &World, set: &GroupSet) -> bool {
+fn has_reached_startup_setting(estate: &Estate, world: &World, set: &GroupSet) -> bool {
     let reached = |group: &&GroupId| {
         let begun = |resource: &ResourceId| {
             matches!(world.resources[*resource].state, ResourceState::Online | ResourceState::OnlinePending)
@@ -66,7 +67,8 @@ pub(crate) fn providers_ready(cx: &StepContext<'_>, group: GroupId) -> bool {
     providers(cx, group).iter().all(|set| cx.world.group_sets[*set].ready)
 }
 
-/// Starting a dependent set starts its providers, which start theirs. Whether one starts.
+/// Starts the groups of the sets that a group's set depends on, which in turn start theirs. Returns whether
+/// one started.
 pub(super) fn start_providers(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let mut started = false;
     for set in providers(cx, group) {
@@ -74,7 +76,7 @@ pub(super) fn start_providers(cx: &mut StepContext<'_>, group: GroupId) -> bool 
             let rests = ownership::has_settled(cx, *provider)
                 && !cx.world.waiting.has(*provider)
                 && cx.world.group_state(cx.estate, *provider) == GroupState::Offline;
-            // One whose owner is lost waits for its next owner.
+            // A group whose owner is lost waits for its next owner.
             if rests {
                 for resource in &cx.estate.groups[*provider].resources {
                     cx.world.resources[*resource].wanted = true;

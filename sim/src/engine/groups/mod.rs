@@ -15,18 +15,19 @@ pub(crate) mod start_order;
 use crate::engine::context::StepContext;
 use crate::model::ids::NodeId;
 
-/// A member has come up, or has been resumed: groups that could not run may run on it, others fail back to it.
+/// Handles a member that has come up or was resumed: stranded groups may start on it, and others fail back to
+/// it.
 pub(crate) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
-    failover::take_up_stranded(cx);
+    failover::start_stranded_groups(cx);
     failback::on_node_up(cx, node);
 }
 
-/// What other changes of this step have made possible: waiting groups start, drains continue, failbacks begin. Whether
-/// anything did.
+/// Continues whatever this step has unblocked: waiting groups, drains and failbacks. Returns whether anything
+/// progressed.
 pub(crate) fn follow_up(cx: &mut StepContext<'_>) -> bool {
     let requested = availability::follow_up(cx);
     group_sets::observe(cx);
-    let started = start_order::release(cx);
+    let started = start_order::advance_waiting_groups(cx);
     let drained = drain::advance_all(cx);
     let freed = anti_affinity::retry(cx);
     requested || started || drained || freed || failback::begin_due(cx)

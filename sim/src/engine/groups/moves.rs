@@ -1,4 +1,5 @@
-//! A group changes its owner: offline in order, another owner, online in order (`wsfc:W-FO-02`, `W-MOVE-01`).
+//! Moves a group: its resources go offline, the owner changes, and they come online again (`wsfc:W-FO-02`,
+//! `W-MOVE-01`).
 
 use super::{attempts, drain, failback, ownership, start_order};
 use crate::decisions::placement;
@@ -11,7 +12,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, MoveCause, Moving, ResourceState, StartStage};
 
-/// Resources go offline on the owner, dependents first; then `to` takes over.
+/// Starts a move by taking the group's resources offline, dependents first. `to` takes over afterwards.
 pub(crate) fn begin_move(
     cx: &mut StepContext<'_>,
     group: GroupId,
@@ -27,7 +28,7 @@ pub(crate) fn begin_move(
     attempts::go_offline(cx, group, Reason::OfflineWithGroup);
 }
 
-/// The last resource of a group that was going down is offline.
+/// Continues after the last stopping resource of a group is offline, by completing its move if it has one.
 pub(crate) fn on_group_down(cx: &mut StepContext<'_>, group: GroupId) {
     let owner = cx.world.groups[group].owner;
     match cx.world.groups[group].moving.take() {
@@ -66,7 +67,7 @@ fn complete_move(cx: &mut StepContext<'_>, group: GroupId, moving: Moving) {
     }
 }
 
-/// Nobody takes it: online again on the source (`wsfc:W-MOVE-03`).
+/// Brings a group online again on its source node, because no node can take it (`wsfc:W-MOVE-03`).
 fn fail_move(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     let owner = cx.world.groups[group].owner;
     cx.record(Some(owner), RecordKind::MoveNotCompleted { group, to }, Reason::TargetGone);
@@ -77,7 +78,7 @@ fn fail_move(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     attempts::come_online(cx, group, Reason::TargetGone);
 }
 
-/// A new owner: restart counts are reset, everything that is meant to be online comes online.
+/// Gives a group a new owner, resets its restart counts, and schedules it to come online there.
 pub(super) fn take_over(
     cx: &mut StepContext<'_>,
     group: GroupId,
@@ -90,15 +91,15 @@ pub(super) fn take_over(
     cx.world.groups[group].owner = to;
     cx.world.failovers.entry(group).record(now, cause, cx.estate.groups[group].failover_period);
     for resource in &cx.estate.groups[group].resources {
-        start_afresh(cx, *resource);
+        reset_on_new_owner(cx, *resource);
     }
     cx.record(Some(to), RecordKind::GroupMoved { group, from, to, cause }, reason);
-    note_new_place(cx, group, from, cause);
+    record_new_owner(cx, group, from, cause);
     cx.world.groups[group].arriving = true;
     cx.after(Millis::ZERO, Event::GroupArrived(group));
 }
 
-fn start_afresh(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn reset_on_new_owner(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.restarts.has(resource) && cx.assumed(Assumption::ResetRestartCountOnMove, "true") {
         cx.world.restarts.take(resource);
     }
@@ -113,8 +114,8 @@ fn start_afresh(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// What the cluster remembers of a change of owner, and whether the group takes its turn before it starts.
-fn note_new_place(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause: MoveCause) {
+/// Updates a group's default owner, drain origin and start order after its owner has changed.
+fn record_new_owner(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause: MoveCause) {
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
     state.queued = false;
@@ -130,11 +131,16 @@ fn note_new_place(cx: &mut StepContext<'_>, group: GroupId, from: NodeId, cause:
         MoveCause::NodeDown | MoveCause::ColdStart => start_order::enter(cx, group, StartStage::Sets),
         MoveCause::Drain | MoveCause::Failback | MoveCause::ResourceFailure | MoveCause::WitnessFailure => {}
     }
-    failback::watch(cx, group);
+    failback::schedule_window(cx, group);
 }
 
-/// A new owner without anything coming online (`wsfc:W-PLC-07`).
-pub(super) fn own_offline(cx: &mut StepContext<'_>, group: GroupId, to: NodeId, cause: MoveCause) {
+/// Gives a group a new owner without bringing it online (`wsfc:W-PLC-07`).
+pub(super) fn assign_without_starting(
+    cx: &mut StepContext<'_>,
+    group: GroupId,
+    to: NodeId,
+    cause: MoveCause,
+) {
     let from = cx.world.groups[group].owner;
     cx.world.groups[group].owner = to;
     cx.world.groups[group].queued = false;

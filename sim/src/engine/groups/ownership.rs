@@ -1,22 +1,21 @@
-//! Groups: what the other protocols ask of them, and what follows automatically after every step (`wsfc.md` section 9).
-//! Each kind of change has its own module.
+//! Queries about groups and their owners that the other handlers share.
 
 use crate::decisions::placement;
 use crate::engine::context::StepContext;
 use crate::engine::resources::online;
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, GroupState, MoveCause, ResourceState};
 
-/// Draws where the rule says random, else takes the first.
+/// Chooses a group's next owner: at random where Windows does, and otherwise the best candidate.
 pub(crate) fn choose(cx: &mut StepContext<'_>, group: GroupId, cause: MoveCause) -> Option<NodeId> {
     let placement = placement::choose(cx.estate, cx.world, group, cause);
     if cx.estate.groups[group].core && placement.candidates.len() > 1 {
         cx.assume(Assumption::CoreGroupNext);
     }
-    let drawn = cx.pick_for(group, Site::Placement, placement.draw);
+    let drawn = cx.pick_for(group, ChoicePoint::Placement, placement.draw);
     placement.candidates.get(drawn).copied()
 }
 
@@ -25,13 +24,13 @@ pub(super) fn is_blocked(cx: &StepContext<'_>, group: GroupId, cause: MoveCause)
     placement::choose(cx.estate, cx.world, group, cause).blocked
 }
 
-/// Where an operator's move without a target goes (`wsfc:W-PLC-08`).
+/// Chooses the destination of an administrator's move that names none (`wsfc:W-PLC-08`).
 pub(crate) fn best_possible(cx: &mut StepContext<'_>, group: GroupId) -> Option<NodeId> {
     choose(cx, group, MoveCause::Operator)
 }
 
-/// Groups in the order in which they are taken up: the core group, then by priority, then by owner, then by name
-/// (`wsfc:W-START-01`, `W-START-04`).
+/// Sorts groups into start order: the core group, then by priority, by owner and by name (`wsfc:W-START-01`,
+/// `W-START-04`).
 pub(super) fn in_start_order(cx: &mut StepContext<'_>, groups: Vec<GroupId>) -> Vec<GroupId> {
     let mut ordered = groups;
     if ordered.len() < 2 {
@@ -48,7 +47,7 @@ pub(super) fn in_start_order(cx: &mut StepContext<'_>, groups: Vec<GroupId>) -> 
     ordered
 }
 
-/// The owner must be a working member for anything to be done with what it owns.
+/// Whether a group's owner is a running cluster member. If not, nothing can be done with the group.
 pub(crate) fn owner_works(cx: &StepContext<'_>, group: GroupId) -> bool {
     let owner = cx.world.groups[group].owner;
     cx.world.view.contains(owner) && cx.world.nodes[owner].cluster == ClusterService::Member
@@ -69,8 +68,8 @@ pub(super) fn refuses_moves(cx: &StepContext<'_>, group: GroupId) -> bool {
     vetoes_moves(cx, group) || cx.estate.groups[group].resources.iter().any(locked)
 }
 
-/// A node takes what comes online again: what its groups were kept from comes online (`wsfc:W-NODE-06`).
-pub(super) fn go_on(cx: &mut StepContext<'_>, node: NodeId) {
+/// Starts the resources that could not come online while a node was paused (`wsfc:W-NODE-06`).
+pub(super) fn start_after_resume(cx: &mut StepContext<'_>, node: NodeId) {
     for group in cx.world.groups_of(NodeSet::of(node)) {
         if has_settled(cx, group) {
             online::bring_group_online(cx, group, Reason::ProvidersOnline);
@@ -78,7 +77,7 @@ pub(super) fn go_on(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Whether nothing is under way with a group.
+/// Whether a group is not moving, starting or stopping.
 pub(crate) fn has_settled(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
     let going_down =

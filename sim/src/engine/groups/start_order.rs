@@ -1,5 +1,5 @@
-//! The order in which groups come online after a cluster start or a node loss: each passes the stages of
-//! [`StartStage`], and waits where it must (`wsfc.md` section 9.2).
+//! The order in which groups come online after a cluster start or a node loss. Each group passes the stages
+//! of [`StartStage`], waiting where it must (`wsfc:W-START-01` to `W-START-10`).
 
 use super::{attempts, cold_start, group_sets, ownership};
 use crate::decisions::placement;
@@ -12,22 +12,22 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{GroupState, StartStage, StartWait};
 
-/// A group is to come online and has reached a stage.
+/// Queues a group to come online, beginning at `stage`.
 pub(crate) fn enter(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
-    forget(cx, group);
+    cancel_wait(cx, group);
     cx.world.waiting.set(group, StartWait { stage, told: false, timer: None, over: false });
 }
 
-/// A group waits for nothing any more.
-pub(crate) fn forget(cx: &mut StepContext<'_>, group: GroupId) {
+/// Removes a group from the start queue, and cancels its timeout.
+pub(crate) fn cancel_wait(cx: &mut StepContext<'_>, group: GroupId) {
     if let Some(timer) = cx.world.waiting.take(group).and_then(|wait| wait.timer) {
         cx.world.queue.cancel(timer);
     }
 }
 
-/// A group does not take part in this start: it stays offline until an operator brings it online.
+/// Keeps a group offline until an administrator brings it online.
 pub(super) fn exclude_from_start(cx: &mut StepContext<'_>, group: GroupId, why: Reason) {
-    forget(cx, group);
+    cancel_wait(cx, group);
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].held = true;
     }
@@ -35,7 +35,7 @@ pub(super) fn exclude_from_start(cx: &mut StepContext<'_>, group: GroupId, why: 
     cx.record(Some(owner), RecordKind::GroupHeld { group }, why);
 }
 
-/// A group takes part again.
+/// Allows a group to start automatically again.
 pub(crate) fn include_in_start(cx: &mut StepContext<'_>, group: GroupId) {
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].held = false;
@@ -49,8 +49,8 @@ pub(crate) fn on_group_wait_over(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Groups whose wait is over start. Whether one did.
-pub(super) fn release(cx: &mut StepContext<'_>) -> bool {
+/// Advances every waiting group through the stages that it can pass. Returns whether one advanced.
+pub(super) fn advance_waiting_groups(cx: &mut StepContext<'_>) -> bool {
     if cx.world.waiting.is_empty() {
         return false;
     }
@@ -60,36 +60,36 @@ pub(super) fn release(cx: &mut StepContext<'_>) -> bool {
     };
     let waiting: Vec<GroupId> = cx.world.waiting.ids().filter(ready).collect();
     if cx.world.view.is_empty() {
-        waiting.iter().for_each(|group| forget(cx, *group));
+        waiting.iter().for_each(|group| cancel_wait(cx, *group));
         return false;
     }
-    let mut went_on = false;
+    let mut advanced = false;
     for group in ownership::in_start_order(cx, waiting) {
-        went_on |= go_on(cx, group);
+        advanced |= advance(cx, group);
     }
-    went_on
+    advanced
 }
 
-fn go_on(cx: &mut StepContext<'_>, group: GroupId) -> bool {
-    let mut went_on = false;
+fn advance(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+    let mut advanced = false;
     while let Some(wait) = cx.world.waiting.get(group).copied()
         && !cx.world.groups[group].arriving
         && (wait.stage < StartStage::Sets || ownership::owner_works(cx, group))
     {
-        if !wait.over && !is_passed(cx, group, wait.stage) {
+        if !wait.over && !is_stage_satisfied(cx, group, wait.stage) {
             if !wait.told {
                 begin_to_wait(cx, group, wait.stage);
-                went_on |= wait.stage == StartStage::Sets && group_sets::start_providers(cx, group);
+                advanced |= wait.stage == StartStage::Sets && group_sets::start_providers(cx, group);
             }
-            return went_on;
+            return advanced;
         }
-        went_on = true;
-        pass(cx, group, wait);
+        advanced = true;
+        complete_stage(cx, group, wait);
     }
-    went_on
+    advanced
 }
 
-fn is_passed(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
+fn is_stage_satisfied(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
     match stage {
         StartStage::Core => cold_start::core_has_settled(cx),
         StartStage::Owner(node) => placement::eligible(cx.estate, cx.world, group).contains(node),
@@ -99,21 +99,21 @@ fn is_passed(cx: &StepContext<'_>, group: GroupId, stage: StartStage) -> bool {
     }
 }
 
-fn pass(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
+fn complete_stage(cx: &mut StepContext<'_>, group: GroupId, wait: StartWait) {
     match wait.stage {
         StartStage::Core => cold_start::place(cx, group),
         StartStage::Owner(_) if wait.over => cold_start::place_anywhere(cx, group),
-        StartStage::Owner(node) => cold_start::settle_at(cx, group, node),
+        StartStage::Owner(node) => cold_start::place_on(cx, group, node),
         StartStage::Sets => enter(cx, group, StartStage::Priority),
         StartStage::Priority => enter(cx, group, StartStage::Delay),
         StartStage::Delay => {
-            forget(cx, group);
+            cancel_wait(cx, group);
             attempts::come_online(cx, group, Reason::GroupComesOnline);
         }
     }
 }
 
-/// The wait is recorded once, with its maximum length.
+/// Records that a group waits at a stage, and schedules the stage's timeout.
 fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
     let owner = cx.world.groups[group].owner;
     let cluster = &cx.estate.cluster;
@@ -129,7 +129,7 @@ fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
         }
         StartStage::Priority => {
             cx.assume(Assumption::PriorityRelease);
-            tell_lower_priorities_wait(cx, owner);
+            record_lower_priorities_wait(cx, owner);
             (Reason::WaitsForPriority, None)
         }
         StartStage::Delay => {
@@ -142,8 +142,8 @@ fn begin_to_wait(cx: &mut StepContext<'_>, group: GroupId, stage: StartStage) {
     cx.world.waiting.set(group, StartWait { stage, told: true, timer, over: false });
 }
 
-/// Once while lower priorities wait (`wsfc:W-START-01`).
-fn tell_lower_priorities_wait(cx: &mut StepContext<'_>, owner: NodeId) {
+/// Records that lower priorities wait, unless another waiting group has already done so (`wsfc:W-START-01`).
+fn record_lower_priorities_wait(cx: &mut StepContext<'_>, owner: NodeId) {
     let told = |wait: &StartWait| wait.stage == StartStage::Priority && wait.told;
     if cx.world.waiting.values().any(told) {
         return;

@@ -1,4 +1,5 @@
-//! Members that are one vote short ask the witness (`wsfc:W-RG-07`, `W-Q-15` to `W-Q-17`).
+//! Witness arbitration: members that are one vote short of quorum try to win the witness (`wsfc:W-RG-07`,
+//! `W-Q-15` to `W-Q-17`).
 
 use super::{regroup, votes};
 use crate::decisions::quorum::{self, VoteResult};
@@ -12,7 +13,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{Partition, ResourceState};
 
-/// A witness that has failed can't be won before it is back (`wsfc:W-Q-11`).
+/// Counts the votes of `members`, given that a failed witness can't be won until it is back (`wsfc:W-Q-11`).
 pub(super) fn count(cx: &StepContext<'_>, partition: Partition, members: NodeSet) -> VoteResult {
     match quorum::count(cx.estate, cx.world, partition, members) {
         VoteResult::OneShort
@@ -26,14 +27,15 @@ pub(super) fn count(cx: &StepContext<'_>, partition: Partition, members: NodeSet
     }
 }
 
-/// The challenge takes its time from when the witness is reached. Those who don't reach it try until
+/// Starts arbitration for the witness. Members that can't reach it keep trying until
 /// QuorumArbitrationTimeMax.
 pub(super) fn begin(cx: &mut StepContext<'_>, leader: NodeId) {
     let Some(witness) = cx.estate.cluster.witness else { return };
     let members = regroup::component(cx, leader);
     let core = cx.estate.resources[witness.resource].group;
     if members.iter().any(|node| cx.world.nodes[node].stale_roles.contains(&core)) {
-        // They take the witness for their own, so they don't wait, and find its vote gone (`observed:O-004`).
+        // They believe that they own the witness, so they don't wait, and find its vote gone
+        // (`observed:O-004`).
         return votes::lose_quorum(cx, members, Reason::WitnessDefended);
     }
     let limit = cx.estate.cluster.quorum_arbitration_time_max;
@@ -46,7 +48,7 @@ pub(super) fn begin(cx: &mut StepContext<'_>, leader: NodeId) {
     cx.after(wait, Event::WitnessArbitrated(leader));
 }
 
-/// A node has an adapter again: if it has been trying to reach the witness over the network, it does now.
+/// Restarts a node's arbitration for a share or cloud witness, because the node has a working adapter again.
 pub(super) fn resume(cx: &mut StepContext<'_>, node: NodeId) {
     let is_its_own = |event| event == Event::WitnessArbitrated(node);
     if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::Disk)

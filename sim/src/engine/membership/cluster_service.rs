@@ -1,4 +1,4 @@
-//! The process of the Cluster service on a machine that runs: it starts, crashes and is restarted.
+//! Starts, crashes and restarts the Cluster service process on a running machine.
 
 use super::{forced, heartbeats, joining, nodes, regroup};
 use crate::decisions::status;
@@ -13,7 +13,8 @@ use crate::world::ClusterService;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Windows starts the service at boot unless its startup type is Manual. A start with options is one that somebody asked for.
+/// Starts the Cluster service at boot, unless its startup type is Manual. A start with options was requested
+/// explicitly, so it always happens.
 pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].start == StartKind::Normal && status::is_started_by_hand(cx.estate, node) {
         let what = RecordKind::ClusterServiceNotStarted { node };
@@ -22,7 +23,8 @@ pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
     start(cx, node);
 }
 
-/// The process has ended by itself, so the SCM takes its recovery action (`observed:O-015`).
+/// Schedules the Service Control Manager's restart of a Cluster service that has ended unexpectedly
+/// (`observed:O-015`).
 pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
     let wait = status::cluster_service(cx.estate, node)
         .and_then(|service| service.recovery)
@@ -30,7 +32,7 @@ pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
     cx.after(wait, Event::ClusterServiceRestartDue(node));
 }
 
-/// The recovery action is due. A node that reaches no cluster stays Down for the others, and waits.
+/// Restarts the Cluster service. A node that reaches no cluster waits, and stays Down for the others.
 pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
     start(cx, node);
     if cx.world.nodes[node].cluster == ClusterService::Joining
@@ -40,7 +42,8 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Nodes that are started within reach of a cluster that runs by force only join (`wsfc:W-Q-22`).
+/// Starts the Cluster service. A node that can reach a cluster with forced quorum may only join it
+/// (`wsfc:W-Q-22`).
 pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
     let how = std::mem::take(&mut cx.world.nodes[node].start);
@@ -54,8 +57,8 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || knows_of_force;
     cx.world.set_cluster_service(node, ClusterService::Joining);
     match how {
-        StartKind::ForceQuorum => forced::force(cx, node),
-        _ => joining::look_for_cluster(cx, node),
+        StartKind::ForceQuorum => forced::start_with_forced_quorum(cx, node),
+        _ => joining::begin_join(cx, node),
     }
 }
 
@@ -68,17 +71,17 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, node: NodeId) {
     end(cx, node, Reason::ClusterServiceEnded, Reason::ConnectionClosed);
 }
 
-/// The process ends. Its connections close, so those who reach the machine wait for no heartbeat, and the SCM starts it
-/// again (`observed:O-014`, `O-015`).
+/// Ends the Cluster service process and schedules its restart. Its connections close, so reachable members
+/// notice without waiting for heartbeats (`observed:O-014`, `O-015`).
 pub(super) fn end(cx: &mut StepContext<'_>, node: NodeId, cause: Reason, noticed: Reason) {
-    let (was_member, heard_by) = (cx.world.is_alive(node), heartbeats::hearing(cx, node));
-    nodes::call_off_what_is_due(cx, node);
+    let (was_member, heard_by) = (cx.world.is_alive(node), heartbeats::connected_peers(cx, node));
+    nodes::cancel_timers_on(cx, node);
     regroup::end_membership(cx, node, cause);
     for observer in heard_by.iter() {
-        heartbeats::notice(cx, observer, node, noticed);
+        heartbeats::notice_stopped_peer(cx, observer, node, noticed);
     }
     if was_member {
-        heartbeats::node_fell_silent(cx, node, NodeSet::EMPTY);
+        heartbeats::on_node_silent(cx, node, NodeSet::EMPTY);
     }
     schedule_restart(cx, node);
 }

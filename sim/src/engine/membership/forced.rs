@@ -1,4 +1,5 @@
-//! A cluster that is started by force, beside another one or alone (`wsfc:W-Q-21`, `W-Q-23`).
+//! Forced quorum: a cluster started without a majority, alone or alongside another one (`wsfc:W-Q-21`,
+//! `W-Q-23`).
 
 use super::heartbeats;
 use super::{forming, joining, regroup, votes};
@@ -11,68 +12,70 @@ use crate::model::ids::*;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, Partition};
 
-/// The running cluster is no more. One that was started by force beside it is the cluster now; without one, nodes that
-/// wait try to form again (`wsfc:W-NODE-03`, `W-Q-21`).
-pub(super) fn after_the_cluster(cx: &mut StepContext<'_>, lost: NodeSet) {
+/// Handles the end of the running cluster. A second cluster, if there is one, takes its place; otherwise
+/// waiting nodes try to form again (`wsfc:W-NODE-03`, `W-Q-21`).
+pub(super) fn on_cluster_stopped(cx: &mut StepContext<'_>, lost: NodeSet) {
     cx.world.leaving = NodeSet::EMPTY;
-    if let Some(position) = cx.world.others.iter().position(Partition::is_rival) {
+    if let Some(position) = cx.world.others.iter().position(Partition::is_second_cluster) {
         let partition = cx.world.others.remove(position);
-        return take_up_forced(cx, partition, lost);
+        return promote_second_cluster(cx, partition, lost);
     }
-    try_again(cx);
+    retry_waiting_nodes(cx);
 }
 
-/// No cluster runs: nodes that wait ask again.
-pub(super) fn try_again(cx: &mut StepContext<'_>) {
+/// Makes the nodes that wait for quorum try again to join or form a cluster.
+pub(super) fn retry_waiting_nodes(cx: &mut StepContext<'_>) {
     for node in cx.world.nodes.ids() {
         if cx.world.nodes[node].cluster == ClusterService::Waiting {
-            joining::look_for_cluster(cx, node);
+            joining::begin_join(cx, node);
         }
     }
 }
 
-/// The partition that was started by force runs everything from now on.
-fn take_up_forced(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
+/// Makes a second cluster the running cluster, and fails the groups of the `lost` nodes over to it.
+fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
     cx.world.view = partition.view;
     cx.world.forced = partition.forced;
     primary::on_cluster_formed(cx, partition.forced);
     for node in partition.view.iter() {
         cx.world.nodes[node].stale_roles.clear();
-        inform(cx, node);
+        mark_aware_of_forced_start(cx, node);
     }
     forming::take_database_of(cx, partition.view, false);
-    votes::weigh(cx, partition.view, Reason::MembershipChanged);
+    votes::assign(cx, partition.view, Reason::MembershipChanged);
     failover::assign_new_owners(cx, lost.difference(partition.view));
 }
 
-/// `/FQ`: this node starts whatever its votes, and its database becomes the one that counts (`wsfc:W-Q-21`). Where
-/// the cluster runs and cannot be reached, it starts beside it and owns nothing until they meet.
-pub(crate) fn force(cx: &mut StepContext<'_>, node: NodeId) {
+/// Starts a node with forced quorum (`/FQ`), which makes its database authoritative (`wsfc:W-Q-21`). If the
+/// cluster runs but is unreachable, the node starts a second cluster, and owns no group until the two
+/// reconnect.
+pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     if joining::lacks_network(cx, node) {
         return;
     }
     if joining::reachable_partition(cx, node).is_some() {
-        return joining::look_for_cluster(cx, node);
+        return joining::begin_join(cx, node);
     }
     let members = NodeSet::from_iter([node]);
     if cx.world.working_members().is_empty() {
         cx.world.before_force = Some((cx.world.database, cx.world.votes));
-        inform(cx, node);
+        mark_aware_of_forced_start(cx, node);
         cx.world.forced = true;
         return forming::form(cx, members, Reason::Forced);
     }
     let votes = quorum::static_votes(cx.estate);
-    run_beside(
+    start_second_cluster(
         cx,
         Partition { nodes: members, view: members, votes, forced: true, unaware: false },
         Reason::Forced,
     );
 }
 
-/// A second cluster. The roles stay where the first has them, and the second takes them for its own as well.
-fn run_beside(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
+/// Starts a second cluster. The roles keep their owners in the first, but the second believes that it owns
+/// them too.
+fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
     cx.world.others.push(partition);
-    heartbeats::forget_silences_of(cx, partition.nodes, partition.nodes);
+    heartbeats::cancel_timeouts_between(cx, partition.nodes, partition.nodes);
     partition.nodes.iter().for_each(|node| cx.world.set_cluster_service(node, ClusterService::Member));
     cx.record(partition.nodes.iter().next(), RecordKind::ClusterFormed, reason);
     for node in partition.nodes.iter() {
@@ -91,11 +94,11 @@ fn run_beside(cx: &mut StepContext<'_>, partition: Partition, reason: Reason) {
             cx.world.nodes[node].stale_roles.push(role);
         }
     }
-    joining::look_again(cx, cx.world.nodes.ids().collect());
+    joining::retry_joins(cx, cx.world.nodes.ids().collect());
 }
 
-/// A node knows of the forced start from now on.
-pub(super) fn inform(cx: &mut StepContext<'_>, node: NodeId) {
+/// Records that a node now knows of the forced start.
+pub(super) fn mark_aware_of_forced_start(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.before_force = cx
         .world
         .before_force
@@ -103,8 +106,9 @@ pub(super) fn inform(cx: &mut StepContext<'_>, node: NodeId) {
         .filter(|(newest, _)| !newest.is_empty());
 }
 
-/// Nodes that could not know of the forced start form a cluster of their own, if they have the votes of the time before it.
-pub(super) fn form_unaware(cx: &mut StepContext<'_>, waiting: NodeSet) {
+/// Lets nodes that do not know of the forced start form their own cluster, if they have a majority of the
+/// earlier votes.
+pub(super) fn form_unaware_cluster(cx: &mut StepContext<'_>, waiting: NodeSet) {
     let Some((newest, votes)) = cx.world.before_force else { return };
     let partition = Partition { nodes: waiting, view: waiting, votes, forced: false, unaware: true };
     let is_outside = waiting.intersection(cx.world.view).is_empty() && !meets_the_cluster(cx, &partition);
@@ -113,11 +117,13 @@ pub(super) fn form_unaware(cx: &mut StepContext<'_>, waiting: NodeSet) {
     if is_outside
         && has_majority(cx, &Partition { nodes: waiting.intersection(newest), ..partition }, is_witness_free)
     {
-        run_beside(cx, partition, Reason::QuorumReached);
+        start_second_cluster(cx, partition, Reason::QuorumReached);
     }
 }
 
-/// A witness that both reach knows of the forced start, and gives the unaware no vote (`wsfc:W-Q-16`).
+/// Whether a partition has a majority, counting the witness only if `with_witness` and it is reachable. A
+/// witness that both clusters reach knows of the forced start, and denies the other cluster its vote
+/// (`wsfc:W-Q-16`).
 fn has_majority(cx: &StepContext<'_>, partition: &Partition, with_witness: bool) -> bool {
     let with_witness = with_witness && quorum::reach_witness(cx.estate, cx.world, partition.nodes);
     partition.votes.held_by(partition.nodes, with_witness) >= partition.votes.needed()
@@ -130,24 +136,26 @@ fn meets_the_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool {
         .any(|node| !cx.world.links.reached(&cx.estate.cluster, node, cx.world.working_members()).is_empty())
 }
 
-/// The cluster of the unaware stops when it meets the forced one (`wsfc:W-Q-23`), or has lost its majority.
-pub(crate) fn check_unaware(cx: &mut StepContext<'_>) {
+/// Stops a cluster that formed without knowing of a forced start, once it reconnects to the forced one
+/// (`wsfc:W-Q-23`) or loses its majority.
+pub(crate) fn check_unaware_cluster(cx: &mut StepContext<'_>) {
     let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
     if meets_the_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
-        give_way(cx, partition.nodes);
+        yield_to_forced_cluster(cx, partition.nodes);
     } else if !has_majority(cx, &partition, true) {
         votes::lose_quorum(cx, partition.nodes, Reason::NoMajority);
     }
 }
 
-fn give_way(cx: &mut StepContext<'_>, nodes: NodeSet) {
+fn yield_to_forced_cluster(cx: &mut StepContext<'_>, nodes: NodeSet) {
     for node in nodes.iter() {
         cx.record(Some(node), RecordKind::ForcedPartitionMet { node }, Reason::ForcedPartitionWins);
         regroup::stop_member(cx, node, Reason::ForcedPartitionWins);
     }
 }
 
-/// Two partitions with quorum meet: the one that was not forced stops and joins the other (`wsfc:W-Q-23`).
+/// Resolves two clusters that reconnect: the one that was not forced stops and joins the other
+/// (`wsfc:W-Q-23`).
 pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
     let running = cx.world.working_members();
     let cluster = &cx.estate.cluster;
@@ -157,10 +165,10 @@ pub(super) fn forced_partition_wins(cx: &mut StepContext<'_>) {
         return;
     }
     let winner = cx.world.others.remove(position);
-    give_way(cx, running);
+    yield_to_forced_cluster(cx, running);
     let lost = std::mem::replace(&mut cx.world.view, winner.view);
     for node in lost.iter() {
         votes::lose_resources(cx, node, Reason::ForcedPartitionWins);
     }
-    take_up_forced(cx, winner, lost);
+    promote_second_cluster(cx, winner, lost);
 }

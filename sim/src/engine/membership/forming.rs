@@ -1,4 +1,5 @@
-//! Nodes that wait form the cluster together (`wsfc:W-NODE-03`, `W-Q-18`, `W-Q-19`, `W-GRP-05`).
+//! Forms the cluster from the nodes that are waiting for quorum (`wsfc:W-NODE-03`, `W-Q-18`, `W-Q-19`,
+//! `W-GRP-05`).
 
 use std::cell::OnceCell;
 
@@ -6,7 +7,7 @@ use super::forced;
 use super::heartbeats;
 use super::{joining, votes};
 use crate::decisions::quorum;
-use crate::engine::context::News;
+use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::{cold_start, ownership};
 use crate::engine::resources::replicas::primary;
@@ -19,7 +20,8 @@ use crate::world::connectivity;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, ResourceState};
 
-/// A node that missed the last changes must not form, unless a disk witness holds a newer copy (`wsfc:W-Q-18`).
+/// Records that a node may not form the cluster because its database is out of date, unless a disk witness
+/// holds a newer copy (`wsfc:W-Q-18`).
 pub(super) fn refuse_stale_database(cx: &mut StepContext<'_>, node: NodeId) {
     let is_unaware = cx.world.before_force.is_some_and(|(newest, _)| newest.contains(node));
     if !cx.world.database.contains(node) && !is_unaware && !witness_has_database(cx) {
@@ -32,8 +34,8 @@ fn witness_has_database(cx: &StepContext<'_>) -> bool {
     disk && quorum::reach_witness(cx.estate, cx.world, cx.estate.cluster.all_nodes())
 }
 
-/// A node that cannot form the cluster records how many votes there are and how many it needs (`wsfc:W-Q-19`).
-pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
+/// Records why a node cannot form the cluster, with the votes present and needed (`wsfc:W-Q-19`).
+pub(super) fn record_missing_votes(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster != ClusterService::Waiting || !cx.world.view.is_empty() {
         return;
     }
@@ -42,9 +44,9 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
         let what = RecordKind::FormingRefused { node, held: 0, votes };
         return cx.record(Some(node), what, Reason::MayOnlyJoin);
     }
-    let (_, waiting) = waiting_with(cx, node, waiting(cx));
+    let (_, waiting) = waiting_nodes_reached_by(cx, node, waiting_nodes(cx));
     let votes = cx.world.votes;
-    let held = votes.held_by(waiting, witness_helps(cx, waiting));
+    let held = votes.held_by(waiting, witness_can_vote(cx, waiting));
     if held >= votes.needed() {
         return;
     }
@@ -53,7 +55,7 @@ pub(super) fn tell_what_is_missing(cx: &mut StepContext<'_>, node: NodeId) {
     cx.record(Some(node), RecordKind::FormingRefused { node, held, votes }, reason);
 }
 
-fn witness_helps(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
+fn witness_can_vote(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     let in_time = |witness: Witness| witness.challenge <= cx.estate.cluster.quorum_arbitration_time_max;
     quorum::reach_witness(cx.estate, cx.world, nodes)
         && cx
@@ -75,8 +77,8 @@ fn note_challenge_wait(cx: &mut StepContext<'_>, nodes: NodeSet) {
     }
 }
 
-/// The nodes that wait, without those that may only join.
-fn waiting(cx: &StepContext<'_>) -> NodeSet {
+/// The reachable nodes that are waiting for quorum, except those started with `-PreventQuorum`.
+fn waiting_nodes(cx: &StepContext<'_>) -> NodeSet {
     let waits = |node: &NodeId| {
         cx.world.nodes[*node].cluster == ClusterService::Waiting
             && !cx.world.nodes[*node].prevent_quorum
@@ -85,13 +87,13 @@ fn waiting(cx: &StepContext<'_>) -> NodeSet {
     cx.world.nodes.ids().filter(waits).collect()
 }
 
-/// Those of the waiting nodes that a node reaches, and those of them that all hear each other.
-fn waiting_with(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSet, NodeSet) {
+/// Returns the waiting nodes that `node` reaches, and the largest fully connected subset of them.
+fn waiting_nodes_reached_by(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSet, NodeSet) {
     let links = &cx.world.links;
     if !waiting.contains(node) {
         return (NodeSet::EMPTY, NodeSet::EMPTY);
     }
-    if links.whole() {
+    if links.is_intact() {
         return (waiting, waiting);
     }
     let known: [OnceCell<NodeSet>; NodeSet::CAPACITY] = std::array::from_fn(|_| OnceCell::new());
@@ -101,20 +103,20 @@ fn waiting_with(cx: &StepContext<'_>, node: NodeId, waiting: NodeSet) -> (NodeSe
     (reached, connectivity::largest_clique(reached, |a, b| heard(a).contains(b)))
 }
 
-/// Forming needs a majority of the last committed weights (`wsfc:W-Q-19`).
+/// Forms the cluster if enough waiting nodes have a majority of the last committed votes (`wsfc:W-Q-19`).
 pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
-    let mut left = waiting(cx);
+    let mut left = waiting_nodes(cx);
     while let Some(node) =
         left.iter().next().filter(|_| cx.world.view.is_empty() || cx.world.before_force.is_some())
     {
-        let (reached, waiting) = waiting_with(cx, node, left);
+        let (reached, waiting) = waiting_nodes_reached_by(cx, node, left);
         left = left.difference(reached);
         if !cx.world.view.is_empty() {
-            forced::form_unaware(cx, waiting);
+            forced::form_unaware_cluster(cx, waiting);
             continue;
         }
         note_challenge_wait(cx, waiting);
-        let held = cx.world.votes.held_by(waiting, witness_helps(cx, waiting));
+        let held = cx.world.votes.held_by(waiting, witness_can_vote(cx, waiting));
         let newest = !waiting.intersection(cx.world.database).is_empty() || witness_has_database(cx);
         if newest && held >= cx.world.votes.needed() {
             form(cx, waiting, Reason::QuorumReached);
@@ -122,7 +124,7 @@ pub(crate) fn try_to_form(cx: &mut StepContext<'_>) {
     }
 }
 
-/// The database of these members is the one that counts from now on, however old it is (`wsfc:W-Q-21`).
+/// Makes the cluster database of `members` authoritative, however old it is (`wsfc:W-Q-21`).
 pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_witness: bool) {
     let has_newest = !members.intersection(cx.world.database).is_empty() || from_witness;
     let mut copies = members.iter().filter_map(|node| cx.world.nodes[node].old_copies.clone());
@@ -131,8 +133,8 @@ pub(super) fn take_database_of(cx: &mut StepContext<'_>, members: NodeSet, from_
     }
     let old_settings = members.iter().find_map(|node| cx.world.nodes[node].old_settings);
     if let Some(old) = old_settings.filter(|old| !has_newest && *old != cx.world.estate) {
-        cx.report(News::SettingsRestored(cx.world.estate));
-        cx.put_in_force(old);
+        cx.report(Notification::SettingsRestored(cx.world.estate));
+        cx.switch_estate(old);
     }
     for node in members.iter() {
         cx.world.nodes[node].old_copies = None;
@@ -147,7 +149,7 @@ pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     take_database_of(cx, members, from_witness);
     cx.world.forming = true;
     primary::on_cluster_formed(cx, reason == Reason::Forced);
-    heartbeats::forget_silences_of(cx, members, members);
+    heartbeats::cancel_timeouts_between(cx, members, members);
     cx.record(members.iter().next(), RecordKind::ClusterFormed, reason);
     for node in members.iter() {
         let from = match cx.world.nodes[node].cluster {
@@ -158,12 +160,13 @@ pub(super) fn form(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
         let to = cx.world.member_state(node);
         cx.record(Some(node), RecordKind::NodeStateChanged { node, from, to }, reason);
     }
-    votes::weigh(cx, members, Reason::MembershipChanged);
+    votes::assign(cx, members, Reason::MembershipChanged);
     cold_start::start_cold(cx);
-    joining::look_again(cx, cx.world.nodes.ids().collect());
+    joining::retry_joins(cx, cx.world.nodes.ids().collect());
 }
 
-/// The cluster forms only with its address and its name; a witness that fails is another matter (`wsfc:W-GRP-05`).
+/// Finishes forming the cluster once the core group has settled. Forming fails if the cluster's address or
+/// name fails, but not if only the witness does (`wsfc:W-GRP-05`).
 pub(crate) fn observe_core_group(cx: &mut StepContext<'_>) {
     cx.world.forming &= !cx.world.view.is_empty();
     if !cx.world.forming {
@@ -179,16 +182,16 @@ pub(crate) fn observe_core_group(cx: &mut StepContext<'_>) {
     let resources = || cx.estate.groups[core].resources.iter().copied();
     let being_restarted =
         |resource: ResourceId| cx.world.resources[resource].timer.is_some() && has_failed(cx, resource);
-    if resources().any(being_restarted) && !resources().any(|resource| has_given_up(cx, resource)) {
+    if resources().any(being_restarted) && !resources().any(|resource| is_left_failed(cx, resource)) {
         return;
     }
     cx.world.forming = false;
-    if resources().any(|resource| is_needed(cx, resource) && has_failed(cx, resource)) {
+    if resources().any(|resource| is_address_or_name(cx, resource) && has_failed(cx, resource)) {
         votes::stop_forming(cx);
     }
 }
 
-fn is_needed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_address_or_name(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     matches!(
         cx.estate.resources[resource].kind,
         ResourceKind::IpAddress { .. } | ResourceKind::NetworkName { .. }
@@ -199,6 +202,6 @@ fn has_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.resources[resource].state == ResourceState::Failed
 }
 
-fn has_given_up(cx: &StepContext<'_>, resource: ResourceId) -> bool {
-    is_needed(cx, resource) && has_failed(cx, resource) && cx.world.resources[resource].parked
+fn is_left_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    is_address_or_name(cx, resource) && has_failed(cx, resource) && cx.world.resources[resource].parked
 }

@@ -1,7 +1,8 @@
-//! A machine stands still and goes on. The others can't tell that from a crash, and the node itself knows nothing of it.
+//! Freezes a machine and lets it continue. To the other nodes it looks like a crash, and the node itself
+//! notices nothing.
 
 use super::{heartbeats, network};
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::engine::resources::lease;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::world::event::Event;
@@ -9,33 +10,33 @@ use crate::world::event::Event;
 pub(crate) fn freeze(cx: &mut StepContext<'_>, node: NodeId) {
     let before = cx.world.links.clone();
     cx.world.links.frozen.insert(node);
-    // It decides nothing meanwhile, and finds out afterwards whom it has lost.
+    // A frozen node decides nothing, and finds out only afterwards which peers it has lost.
     cx.world.missed.take(node);
     cx.world.queue.cancel_all(
         |event| matches!(event, Event::RegroupSettled(of) | Event::WitnessArbitrated(of) if of == node),
     );
-    network::part(cx, &before, NodeSet::EMPTY);
+    network::on_links_lost(cx, &before, NodeSet::EMPTY);
     for resource in cx.world.resources_on(cx.estate, node) {
         lease::stop_renewing(cx, resource);
     }
 }
 
-/// The machine goes on, or has been stopped.
+/// Ends the freeze of a machine, because it continues or has been restarted.
 pub(crate) fn thaw(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.links.frozen.contains(node) {
         return;
     }
     let before = cx.world.links.clone();
     cx.world.links.frozen.remove(node);
-    network::meet(cx, &before);
+    network::on_links_restored(cx, &before);
     let peers = cx.world.partition_of(node).map_or(NodeSet::EMPTY, |partition| partition.nodes);
     for peer in peers.difference(cx.world.links.reached(&cx.estate.cluster, node, peers)).iter() {
-        heartbeats::peers_parted(cx, node, peer, Event::HeartbeatsMissed);
+        heartbeats::on_peers_disconnected(cx, node, peer, Event::HeartbeatsMissed);
     }
     if cx.world.nodes[node].cut_off {
-        heartbeats::lose_everybody(cx, node);
+        heartbeats::lose_all_peers(cx, node);
     }
-    cx.report(News::PeersFellSilent);
+    cx.report(Notification::PeersFellSilent);
     for resource in cx.world.resources_on(cx.estate, node) {
         lease::renew(cx, resource);
     }

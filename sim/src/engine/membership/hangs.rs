@@ -1,4 +1,5 @@
-//! A Cluster service that runs and does nothing: NetFT sees it, its peers do not (`wsfc:W-NODE-12`, `W-NODE-13`).
+//! A hung Cluster service, which the kernel driver (NetFT) detects but the other nodes do not
+//! (`wsfc:W-NODE-12`, `W-NODE-13`).
 
 use super::cluster_service;
 use super::nodes;
@@ -11,7 +12,8 @@ use crate::world::ClusterService;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// The service stops answering the kernel and its peers; heartbeats, which the kernel sends, continue.
+/// Makes the Cluster service stop responding to the kernel and its peers. Heartbeats continue, because the
+/// kernel sends them.
 pub(crate) fn hang(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].cluster != ClusterService::Member || cx.world.nodes[node].hung {
         let what = RecordKind::Refused { verb: Verb::ServiceHang, object: Object::Node(node) };
@@ -23,7 +25,8 @@ pub(crate) fn hang(cx: &mut StepContext<'_>, node: NodeId) {
     cx.after(cluster.request_reply_timeout, Event::RepliesTimedOut(node));
 }
 
-/// ClusSvcHangTimeout has passed without a heartbeat from the service to the kernel.
+/// Takes the HangRecoveryAction after the Cluster service has not responded to the kernel for
+/// ClusSvcHangTimeout.
 pub(crate) fn on_hang_seen(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.nodes[node].hung {
         return;
@@ -40,8 +43,8 @@ pub(crate) fn on_hang_seen(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// A member that answered no update of the cluster database for RequestReplyTimeout is removed by the others, whatever
-/// its heartbeats say.
+/// Removes a member that answered no cluster database update for RequestReplyTimeout, even though its
+/// heartbeats arrive.
 pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
     if !cx.world.nodes[node].hung {
         return;
@@ -50,8 +53,8 @@ pub(crate) fn on_replies_timed_out(cx: &mut StepContext<'_>, node: NodeId) {
     cluster_service::end(cx, node, Reason::HangRecovery, Reason::NoReplies { after });
 }
 
-/// The service that hung is no more.
-pub(crate) fn forget(cx: &mut StepContext<'_>, node: NodeId) {
+/// Ends the hang of a Cluster service, and cancels its timeouts.
+pub(crate) fn end_hang(cx: &mut StepContext<'_>, node: NodeId) {
     if std::mem::take(&mut cx.world.nodes[node].hung) {
         let waits = |event| matches!(event, Event::ClusterServiceHangSeen(of) | Event::RepliesTimedOut(of) if of == node);
         cx.world.queue.cancel_all(waits);

@@ -1,5 +1,5 @@
-//! A node that drops out keeps its virtual machines for a while, unmonitored; everything else it had fails over at
-//! once (`wsfc:W-NODE-09`).
+//! Node isolation: a node that loses membership keeps its virtual machines for a while, unmonitored. Its
+//! other groups fail over at once (`wsfc:W-NODE-09`).
 
 use super::votes;
 use crate::engine::context::StepContext;
@@ -12,13 +12,13 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState, StartStage};
 
-/// Whether a group stays where it is although its owner drops out: virtual machines that run there.
-pub(super) fn keeps(cx: &StepContext<'_>, group: GroupId) -> bool {
+/// Whether a group stays on an owner that loses membership, as running virtual machines do.
+pub(super) fn stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) -> bool {
     let info = &cx.estate.groups[group];
     let owner = cx.world.groups[group].owner;
     let by_level = match cx.estate.cluster.resiliency_level {
         None => false,
-        // A node that still runs says with its last heartbeat that it is cut off.
+        // A node that is still running announces with its last heartbeat that it is disconnected.
         Some(ResiliencyLevel::IsolateOnSpecialHeartbeat) => cx.world.nodes[owner].machine == Machine::On,
         Some(ResiliencyLevel::AlwaysIsolate) => true,
     };
@@ -29,9 +29,9 @@ pub(super) fn keeps(cx: &StepContext<'_>, group: GroupId) -> bool {
         && info.resources.iter().any(online)
 }
 
-/// The members have dropped a node: it is isolated while it has virtual machines that may still run.
+/// Marks a removed node as Isolated if it has virtual machines that may still be running.
 pub(super) fn isolate(cx: &mut StepContext<'_>, node: NodeId) {
-    let is_kept = |group: &GroupId| cx.world.groups[*group].owner == node && keeps(cx, *group);
+    let is_kept = |group: &GroupId| cx.world.groups[*group].owner == node && stays_on_lost_owner(cx, *group);
     let kept: Vec<GroupId> = cx.estate.virtual_machines.iter().copied().filter(is_kept).collect();
     if kept.is_empty() {
         return;
@@ -47,7 +47,7 @@ pub(super) fn isolate(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Nobody has heard of the node for so long: its virtual machines fail over (`ResiliencyPeriod`).
+/// Fails over unmonitored virtual machines whose node has not returned within `ResiliencyPeriod`.
 pub(crate) fn on_resiliency_period_ended(cx: &mut StepContext<'_>, group: GroupId) {
     if !std::mem::take(&mut cx.world.groups[group].unmonitored) {
         return;
@@ -67,7 +67,8 @@ fn end_when_nothing_is_left(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// The node is back in time: what still runs is monitored again, what stopped with its machine starts.
+/// Handles an isolated node that rejoins in time: running virtual machines are monitored again, and stopped
+/// ones restart.
 pub(super) fn rejoined(cx: &mut StepContext<'_>, node: NodeId) {
     for group in unmonitored_on(cx, node) {
         cx.world.groups[group].unmonitored = false;
@@ -82,7 +83,7 @@ pub(super) fn rejoined(cx: &mut StepContext<'_>, node: NodeId) {
     end_when_nothing_is_left(cx, node);
 }
 
-/// A machine stops with whatever it ran, whether anybody sees it or not.
+/// Records that the unmonitored virtual machines on a node have stopped with it.
 pub(super) fn machine_stopped(cx: &mut StepContext<'_>, node: NodeId) {
     for group in unmonitored_on(cx, node) {
         cx.world.groups[group].stopped_unseen = true;
@@ -97,8 +98,8 @@ fn unmonitored_on(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
     cx.estate.virtual_machines.iter().copied().filter(is_one).collect()
 }
 
-/// The cluster has stopped: nobody waits for virtual machines any more.
-pub(super) fn forget(cx: &mut StepContext<'_>) {
+/// Ends all isolation because the cluster has stopped.
+pub(super) fn end_all(cx: &mut StepContext<'_>) {
     for group in &cx.estate.virtual_machines {
         let group = *group;
         let node = cx.world.groups[group].owner;

@@ -1,4 +1,4 @@
-//! A Cluster service that starts joins an active node, or forms the cluster with whoever waits
+//! A starting Cluster service joins an active node, or forms the cluster with the waiting nodes
 //! (`wsfc:W-NODE-03`, `W-Q-18` to `W-Q-23`).
 
 use super::forced;
@@ -11,30 +11,30 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, Partition};
 
-/// Ticks of a join (`wsfc:W-RG-06`).
+/// The duration of a join, in regroup ticks (`wsfc:W-RG-06`).
 const JOIN_TICKS: u64 = 3;
 
-/// A Cluster service that starts asks the other nodes, and is answered or not.
-pub(super) fn look_for_cluster(cx: &mut StepContext<'_>, node: NodeId) {
+/// Starts a node's attempt to join a cluster.
+pub(super) fn begin_join(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::JoinSettled(node));
     cx.after(cx.estate.cluster.regroup_tick.times(JOIN_TICKS), Event::JoinSettled(node));
 }
 
-/// Nodes that wait and can talk to an active node again restart the service (`wsfc:W-NODE-05`).
-pub(super) fn look_again(cx: &mut StepContext<'_>, nodes: NodeSet) {
+/// Starts a new join attempt for each waiting node that can now reach an active node (`wsfc:W-NODE-05`).
+pub(super) fn retry_joins(cx: &mut StepContext<'_>, nodes: NodeSet) {
     for node in nodes.iter() {
         let waits = cx.world.nodes[node].cluster == ClusterService::Waiting;
         if waits && reachable_partition(cx, node).is_some() {
             cx.world.set_cluster_service(node, ClusterService::Joining);
-            look_for_cluster(cx, node);
+            begin_join(cx, node);
         }
     }
 }
 
-/// The running cluster, or one that was started by force beside it, when every working member of it can be reached.
+/// The running cluster or a second cluster, if `node` can reach all of its running members.
 pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<Partition> {
     let running = cx.world.working_members().iter().next().and_then(|member| cx.world.partition_of(member));
-    let beside = cx.world.others.iter().copied().filter(Partition::is_rival);
+    let beside = cx.world.others.iter().copied().filter(Partition::is_second_cluster);
     let reached = |partition: &Partition| {
         let cluster = &cx.estate.cluster;
         cx.world.links.reached(cluster, node, partition.nodes) == partition.nodes
@@ -42,7 +42,8 @@ pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<
     running.into_iter().chain(beside).find(reached)
 }
 
-/// Join an active node, or form with whoever waits (`wsfc:W-NODE-03`).
+/// Ends a join attempt: the node joins a reachable cluster, or tries to form one with the waiting nodes
+/// (`wsfc:W-NODE-03`).
 pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
     let asks = matches!(cx.world.nodes[node].cluster, ClusterService::Joining | ClusterService::Waiting);
     if !asks || quarantine::refuses(cx, node) {
@@ -54,7 +55,7 @@ pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.view.contains(node)
         && !cx.world.working_members().difference(cx.world.links.frozen).is_empty()
     {
-        // The others have not yet noticed that it was gone.
+        // The other members have not yet noticed that the node was gone.
         cx.after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
         return;
     }
@@ -64,12 +65,13 @@ pub(crate) fn on_join_settled(cx: &mut StepContext<'_>, node: NodeId) {
             cx.world.set_cluster_service(node, ClusterService::Waiting);
             forming::refuse_stale_database(cx, node);
             forming::try_to_form(cx);
-            forming::tell_what_is_missing(cx, node);
+            forming::record_missing_votes(cx, node);
         }
     }
 }
 
-/// Without a working adapter a node can neither join nor form (`wsfc:W-NODE-14`).
+/// Returns whether a node has no working adapter. If so, it can neither join nor form, and is set to wait
+/// (`wsfc:W-NODE-14`).
 pub(super) fn lacks_network(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     let lacks = !cx.world.links.has_adapter(&cx.estate.cluster, node);
     if lacks {
@@ -92,14 +94,14 @@ fn admit(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
         }
         return cx.record(Some(node), what, Reason::Joined);
     }
-    heartbeats::listen(cx, node, partition);
+    heartbeats::start_monitoring_peers(cx, node, partition);
     cx.world.view.insert(node);
     cx.world.database.insert(node);
     cx.world.nodes[node].old_copies = None;
     cx.world.nodes[node].old_settings = None;
-    forced::inform(cx, node);
+    forced::mark_aware_of_forced_start(cx, node);
     cx.record(Some(node), what, Reason::Joined);
-    votes::weigh(cx, cx.world.view, Reason::MembershipChanged);
+    votes::assign(cx, cx.world.view, Reason::MembershipChanged);
     isolation::rejoined(cx, node);
     groups::on_node_up(cx, node);
 }

@@ -1,4 +1,4 @@
-//! Who is in the cluster, and who has quorum.
+//! The membership layer of the engine: which nodes are in the cluster, and which have quorum.
 
 pub(crate) mod arbitration;
 pub(crate) mod cluster_service;

@@ -1,9 +1,10 @@
-//! The states of a node: power, the operating system, the Cluster service (`wsfc.md` section 1).
+//! Starts and stops nodes: their power, operating system and Cluster service (`wsfc:W-NODE-03` to
+//! `W-NODE-08`).
 
 use super::{cluster_service, freeze};
 use super::{forced, hangs, heartbeats, isolation, quarantine, votes};
 use crate::decisions::quorum;
-use crate::engine::context::News;
+use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::drain;
 use crate::engine::resources::services;
@@ -12,51 +13,52 @@ use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
 use crate::model::scenario::{StartKind, StopKind};
 use crate::model::verb::Verb;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Machine, StopClass};
 
-/// The machine loses power: nothing on it says goodbye.
+/// Cuts a machine's power, without any notice to the other nodes.
 pub(crate) fn power_off(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.world.nodes[node].machine == Machine::Off {
         let what = RecordKind::Refused { verb: Verb::NodePowerOff, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::AlreadyInThatState);
     }
     let was_alive = cx.world.is_alive(node);
-    let heard_by = heartbeats::hearing(cx, node);
+    let heard_by = heartbeats::connected_peers(cx, node);
     stop_machine(cx, node, Machine::Off);
     if was_alive {
-        heartbeats::node_fell_silent(cx, node, heard_by);
+        heartbeats::on_node_silent(cx, node, heard_by);
     }
 }
 
-/// The machine stops by itself and boots again (`wsfc:W-NODE-12`).
+/// Stops a machine with a bugcheck and reboots it (`wsfc:W-NODE-12`).
 pub(super) fn bugcheck(cx: &mut StepContext<'_>, node: NodeId) {
-    let heard_by = heartbeats::hearing(cx, node);
+    let heard_by = heartbeats::connected_peers(cx, node);
     stop_machine(cx, node, Machine::Booting);
     boot(cx, node);
-    heartbeats::node_fell_silent(cx, node, heard_by);
+    heartbeats::on_node_silent(cx, node, heard_by);
 }
 
-/// What runs on a machine ends with it. Its resources stay as the others last saw them until they know.
+/// Ends everything that runs on a machine. Its resources keep their reported state until the other nodes
+/// detect the loss.
 fn stop_machine(cx: &mut StepContext<'_>, node: NodeId, machine: Machine) {
     cx.world.nodes[node].machine = machine;
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.missed.take(node);
-    hangs::forget(cx, node);
+    hangs::end_hang(cx, node);
     cx.world.leave_others(node);
     isolation::machine_stopped(cx, node);
     let ends_with_it = |event| matches!(event, Event::NodeBooted(of) | Event::JoinSettled(of) | Event::ClusterServiceRestartDue(of) | Event::ShutdownTimeoutExpired(of) if of == node);
     cx.world.queue.cancel_all(ends_with_it);
-    call_off_what_is_due(cx, node);
+    cancel_timers_on(cx, node);
     for service in cx.estate.services_on(node) {
         services::end(cx, service, Reason::MachineStopped);
     }
 }
 
-/// Nothing is due any more for the resources that a node has.
-pub(super) fn call_off_what_is_due(cx: &mut StepContext<'_>, node: NodeId) {
+/// Cancels the timers of all resources that a node owns.
+pub(super) fn cancel_timers_on(cx: &mut StepContext<'_>, node: NodeId) {
     let timed = cx.world.queue.events().filter_map(Event::timed_resource);
     let of_the_node = |resource: &ResourceId| cx.world.owner_of(cx.estate, *resource) == node;
     for resource in timed.filter(of_the_node).collect::<Vec<_>>() {
@@ -64,8 +66,8 @@ pub(super) fn call_off_what_is_due(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// A clean stop: drained where the release drains, vote handed over, nobody waits for heartbeats
-/// (`wsfc:W-NODE-07`, `W-NODE-08`, `W-Q-08`).
+/// Stops a node cleanly. It is drained if the release does that, and hands over its vote, so the others need
+/// no heartbeat timeout (`wsfc:W-NODE-07`, `W-NODE-08`, `W-Q-08`).
 pub(crate) fn stop(cx: &mut StepContext<'_>, node: NodeId, how: StopKind) {
     let refuse = |cx: &mut StepContext<'_>, reason| {
         let verb = if how == StopKind::Reboot { Verb::NodeReboot } else { Verb::NodeStop };
@@ -93,8 +95,8 @@ fn stopping_would_lose_quorum(cx: &mut StepContext<'_>, node: NodeId) -> bool {
         return true;
     }
     let handed_over = quorum::weigh(cx.estate, cx.world, rest);
-    if let Some(knob) = handed_over.knob {
-        cx.assume(knob);
+    if let Some(assumption) = handed_over.knob {
+        cx.assume(assumption);
     }
     let held = match handed_over.tie_breakers.is_empty() {
         true => handed_over.votes.held_by(rest, quorum::witness_usable(cx.estate, cx.world)),
@@ -107,13 +109,13 @@ fn stopping_would_lose_quorum(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     held < needed
 }
 
-/// Nothing is left on a stopping node: it goes.
+/// Completes the clean stop of a node that has no running resources left.
 pub(crate) fn leave(cx: &mut StepContext<'_>, node: NodeId) {
     let ClusterService::Stopping(how) = cx.world.nodes[node].cluster else { return };
-    let told = heartbeats::hearing(cx, node);
-    call_off_what_is_due(cx, node);
+    let notified = heartbeats::connected_peers(cx, node);
+    cancel_timers_on(cx, node);
     cx.record(Some(node), RecordKind::ClusterServiceStopped { node }, Reason::NodeShutsDown);
-    drain::break_off(cx, node);
+    drain::abort(cx, node);
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
     let beside = !cx.world.view.contains(node);
@@ -128,21 +130,23 @@ pub(crate) fn leave(cx: &mut StepContext<'_>, node: NodeId) {
     if beside {
         return;
     }
-    // A node that was started by force beside the cluster may still be in its view.
-    let is_rival = |other| cx.world.others.iter().any(|side| side.is_rival() && side.nodes.contains(other));
-    if rest.intersection(cx.world.alive()).iter().all(is_rival) {
+    // A node that was started with forced quorum as a second cluster may still be in the first one's
+    // membership.
+    let is_second_cluster =
+        |other| cx.world.others.iter().any(|side| side.is_second_cluster() && side.nodes.contains(other));
+    if rest.intersection(cx.world.alive()).iter().all(is_second_cluster) {
         return votes::cluster_went_down(cx);
     }
     cx.world.missed.take(node);
-    if !cx.world.links.whole() {
-        cx.report(News::PeersFellSilent);
+    if !cx.world.links.is_intact() {
+        cx.report(Notification::PeersFellSilent);
     }
-    if told.is_empty() {
-        return; // Nobody hears that it leaves: the others will miss it like a crash.
+    if notified.is_empty() {
+        return; // No member gets its notice, so the others detect it like a crash.
     }
     cx.world.leaving.insert(node);
     if cx.estate.cluster.dynamic_quorum {
-        votes::weigh(cx, rest, Reason::MembershipChanged);
+        votes::assign(cx, rest, Reason::MembershipChanged);
     }
     let latency = cx.assumed_time(Assumption::CleanLeaveLatencyMs);
     cx.after(latency, Event::NodeLeft(node));
@@ -156,7 +160,7 @@ fn power_down(cx: &mut StepContext<'_>, node: NodeId, how: StopClass) {
     }
 }
 
-/// Power, then the Cluster service.
+/// Starts a node: powers it on if needed, then starts its Cluster service.
 pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId, how: StartKind) {
     if how == StartKind::ClearQuarantine {
         quarantine::clear(cx, node, Reason::ClearedByOperator);
@@ -173,7 +177,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId, how: StartKind) {
             cluster_service::start(cx, node);
         }
         ClusterService::Waiting | ClusterService::Joining if how == StartKind::ForceQuorum => {
-            forced::force(cx, node);
+            forced::start_with_forced_quorum(cx, node);
         }
         _ => {
             let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
@@ -183,7 +187,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, node: NodeId, how: StartKind) {
 }
 
 fn boot(cx: &mut StepContext<'_>, node: NodeId) {
-    let time = cx.timing(Site::NodeBoot, cx.estate.cluster.node_boot);
+    let time = cx.timing(ChoicePoint::NodeBoot, cx.estate.cluster.node_boot);
     cx.after(time, Event::NodeBooted(node));
 }
 

@@ -1,4 +1,4 @@
-//! A node that keeps losing its membership is kept out for a while (`wsfc:W-NODE-10`, `W-NODE-11`).
+//! Quarantines a node that repeatedly loses cluster membership (`wsfc:W-NODE-10`, `W-NODE-11`).
 
 use super::joining;
 use crate::engine::context::StepContext;
@@ -10,17 +10,17 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Machine};
 
-/// Losses within this time count together.
-pub(crate) const COUNTED_OVER: Millis = Millis::hours(1);
+/// The window within which membership losses count toward the quarantine threshold.
+pub(crate) const QUARANTINE_WINDOW: Millis = Millis::hours(1);
 
-/// These nodes have just lost their membership without saying goodbye.
+/// Records an unclean membership loss for each removed node, and quarantines those that reach the threshold.
 pub(super) fn count_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
     let Some(threshold) = cx.estate.cluster.quarantine_threshold else { return };
-    cx.look_back(removed.iter().any(|node| !cx.world.nodes[node].losses.is_empty()));
+    cx.note_history_used(removed.iter().any(|node| !cx.world.nodes[node].losses.is_empty()));
     let now = cx.world.now;
     for node in removed.iter() {
         let losses = &mut cx.world.nodes[node].losses;
-        losses.retain(|at| now.since(*at) < COUNTED_OVER);
+        losses.retain(|at| now.since(*at) < QUARANTINE_WINDOW);
         losses.push(now);
         let count = u32::try_from(losses.len()).unwrap_or(u32::MAX);
         if count >= threshold && cx.world.nodes[node].quarantined_until.is_none() && may_quarantine(cx) {
@@ -37,14 +37,14 @@ pub(super) fn count_losses(cx: &mut StepContext<'_>, removed: NodeSet) {
     }
 }
 
-/// A quarter of the nodes at most, but always one.
+/// Whether another node may be quarantined. The limit is a quarter of the nodes, but at least one.
 fn may_quarantine(cx: &StepContext<'_>) -> bool {
     let nodes = cx.world.nodes.len();
     let quarantined = cx.world.nodes.iter().filter(|node| node.quarantined_until.is_some()).count();
     quarantined < (nodes / 4).max(1)
 }
 
-/// Whether a node is kept from joining; it is told so.
+/// Refuses the join of a quarantined node and records that. Returns whether it did.
 pub(super) fn refuses(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     let Some(until) = cx.world.nodes[node].quarantined_until else { return false };
     cx.world.set_cluster_service(node, ClusterService::Stopped);
@@ -52,18 +52,18 @@ pub(super) fn refuses(cx: &mut StepContext<'_>, node: NodeId) -> bool {
     true
 }
 
-/// It may join again, and does so by itself.
+/// Ends a node's quarantine, after which it rejoins automatically.
 pub(crate) fn on_quarantine_ended(cx: &mut StepContext<'_>, node: NodeId) {
     clear(cx, node, Reason::QuarantineIsOver);
     if cx.world.nodes[node].machine == Machine::On && cx.world.nodes[node].cluster == ClusterService::Stopped
     {
         cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
         cx.world.set_cluster_service(node, ClusterService::Joining);
-        joining::look_for_cluster(cx, node);
+        joining::begin_join(cx, node);
     }
 }
 
-/// The quarantine ends, by time or by `Start-ClusterNode -ClearQuarantine`.
+/// Ends a node's quarantine, after its duration or through `Start-ClusterNode -ClearQuarantine`.
 pub(crate) fn clear(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     if cx.world.nodes[node].quarantined_until.take().is_some() {
         cx.world.nodes[node].losses.clear();

@@ -1,10 +1,10 @@
-//! Members that reach each other agree on a new view, then count their votes, then fail over what the others owned
-//! (`wsfc.md` section 3).
+//! Regroup, Windows' membership protocol: connected members agree on a new membership, count their votes, and
+//! fail over the groups of the removed nodes (`wsfc:W-RG-01` to `W-RG-07`).
 
 use super::arbitration;
 use super::{cluster_service, hangs, isolation, network, quarantine, votes};
 use crate::decisions::quorum::VoteResult;
-use crate::engine::context::News;
+use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::failover;
 use crate::engine::resources::services;
@@ -18,7 +18,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Partition};
 
-/// Ticks of a regroup in which everyone answers (`wsfc:W-RG-06`).
+/// The duration in ticks of a regroup in which every member answers (`wsfc:W-RG-06`).
 pub(super) const REGROUP_TICKS: u64 = 2;
 
 /// The working members that a member still reaches, directly or through others.
@@ -33,8 +33,8 @@ pub(super) fn component(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     connectivity::component(node, members, |member| cx.world.missed(member))
 }
 
-/// Two ticks when all reachable nodes answer; a member that is silent but not yet missed costs the stage
-/// limits, and so do members that do not all hear each other (`wsfc:W-RG-03`, `W-RG-06`).
+/// Starts a regroup. It takes two ticks if all reachable nodes answer. A silent member that is not yet marked
+/// unreachable adds the stage timeouts, and so does partial connectivity (`wsfc:W-RG-03`, `W-RG-06`).
 pub(super) fn begin(cx: &mut StepContext<'_>, node: NodeId) {
     let component = component(cx, node);
     let Some(leader) = component.iter().next() else { return };
@@ -56,7 +56,8 @@ pub(super) fn begin(cx: &mut StepContext<'_>, node: NodeId) {
     cx.after(wait, Event::RegroupSettled(leader));
 }
 
-/// Whether a member has agreed on a view without a peer and waits for the witness. It is too late for heartbeats then.
+/// Whether `member` has already removed `peer` and is arbitrating for the witness. Resumed heartbeats no
+/// longer help then.
 pub(super) fn has_dropped(cx: &StepContext<'_>, member: NodeId, peer: NodeId) -> bool {
     cx.world.missed(member).contains(peer) && {
         let side = component(cx, member);
@@ -68,14 +69,14 @@ fn hear_each_other(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
     nodes.iter().all(|node| cx.world.missed(node).intersection(nodes).is_empty())
 }
 
-/// Members of a node's view that do not work and have not missed their heartbeats yet.
+/// The members that have stopped or frozen, but that `node` has not yet marked unreachable.
 fn silent_members(cx: &StepContext<'_>, node: NodeId) -> NodeSet {
     let Some(partition) = cx.world.partition_of(node) else { return NodeSet::EMPTY };
     let working = partition.nodes.difference(cx.world.links.frozen).union(cx.world.leaving);
     partition.view.difference(working).difference(cx.world.missed(node))
 }
 
-/// A member that fell silent during the regroup costs it the stage limits once more.
+/// Completes a regroup, or extends it by the stage timeouts if another member fell silent meanwhile.
 pub(crate) fn on_regroup_settled(cx: &mut StepContext<'_>, leader: NodeId) {
     let reached = component(cx, leader);
     if reached.is_empty() {
@@ -91,8 +92,8 @@ pub(crate) fn on_regroup_settled(cx: &mut StepContext<'_>, leader: NodeId) {
     settle(cx, members, Reason::RemovedFromView);
 }
 
-/// Members that miss others agree again, whatever has become of the regroup they were in.
-pub(crate) fn keep_going(cx: &mut StepContext<'_>) {
+/// Starts a regroup for members that miss a peer but are in none, for example because theirs was interrupted.
+pub(crate) fn start_missing_regroups(cx: &mut StepContext<'_>) {
     if cx.world.missed.is_empty() {
         return;
     }
@@ -117,7 +118,7 @@ pub(crate) fn keep_going(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Every member must hear every other: who does not is pruned and stops (`wsfc:W-RG-04`, `W-RG-05`).
+/// Keeps the largest fully connected set of members, and stops the others (`wsfc:W-RG-04`, `W-RG-05`).
 fn prune(cx: &mut StepContext<'_>, reached: NodeSet) -> NodeSet {
     if hear_each_other(cx, reached) {
         return reached;
@@ -131,24 +132,25 @@ fn prune(cx: &mut StepContext<'_>, reached: NodeSet) -> NodeSet {
     kept
 }
 
-/// A member's Cluster service ends, with everything it ran, and Windows restarts it after a delay (`wsfc:W-NODE-05`).
+/// Stops a member's Cluster service with everything it ran, and schedules its restart (`wsfc:W-NODE-05`).
 pub(super) fn stop_member(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     end_membership(cx, node, reason);
     cluster_service::schedule_restart(cx, node);
 }
 
-/// A member's Cluster service ends, with everything it ran.
+/// Stops a member's Cluster service with everything it ran.
 pub(super) fn end_membership(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     cx.world.set_cluster_service(node, ClusterService::Stopped);
     cx.world.queue.cancel_all(|event| event == Event::ShutdownTimeoutExpired(node));
     cx.world.missed.take(node);
-    hangs::forget(cx, node);
+    hangs::end_hang(cx, node);
     cx.world.leave_others(node);
-    cx.report(News::PeersFellSilent);
+    cx.report(Notification::PeersFellSilent);
     services::end_clustered(cx, node, reason);
 }
 
-/// The remaining members count their votes, then fail over what the removed nodes owned (`wsfc:W-RG-01`).
+/// Counts the votes of the remaining members, then commits the new membership, starts arbitration or loses
+/// quorum (`wsfc:W-RG-01`).
 pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason) {
     let answering = members.intersection(cx.world.alive());
     let Some(leader) = answering.iter().next() else { return };
@@ -159,7 +161,7 @@ pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
             drop_others(cx, partition, members);
             votes::lose_quorum(cx, answering, Reason::NoMajority);
         }
-        // The node that held the witness let go of it when it left.
+        // The node that held the witness released it when it left.
         VoteResult::OneShort if reason == Reason::LeftCleanly => commit(cx, partition, members, reason),
         VoteResult::OneShort => {
             drop_others(cx, partition, members);
@@ -168,7 +170,8 @@ pub(super) fn settle(cx: &mut StepContext<'_>, members: NodeSet, reason: Reason)
     }
 }
 
-/// Members log whom they have lost before they know whether they can go on (`observed:O-001`).
+/// Records the removal of the other nodes. Windows logs this before the members know whether they have quorum
+/// (`observed:O-001`).
 fn drop_others(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     let others = partition.view.difference(members).difference(cx.world.leaving);
     let is_only_side = cx.world.working_members().difference(cx.world.links.frozen) == members;
@@ -183,7 +186,7 @@ fn drop_others(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet)
             Reason::NoAnswerInRegroup,
         );
     }
-    cx.report(News::PeersFellSilent);
+    cx.report(Notification::PeersFellSilent);
 }
 
 pub(super) fn mark_dropped(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
@@ -195,7 +198,8 @@ pub(super) fn mark_dropped(cx: &mut StepContext<'_>, node: NodeId, reason: Reaso
     }
 }
 
-/// The members have a new view. What still works outside of it is left behind and will find out.
+/// Commits a new membership and fails over the removed nodes' groups. Removed nodes that still run become a
+/// separate partition, and find out later.
 pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet, reason: Reason) {
     let removed = partition.view.difference(members);
     cx.world.waited_for = cx.world.waited_for.difference(removed);
@@ -205,12 +209,12 @@ pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: No
         return;
     }
     if !cx.world.view.contains(members.iter().next().expect("a view that is committed has members")) {
-        return commit_beside(cx, partition, members);
+        return commit_in_second_cluster(cx, partition, members);
     }
-    leave_behind(cx, partition, removed);
+    split_off_removed_nodes(cx, partition, removed);
     cx.world.view = members;
     cx.world.database = members;
-    network::mend_interfaces(cx);
+    network::restore_interfaces(cx);
     for node in removed.iter() {
         cx.world.nodes[node].old_copies = Some(cx.world.checkpoints.clone());
         cx.world.nodes[node].old_settings = Some(cx.world.estate);
@@ -229,7 +233,7 @@ pub(super) fn commit(cx: &mut StepContext<'_>, partition: Partition, members: No
     if reason != Reason::LeftCleanly {
         quarantine::count_losses(cx, removed);
     }
-    votes::weigh(cx, members, Reason::MembershipChanged);
+    votes::assign(cx, members, Reason::MembershipChanged);
     failover::assign_new_owners(cx, removed);
 }
 
@@ -244,17 +248,18 @@ fn running_roles(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
     roles
 }
 
-/// Nodes that still work keep the view and the weights they last agreed on.
-fn leave_behind(cx: &mut StepContext<'_>, partition: Partition, removed: NodeSet) {
+/// Puts the removed nodes that still run into their own partition, with the membership and votes that they
+/// last agreed on.
+fn split_off_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, removed: NodeSet) {
     let nodes = removed.intersection(partition.nodes);
     if nodes.is_empty() {
         return;
     }
     cx.world.others.push(Partition { nodes, ..partition });
-    cx.report(News::PeersFellSilent);
+    cx.report(Notification::PeersFellSilent);
     let soon = cx.world.now + cx.estate.cluster.regroup_tick.times(REGROUP_TICKS);
     for node in nodes.iter() {
-        // What they waited for besides, members of the other side, has been decided without them.
+        // They were also waiting for members of the other side, which has now decided without them.
         let waits = |event| event == Event::RegroupSettled(node);
         if cx.world.queue.find(waits).iter().any(|(due, _)| *due > soon) {
             begin(cx, node);
@@ -262,8 +267,8 @@ fn leave_behind(cx: &mut StepContext<'_>, partition: Partition, removed: NodeSet
     }
 }
 
-/// A partition that was started by force beside the cluster loses a member.
-fn commit_beside(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
+/// Commits the new membership of a second cluster that has lost a member.
+fn commit_in_second_cluster(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     if let Some(beside) = cx.world.others.iter_mut().find(|other| other.nodes == partition.nodes) {
         beside.view = members;
     }

@@ -1,5 +1,5 @@
-//! The witness is lost and comes back (`wsfc:W-Q-11`, `W-Q-20`). It is lost while a fault keeps the nodes from it, or while the
-//! node or role that hosts its share is down (`wsfc:W-Q-26`).
+//! Handles the loss and return of the witness (`wsfc:W-Q-11`, `W-Q-20`). It is lost while a fault makes it
+//! unreachable, or while the node or role that hosts its share is down (`wsfc:W-Q-26`).
 
 use super::{forming, votes};
 use crate::decisions::quorum;
@@ -16,7 +16,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState};
 
-/// No node reaches the witness any more. The cluster keeps running when its nodes have a majority without it.
+/// Makes the witness unreachable. The cluster keeps running if its nodes have a majority without it.
 pub(crate) fn lose(cx: &mut StepContext<'_>) {
     let refused = RecordKind::Refused { verb: Verb::WitnessLoss, object: Object::Cluster };
     let Some(witness) = cx.estate.cluster.witness else {
@@ -30,7 +30,7 @@ pub(crate) fn lose(cx: &mut StepContext<'_>) {
     }
 }
 
-/// The fault is over. The cluster finds out at its next retry.
+/// Makes the witness reachable again. The cluster finds out at its next retry.
 pub(crate) fn regain(cx: &mut StepContext<'_>) {
     if std::mem::replace(&mut cx.world.witness_reachable, true) {
         let what = RecordKind::Refused { verb: Verb::WitnessReturn, object: Object::Cluster };
@@ -47,7 +47,7 @@ pub(crate) fn follow_share_host(cx: &mut StepContext<'_>) -> bool {
     };
     match (cx.world.witness_lost_at, quorum::share_host_is_down(cx.estate, cx.world)) {
         (None, true) => on_lost(cx, witness),
-        (Some(lost_at), false) => on_back(cx, lost_at),
+        (Some(lost_at), false) => on_available_again(cx, lost_at),
         (None, false) | (Some(_), true) => return false,
     }
     true
@@ -74,16 +74,16 @@ fn on_lost(cx: &mut StepContext<'_>, witness: Witness) {
         cx.cancel_timer(witness.resource);
         cx.world.resources[witness.resource].parked = true;
         cx.set_resource_state(witness.resource, ResourceState::Failed, cause);
-        failure::terminate_orphans(cx, group);
+        failure::terminate_unsupported_dependents(cx, group);
     }
     votes::on_witness_failed(cx);
     if fails {
-        try_elsewhere(cx, group);
+        try_on_next_node(cx, group);
     }
 }
 
-/// The core group tries its witness on the next node (`wsfc:W-Q-20`).
-fn try_elsewhere(cx: &mut StepContext<'_>, group: GroupId) {
+/// Moves the core group to the next node, to try the witness there (`wsfc:W-Q-20`).
+fn try_on_next_node(cx: &mut StepContext<'_>, group: GroupId) {
     if ownership::owner_works(cx, group)
         && cx.world.groups[group].moving.is_none()
         && let Some(to) = ownership::choose(cx, group, MoveCause::WitnessFailure)
@@ -92,7 +92,7 @@ fn try_elsewhere(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-fn on_back(cx: &mut StepContext<'_>, lost_at: SimTime) {
+fn on_available_again(cx: &mut StepContext<'_>, lost_at: SimTime) {
     cx.world.witness_lost_at = None;
     cx.record(None, RecordKind::WitnessReachable { reachable: true }, Reason::WitnessChanged);
     if let Some(interval) = restart::witness_retry_period(cx) {

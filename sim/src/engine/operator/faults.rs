@@ -1,4 +1,4 @@
-//! Faults of the script that last: each begins, and ends where the script says how long it lasts.
+//! Starts and ends the persistent faults of a script.
 
 use crate::engine::context::StepContext;
 use crate::engine::membership::{forming, freeze, hangs};
@@ -13,10 +13,10 @@ use crate::world::reason::Reason;
 
 pub(crate) fn begin(cx: &mut StepContext<'_>, fault: Fault) {
     match fault {
-        _ if !suits(cx, fault) => refuse(cx, fault, Reason::WrongType),
+        _ if !fits_resource_type(cx, fault) => refuse(cx, fault, Reason::WrongType),
         Fault::ServiceHang(target) => hang(cx, fault, target),
         Fault::ClusterServiceHang(node) => hangs::hang(cx, node),
-        Fault::DllHang(_) | Fault::NodeHang(_) if is_on(cx, fault) => {
+        Fault::DllHang(_) | Fault::NodeHang(_) if is_active(cx, fault) => {
             refuse(cx, fault, Reason::AlreadyInThatState);
         }
         Fault::NodeHang(node) if cx.world.nodes[node].machine != Machine::On => {
@@ -27,7 +27,7 @@ pub(crate) fn begin(cx: &mut StepContext<'_>, fault: Fault) {
 }
 
 /// Whether the resource is of a type that can have the fault.
-fn suits(cx: &StepContext<'_>, fault: Fault) -> bool {
+fn fits_resource_type(cx: &StepContext<'_>, fault: Fault) -> bool {
     let kind = |resource: ResourceId| &cx.estate.resources[resource].kind;
     match fault {
         Fault::DiskPathLoss { disk, .. } | Fault::DiskCorrupt(disk) => {
@@ -38,25 +38,24 @@ fn suits(cx: &StepContext<'_>, fault: Fault) -> bool {
     }
 }
 
-/// The fault is over: whatever it has not done yet it will not do. One that was refused, or that has gone with its
-/// process, has no end.
+/// Ends a fault. It does nothing if the fault was refused, or has already ended with its process.
 pub(crate) fn end(cx: &mut StepContext<'_>, fault: Fault) {
-    if !is_on(cx, fault) {
+    if !is_active(cx, fault) {
         return;
     }
     let (object, node) = fault.target();
     let node = node.or_else(|| cx.node_of(object));
     cx.record(node, RecordKind::FaultEnded { verb: fault.verb(), object }, Reason::Script);
     match fault {
-        Fault::ServiceHang(target) => mend(cx, target),
-        Fault::ClusterServiceHang(node) => hangs::forget(cx, node),
+        Fault::ServiceHang(target) => recover(cx, target),
+        Fault::ClusterServiceHang(node) => hangs::end_hang(cx, node),
         _ => set(cx, fault, false),
     }
-    // It may have been the witness that waiting nodes lacked.
+    // The fault may have kept waiting nodes from the witness.
     forming::try_to_form(cx);
 }
 
-fn is_on(cx: &StepContext<'_>, fault: Fault) -> bool {
+fn is_active(cx: &StepContext<'_>, fault: Fault) -> bool {
     let faults = |resource: ResourceId| &cx.world.resources[resource].faults;
     match fault {
         Fault::ServiceHang(target) => match services::resolve(cx, target) {
@@ -111,7 +110,7 @@ fn set(cx: &mut StepContext<'_>, fault: Fault, on: bool) {
     }
 }
 
-/// The process runs and does not answer (`wsfc:W-GS-03`, `W-SQL-01`).
+/// Makes a service's process stop responding (`wsfc:W-GS-03`, `W-SQL-01`).
 fn hang(cx: &mut StepContext<'_>, fault: Fault, target: ServiceTarget) {
     match services::resolve(cx, target) {
         (Some(service), _) => match &mut cx.world.services[service] {
@@ -135,7 +134,7 @@ fn runs(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     state == ResourceState::Online || state.is_pending()
 }
 
-fn mend(cx: &mut StepContext<'_>, target: ServiceTarget) {
+fn recover(cx: &mut StepContext<'_>, target: ServiceTarget) {
     let now = cx.world.now;
     let (service, resource) = services::resolve(cx, target);
     let running = service.and_then(|service| cx.world.services[service].as_mut());
@@ -146,11 +145,11 @@ fn mend(cx: &mut StepContext<'_>, target: ServiceTarget) {
     if let (None, Some(resource)) = (service, resource)
         && cx.world.resources[resource].diagnostics.hung
     {
-        cx.world.resources[resource].diagnostics.mend(now);
+        cx.world.resources[resource].diagnostics.recover(now);
         lease::renew(cx, resource);
         health::recheck(cx, resource);
     }
     if let Some(resource) = by.or(resource) {
-        pending::answer(cx, resource);
+        pending::complete_stalled(cx, resource);
     }
 }

@@ -1,5 +1,6 @@
-//! Verbs for a service. An availability group stands for the instance of its primary, and without replicas a node's
-//! instance of SQL Server stands for the availability groups there.
+//! Applies service verbs to availability groups. A verb on a group applies to the instance of its primary.
+//! For groups without listed replicas, a verb on a node's SQL Server instance applies to the groups on that
+//! node.
 
 use super::faults;
 use crate::engine::context::StepContext;
@@ -28,7 +29,7 @@ fn primary_of(cx: &StepContext<'_>, target: ServiceTarget) -> Option<ReplicaId> 
     cx.estate.availability_group(resource).map(|group| view(cx, group).primary())
 }
 
-/// The availability groups without replicas that a service may be the instance of.
+/// The availability groups without listed replicas that this service may host.
 fn groups_without_replicas(cx: &StepContext<'_>, service: ServiceId) -> Vec<ResourceId> {
     let (estate, info) = (cx.estate, &cx.estate.services[service]);
     if !matches!(info.kind, ServiceKind::SqlServer { .. })
@@ -50,7 +51,7 @@ fn is_active_on(cx: &StepContext<'_>, resource: ResourceId, node: NodeId) -> boo
     cx.world.owner_of(cx.estate, resource) == node && (state == ResourceState::Online || state.is_pending())
 }
 
-/// A process ends. Nothing in the cluster starts an instance of SQL Server again (`ag:AG-31`).
+/// Crashes a process. The cluster never restarts the SQL Server instance of a replica (`ag:AG-31`).
 pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     match primary_of(cx, target).map_or(target, |primary| target_of(cx, primary)) {
         ServiceTarget::Resource(resource) if cx.estate.resources[resource].is_availability_group() => {
@@ -77,7 +78,7 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
                 cx.world.replication.stopped_instances.entry(resource).insert(node);
                 if is_active_on(cx, resource, node) {
                     cx.world.resources[resource].diagnostics.hung = false;
-                    health::break_resource(cx, resource);
+                    health::mark_crashed(cx, resource);
                 }
             }
         }
@@ -85,7 +86,7 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     }
 }
 
-/// `Start-Service`. For an availability group: on each node whose instance has stopped.
+/// Runs `Start-Service`. For an availability group, it starts every stopped instance.
 pub(crate) fn start(cx: &mut StepContext<'_>, target: ServiceTarget) {
     let estate = cx.estate;
     let (stopped, object): (Vec<ServiceId>, _) = match target {
@@ -117,7 +118,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, target: ServiceTarget) {
     }
 }
 
-/// The services behind a resource that the cluster does not start.
+/// The stand-alone SQL Server services of an availability group, which the cluster does not start.
 fn instances_of(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ServiceId> {
     let estate = cx.estate;
     let Some(group) = estate.availability_group(resource) else {
@@ -131,7 +132,7 @@ fn instances_of(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ServiceId> {
     group.replicas.iter().filter_map(stand_alone).collect()
 }
 
-/// A process stops responding.
+/// Makes a process stop responding.
 pub(crate) fn hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
     if let Some(primary) = primary_of(cx, target) {
         faults::begin(cx, Fault::ServiceHang(target_of(cx, primary)));
@@ -145,7 +146,7 @@ pub(crate) fn hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
     }
 }
 
-/// It responds again. The instance that hung as the primary may be a secondary by now.
+/// Ends the hang of a process. The instance that hung as the primary may be a secondary by now.
 pub(crate) fn end_hang(cx: &mut StepContext<'_>, target: ServiceTarget) {
     if let Some(primary) = primary_of(cx, target) {
         let group = group_of(cx, primary);
@@ -171,7 +172,8 @@ fn active_groups_without_replicas(cx: &StepContext<'_>, target: ServiceTarget) -
     groups
 }
 
-/// A package starts. One of the SSIS catalog runs on the primary of the availability group with SSISDB (`ag:AG-110`).
+/// Starts a package. A package in the SSIS catalog runs on the primary of the availability group with SSISDB
+/// (`ag:AG-110`).
 pub(crate) fn run_package(
     cx: &mut StepContext<'_>,
     target: ServiceTarget,

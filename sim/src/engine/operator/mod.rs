@@ -1,4 +1,4 @@
-//! What an operator does, or a script in their place: orders, faults, changed settings.
+//! The top layer of the engine: the commands, faults and settings changes of an administrator or script.
 
 pub(crate) mod faults;
 pub(crate) mod instances;

@@ -1,7 +1,7 @@
-//! What an operator asks of resources and groups; refused where Windows would refuse.
+//! An administrator's commands for resources and groups. They are refused where Windows would refuse them.
 
 use crate::decisions::placement;
-use crate::engine::context::News;
+use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
 use crate::engine::groups::ownership::owner_works;
 use crate::engine::groups::{
@@ -24,28 +24,30 @@ fn refuse(cx: &mut StepContext<'_>, verb: Verb, object: Object, reason: Reason) 
     cx.record(node, RecordKind::Refused { verb, object }, reason);
 }
 
-/// Why nothing can come online where a group is: its owner does not work, or is paused (`wsfc:W-NODE-06`).
-fn closed(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
+/// The reason why nothing can come online on a group's owner: it is not a running member, or is paused
+/// (`wsfc:W-NODE-06`).
+fn online_refusal(cx: &StepContext<'_>, group: GroupId) -> Option<Reason> {
     if !owner_works(cx, group) {
         return Some(Reason::OwnerDoesNotWork);
     }
     cx.world.nodes[cx.world.groups[group].owner].paused.then_some(Reason::NodeIsPaused)
 }
 
-/// An explicit online is a placement, and the group is meant to be online (`wsfc:W-START-06`, `W-START-07`).
-fn place(cx: &mut StepContext<'_>, group: GroupId) {
-    start_order::forget(cx, group);
+/// Sets a group's DefaultOwner and PersistentState, as an explicit online command does (`wsfc:W-START-06`,
+/// `W-START-07`).
+fn persist_placement(cx: &mut StepContext<'_>, group: GroupId) {
+    start_order::cancel_wait(cx, group);
     cx.world.blocked.take(group);
     let state = &mut cx.world.groups[group];
     state.default_owner = Some(state.owner);
     state.persistent = true;
 }
 
-/// Brings a resource online, its providers first (`wsfc:W-RES-08`).
+/// Brings a resource online, its dependencies first (`wsfc:W-RES-08`).
 pub(crate) fn online_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let object = Object::Resource(resource);
-    if let Some(reason) = closed(cx, group) {
+    if let Some(reason) = online_refusal(cx, group) {
         return refuse(cx, Verb::Online, object, reason);
     }
     let state = &cx.world.resources[resource];
@@ -59,9 +61,9 @@ pub(crate) fn online_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     if needed.iter().any(|needed| cx.estate.resources[*needed].locked) {
         return refuse(cx, Verb::Online, object, Reason::Locked);
     }
-    place(cx, group);
+    persist_placement(cx, group);
     for resource in needed {
-        release(cx, resource);
+        allow_online(cx, resource);
     }
     if anti_affinity::forbids_online(cx, group) {
         return anti_affinity::block_here(cx, group);
@@ -69,7 +71,7 @@ pub(crate) fn online_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     online::bring_group_online(cx, group, Reason::OperatorOnline);
 }
 
-/// A resource and what has to come, or to stay, online for it.
+/// A resource and those of its direct and indirect dependencies that are not online or are going offline.
 fn needed_by(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
     let mut needed = vec![resource];
     let mut looked_at = 0;
@@ -92,7 +94,7 @@ fn has_locked(cx: &StepContext<'_>, group: GroupId) -> bool {
 
 /// Brings everything in a group online.
 pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
-    if let Some(reason) = closed(cx, group) {
+    if let Some(reason) = online_refusal(cx, group) {
         return refuse(cx, Verb::Online, Object::Group(group), reason);
     }
     if has_locked(cx, group) {
@@ -103,9 +105,9 @@ pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
     if !may_own && !availability::send_to_primary(cx, group) {
         return refuse(cx, Verb::Online, Object::Group(group), Reason::TargetNotEligible);
     }
-    place(cx, group);
+    persist_placement(cx, group);
     for resource in &cx.estate.groups[group].resources {
-        release(cx, *resource);
+        allow_online(cx, *resource);
     }
     match group_sets::providers_ready(cx, group) {
         _ if !may_own => {}
@@ -114,10 +116,10 @@ pub(crate) fn online_group(cx: &mut StepContext<'_>, group: GroupId) {
     }
 }
 
-/// Meant to be online from now on; a failed resource is taken up again (`wsfc:W-RES-11`, `W-RST-12`).
-/// What was to go offline after others stays online, unless the group is leaving; what is on its way offline comes
-/// back from there.
-fn release(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Marks a resource as meant to be online, and lets a failed one start again (`wsfc:W-RES-11`, `W-RST-12`).
+/// If it was queued to go offline, it stays online unless the group is moving. If it is already going
+/// offline, it restarts afterwards.
+fn allow_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let moving = cx.world.groups[cx.estate.resources[resource].group].moving.is_some();
     let state = &mut cx.world.resources[resource];
     state.wanted = true;
@@ -138,7 +140,7 @@ pub(crate) fn offline_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     if !owner_works(cx, cx.estate.resources[resource].group) {
         return refuse(cx, Verb::Offline, Object::Resource(resource), Reason::OwnerDoesNotWork);
     }
-    if offline::goes_down_with(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
+    if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
         return refuse(cx, Verb::Offline, Object::Resource(resource), Reason::Locked);
     }
     keep_offline(cx, resource);
@@ -148,21 +150,22 @@ pub(crate) fn offline_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     stop(cx, resource);
 }
 
-/// A witness that is offline already changes no state, and loses its vote all the same.
+/// Marks a resource as meant to be offline. A witness that is already offline keeps its state, but loses its
+/// vote.
 fn keep_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
     let was_wanted = std::mem::take(&mut cx.world.resources[resource].wanted);
     if was_wanted
         && cx.world.resources[resource].state == ResourceState::Offline
         && online::is_witness(cx, resource)
     {
-        cx.report(News::WitnessChanged);
+        cx.report(Notification::WitnessChanged);
     }
 }
 
-/// Its dependents come back with it, except an availability group, which stays in the Resolving state until somebody starts
-/// it (github.com/MicrosoftDocs/sql-docs/issues/4577).
+/// Takes a resource offline with its dependents. They come back with it, except an availability group, which
+/// stays in the Resolving state until somebody starts it (github.com/MicrosoftDocs/sql-docs/issues/4577).
 fn stop(cx: &mut StepContext<'_>, resource: ResourceId) {
-    for dependent in offline::goes_down_with(cx, resource).into_iter().skip(1) {
+    for dependent in offline::resource_and_dependents(cx, resource).into_iter().skip(1) {
         if cx.estate.resources[dependent].is_availability_group() {
             cx.world.resources[dependent].wanted = false;
         }
@@ -181,19 +184,20 @@ pub(crate) fn offline_group(cx: &mut StepContext<'_>, group: GroupId) {
     for resource in &cx.estate.groups[group].resources {
         keep_offline(cx, *resource);
     }
-    start_order::forget(cx, group);
+    start_order::cancel_wait(cx, group);
     cx.world.groups[group].persistent = false;
     cx.world.blocked.take(group);
     attempts::go_offline(cx, group, Reason::OperatorOffline);
 }
 
-/// Offline, then online again: how a clustered service is made to read its configuration again.
+/// Takes a resource offline and brings it online again, which makes a clustered service reread its
+/// configuration.
 pub(crate) fn restart(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
-    if let Some(reason) = closed(cx, group) {
+    if let Some(reason) = online_refusal(cx, group) {
         return refuse(cx, Verb::Restart, Object::Resource(resource), reason);
     }
-    if offline::goes_down_with(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
+    if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
         return refuse(cx, Verb::Restart, Object::Resource(resource), Reason::Locked);
     }
     match cx.world.resources[resource].state {
@@ -205,7 +209,7 @@ pub(crate) fn restart(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// Fails a resource at this moment.
+/// Fails an online resource immediately.
 pub(crate) fn fail(cx: &mut StepContext<'_>, resource: ResourceId) {
     match cx.world.resources[resource].state {
         ResourceState::Online if owner_works(cx, cx.estate.resources[resource].group) => {
@@ -243,8 +247,9 @@ pub(crate) fn move_group(cx: &mut StepContext<'_>, group: GroupId, to: Option<No
     }
 }
 
-/// Whatever else has happened to the group meanwhile, somebody wants it online: where that is refused, as by an owner that
-/// is lost while nobody knows yet, the group no longer stays behind when it is taken over or its owner is resumed.
+/// Brings a group online for an administrator after a failover that needed help. If the command is refused,
+/// for example because the owner is lost but not yet detected, the group still starts at its next failover or
+/// resume.
 pub(crate) fn on_help_arrived(cx: &mut StepContext<'_>, group: GroupId) {
     start_order::include_in_start(cx, group);
     online_group(cx, group);

@@ -1,4 +1,5 @@
-//! What a DBA runs in SQL Server: a failover, a change of modes, resuming data movement (`ag:AG-04`, `AG-50`, `AG-51`).
+//! The commands that a DBA runs in SQL Server: failing over, changing modes and resuming data movement
+//! (`ag:AG-04`, `AG-50`, `AG-51`).
 
 use crate::engine::context::StepContext;
 use crate::engine::resources::replicas::{group_of, primary, sessions, view};
@@ -22,17 +23,22 @@ fn with_replicas<'a>(cx: &StepContext<'a>, resource: ResourceId) -> &'a Availabi
     cx.estate.availability_group(resource).expect("these verbs are read only for a group with replicas")
 }
 
-/// The replica that an order names by a node: the one that is there, or a failover cluster instance that can be.
-fn named(cx: &StepContext<'_>, group: &AvailabilityGroup, node: NodeId) -> Result<ReplicaId, Reason> {
+/// The replica that a command names by its node: the one that is there, or else a failover cluster instance
+/// that can run there.
+fn replica_named_by_node(
+    cx: &StepContext<'_>,
+    group: &AvailabilityGroup,
+    node: NodeId,
+) -> Result<ReplicaId, Reason> {
     view(cx, group).replica_at(node).or_else(|| cx.estate.replica_on(group, node)).ok_or(Reason::NoReplica)
 }
 
-/// `ALTER AVAILABILITY GROUP ... FAILOVER`, or `FORCE_FAILOVER_ALLOW_DATA_LOSS`.
+/// Runs `ALTER AVAILABILITY GROUP ... FAILOVER`, or `FORCE_FAILOVER_ALLOW_DATA_LOSS` if `is_forced`.
 pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Option<NodeId>, is_forced: bool) {
     let (group, role) = (with_replicas(cx, resource), cx.estate.resources[resource].group);
     let view = view(cx, group);
     let target = match to {
-        Some(node) => named(cx, group, node)
+        Some(node) => replica_named_by_node(cx, group, node)
             .and_then(|replica| view.may_fail_over(replica, is_forced).map(|()| replica)),
         None if cx.world.availability_group(resource).needs_forced_failover => Err(Reason::QuorumWasForced),
         None => view.planned_target().ok_or(Reason::NoReadySecondary),
@@ -51,7 +57,8 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Opti
         }
     };
     if view.is_in_second_cluster(to) {
-        // Both sides take writes until they meet. Then the forced one wins, and the request is carried out.
+        // Both sides accept writes until they reconnect. Then the forced side wins, and the request is
+        // carried out.
         let node = view.node_of(to);
         primary::record_change(cx, group, to, FailoverKind::Forced);
         if !cx.world.nodes[node].stale_roles.contains(&role) {
@@ -65,7 +72,7 @@ pub(crate) fn fail_over(cx: &mut StepContext<'_>, resource: ResourceId, to: Opti
 /// `ALTER DATABASE ... SET HADR RESUME`, for every database of a replica.
 pub(crate) fn resume(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
     let group = with_replicas(cx, resource);
-    let checked = named(cx, group, node).and_then(|replica| match view(cx, group) {
+    let checked = replica_named_by_node(cx, group, node).and_then(|replica| match view(cx, group) {
         view if !view.responds(replica) => Err(Reason::InstanceDoesNotRun),
         view if !view.is_up(replica) => Err(Reason::ReplicaLacksQuorum),
         _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
@@ -85,7 +92,9 @@ pub(crate) fn resume(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeI
 /// `ALTER AVAILABILITY GROUP ... MODIFY REPLICA`, which runs on the primary.
 pub(crate) fn modify(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, change: ModeChange) {
     let group = with_replicas(cx, resource);
-    let replica = match named(cx, group, node).and_then(|replica| check_modes(cx, group, replica, change)) {
+    let replica = match replica_named_by_node(cx, group, node)
+        .and_then(|replica| check_modes(cx, group, replica, change))
+    {
         Ok(replica) => replica,
         Err(reason) => return refuse(cx, Verb::Set, resource, node, reason),
     };
@@ -128,7 +137,8 @@ fn check_modes(
     }
 }
 
-/// A replica gets another mode. Those that become synchronous with the primary have to catch up (`ag:AG-07`).
+/// Changes a mode of a replica. Secondaries that become synchronous with the primary have to catch up
+/// (`ag:AG-07`).
 pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change: ModeChange) {
     let group = group_of(cx, replica);
     let before = view(cx, group);
@@ -145,7 +155,8 @@ pub(crate) fn change_modes(cx: &mut StepContext<'_>, replica: ReplicaId, change:
     (state.keeps_stated_possible_owners, state.keeps_stated_preferred_owners) = (false, false);
 }
 
-/// Owners that an administrator sets hold until SQL Server sets them again (`ag:AG-41`).
+/// Makes the owner lists that an administrator has set apply until SQL Server overwrites them again
+/// (`ag:AG-41`).
 pub(super) fn on_set(cx: &mut StepContext<'_>, of: Settable, property: Maintained) {
     let estate: &Estate = cx.estate;
     match (of, property) {

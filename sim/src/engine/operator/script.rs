@@ -1,4 +1,4 @@
-//! The script: each line is one verb.
+//! Executes script steps by dispatching each action to its handler.
 
 use super::{faults, instances, orders, replicas, settings};
 use crate::engine::groups::{drain, failback};
@@ -35,7 +35,7 @@ pub(crate) fn on_interruption_ended(cx: &mut StepContext<'_>, line: u16) {
 }
 
 pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
-    if is_announced(action) {
+    if has_generic_record(action) {
         let (object, node) = action.target();
         let node = node.or_else(|| cx.node_of(object));
         cx.record(node, RecordKind::Injected { verb: action.verb(), object }, Reason::Script);
@@ -90,7 +90,8 @@ pub(crate) fn perform(cx: &mut StepContext<'_>, action: &Action) {
     }
 }
 
-/// All parts of a site are lost in one step, so the cluster can't adjust its votes in between. Each is recorded by itself.
+/// Fails all parts of a site in one step, so that the cluster can't adjust its votes in between. Each part is
+/// recorded separately.
 fn lose_site(cx: &mut StepContext<'_>, site: SiteId) {
     let site = &cx.estate.cluster.sites[site];
     for node in site.nodes.iter() {
@@ -103,8 +104,8 @@ fn lose_site(cx: &mut StepContext<'_>, site: SiteId) {
     }
 }
 
-/// Faults and operator verbs are recorded as such; edits and requests record themselves.
-fn is_announced(action: &Action) -> bool {
+/// Whether an action gets a generic trace record. Edits and client requests write their own.
+fn has_generic_record(action: &Action) -> bool {
     match action {
         Action::NodePowerOff(_)
         | Action::NodeStop { .. }
@@ -146,7 +147,7 @@ fn is_announced(action: &Action) -> bool {
     }
 }
 
-/// The answer is a fact; a saved package is in its store from now on.
+/// Records the answer to a client's request, and adds a saved package to its store.
 fn answer_client(cx: &mut StepContext<'_>, answer: clients::Answer) {
     if let Some(saved) = answer.saved {
         Arc::make_mut(&mut cx.world.packages).insert(saved);
@@ -167,7 +168,7 @@ fn edit_registry(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, data: O
     cx.record(Some(node), what, Reason::MachineIsOff);
 }
 
-/// Files are changed where their volume can be reached; nothing reads them until a service starts.
+/// Changes a file, if a running node can reach its volume. Nothing reads the file until a service starts.
 fn edit_file(cx: &mut StepContext<'_>, file: FileId, content: Option<ContentId>) {
     let volume = cx.estate.files[file].volume;
     let running = |node: &NodeId| cx.world.nodes[*node].machine == Machine::On;

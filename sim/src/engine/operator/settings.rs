@@ -1,4 +1,4 @@
-//! A property of the running cluster changes: another of the scenario's estates comes into force.
+//! Changes a property of the running cluster by switching to another version of the estate.
 
 use crate::engine::context::StepContext;
 use crate::engine::membership::{heartbeats, votes};
@@ -24,7 +24,7 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
     if let Some(reason) = refusal(cx, setting.of, member, after) {
         return cx.record(member, RecordKind::Refused { verb: Verb::Set, object }, reason);
     }
-    cx.put_in_force(next);
+    cx.switch_estate(next);
     let (property, value) = (setting.property.clone(), setting.value.clone());
     let reason = match heartbeat_settings(&before.cluster) == heartbeat_settings(&after.cluster) {
         true => Reason::Script,
@@ -35,7 +35,7 @@ pub(crate) fn set(cx: &mut StepContext<'_>, setting: &Setting) {
     apply_consequence(cx, setting.of, setting.consequence);
 }
 
-/// Does what a change does beside the new value. `set`, `plan` and `serve` all come here.
+/// Applies the side effects of a settings change. `set`, `plan` and `serve` all use it.
 pub(crate) fn apply_consequence(cx: &mut StepContext<'_>, of: Settable, consequence: Consequence) {
     if let Some(property) = consequence.replaces {
         replace_running_value(cx, of, property);
@@ -77,7 +77,8 @@ pub(crate) fn refusal_to_change(
     }
 }
 
-/// What runs keeps a true expression, and its alternatives that are online (`wsfc:W-DEP-10`).
+/// Whether a running resource may get a new dependency expression: it must be true now, and keep the
+/// alternatives that are online (`wsfc:W-DEP-10`).
 fn may_depend(world: &World, old: &DependencyExpression, new: &DependencyExpression) -> bool {
     let online = |provider: ResourceId| world.resources[provider].state == ResourceState::Online;
     let mut alternatives = old.alternatives().flat_map(|part| &part.any_of);
@@ -85,15 +86,17 @@ fn may_depend(world: &World, old: &DependencyExpression, new: &DependencyExpress
     old == new || new.satisfied(online) && !alternatives.any(|one| online(*one) && taken_away(one))
 }
 
-/// What must be looked at again because a setting changed. Everything else reads the estate in force when it acts.
+/// Updates votes, timeouts and health checks after a settings change. All other code reads the current estate
+/// when it acts.
 pub(crate) fn on_changed(cx: &mut StepContext<'_>, before: &Estate) {
-    if voting(&before.cluster) != voting(&cx.estate.cluster) {
-        // First the members that hold the old majority give out the new weights, then they are counted by them.
+    if vote_settings(&before.cluster) != vote_settings(&cx.estate.cluster) {
+        // The first count reassigns the votes under the old majority, and the second checks quorum with the
+        // new votes.
         votes::recount(cx, Reason::SettingChanged);
         votes::recount(cx, Reason::SettingChanged);
     }
     remember_persistent_states(cx, before);
-    heartbeats::restate(cx, &before.cluster);
+    heartbeats::reschedule_timeouts(cx, &before.cluster);
     for resource in cx.world.resources.ids() {
         health::recheck(cx, resource);
     }
@@ -103,14 +106,15 @@ fn heartbeat_settings(cluster: &Cluster) -> impl PartialEq {
     (cluster.same_subnet, cluster.cross_subnet, cluster.cross_site)
 }
 
-/// What decides who votes.
-pub(crate) fn voting(cluster: &Cluster) -> impl PartialEq {
+/// The settings that determine the votes, as a value to compare.
+pub(crate) fn vote_settings(cluster: &Cluster) -> impl PartialEq {
     let witness = (cluster.witness.map(|witness| witness.resource), cluster.witness_share.as_ref());
     let breaker = (cluster.lower_quorum_priority_node, cluster.preferred_site.as_deref());
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)
 }
 
-/// Orders change these properties in the world alone, so a value that the estate has all along is a change too.
+/// Resets a runtime property to the estate's value. Commands change these properties only in the world, so
+/// setting the value that the estate already has is a change too.
 fn replace_running_value(cx: &mut StepContext<'_>, of: Settable, property: Maintained) {
     match (of, property) {
         (Settable::Group(group), Maintained::PersistentState) => {
@@ -126,7 +130,8 @@ fn replace_running_value(cx: &mut StepContext<'_>, of: Settable, property: Maint
     }
 }
 
-/// Properties that the cluster itself changes take the value that was set.
+/// Copies changed DefaultOwner and PersistentState values from the estate to the world, where the cluster
+/// maintains them.
 fn remember_persistent_states(cx: &mut StepContext<'_>, before: &Estate) {
     for group in cx.world.groups.ids() {
         let (old, new) = (&before.groups[group], &cx.estate.groups[group]);

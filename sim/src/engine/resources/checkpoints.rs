@@ -1,4 +1,5 @@
-//! Registry checkpoints (`wsfc.md` section 11): saved while online, restored before online.
+//! Registry checkpoints: saved while their resource is online, and restored before it comes online
+//! (`wsfc:W-CHK-01` to `W-CHK-11`).
 
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
@@ -11,8 +12,8 @@ use crate::world::ResourceState;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// The checkpoint of every key of a resource is written to the node (`wsfc:W-CHK-04`). Only differences are recorded:
-/// writing what is there already changes nothing.
+/// Writes a resource's checkpoints to a node's registry (`wsfc:W-CHK-04`). Only values that change are
+/// recorded.
 pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) {
     for checkpoint in registered(cx, resource) {
         let Some(saved) = cx.world.checkpoints[checkpoint].clone() else { continue };
@@ -31,17 +32,18 @@ pub(crate) fn restore(cx: &mut StepContext<'_>, resource: ResourceId, node: Node
     }
 }
 
-/// Another resource with the same key that is online there saves what is written over it (`wsfc:W-CHK-02`, `W-CHK-10`).
+/// Saves a restored value to the checkpoints of other resources that cover the same key and are online on
+/// that node (`wsfc:W-CHK-02`, `W-CHK-10`).
 fn save_for_others(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId, entry: EntryId) {
-    for checkpoint in covering(cx, entry) {
+    for checkpoint in checkpoints_covering(cx, entry) {
         if cx.estate.checkpoints[checkpoint].resource != resource && online_on(cx, checkpoint, node) {
             save(cx, checkpoint);
         }
     }
 }
 
-/// The registered checkpoints that hold a value.
-fn covering(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointId> {
+/// The registered checkpoints that cover a registry value.
+fn checkpoints_covering(cx: &StepContext<'_>, entry: EntryId) -> Vec<CheckpointId> {
     let registered = |checkpoint: &CheckpointId| cx.world.checkpoints[*checkpoint].is_some();
     let holds = |checkpoint: &CheckpointId| cx.estate.checkpoints[*checkpoint].covers.contains(&entry);
     cx.world.checkpoints.ids().filter(registered).filter(holds).collect()
@@ -59,10 +61,10 @@ fn registered(cx: &StepContext<'_>, resource: ResourceId) -> Vec<CheckpointId> {
     cx.world.checkpoints.ids().filter(of_resource).filter(registered).collect()
 }
 
-/// A registry value changes on one node; whether the cluster keeps the change depends on the resource.
+/// Changes a registry value on one node. A checkpoint saves the change only if its resource is online there.
 pub(crate) fn edit(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, to: Option<DataId>) {
     let from = std::mem::replace(&mut cx.world.nodes[node].registry[entry], to);
-    let covering = covering(cx, entry);
+    let covering = checkpoints_covering(cx, entry);
     let saving: Vec<CheckpointId> =
         covering.iter().copied().filter(|checkpoint| online_on(cx, *checkpoint, node)).collect();
     let reason = match (covering.is_empty(), saving.is_empty()) {
@@ -124,7 +126,7 @@ pub(crate) fn add(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     cx.record(Some(owner), RecordKind::CheckpointChanged { checkpoint, added: true }, Reason::TakenFromOwner);
 }
 
-/// Ends the replication of a key; the nodes keep what they have.
+/// Removes a registry checkpoint. The nodes keep their current values.
 pub(crate) fn remove(cx: &mut StepContext<'_>, checkpoint: CheckpointId) {
     let owner = cx.world.owner_of(cx.estate, cx.estate.checkpoints[checkpoint].resource);
     match cx.world.checkpoints[checkpoint].take() {

@@ -1,22 +1,23 @@
-//! Resources fail, alone or with the process that hosts them (`wsfc.md` sections 5 and 8).
+//! Handles the failure of a resource, alone or with the monitor process that hosts it (`wsfc:W-HP-05`,
+//! `W-HP-06`).
 
 use super::{offline, online, pending, restart, services};
-use crate::engine::context::News;
+use crate::engine::context::Notification;
 use crate::engine::context::StepContext;
 use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// Failed, and whatever waited for it to settle may start.
+/// Fails a resource, then starts the resources that were waiting for it to settle.
 pub(crate) fn fail(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    fail_alone(cx, resource, reason);
+    fail_without_starting_others(cx, resource, reason);
     online::bring_group_online(cx, cx.estate.resources[resource].group, Reason::ProvidersOnline);
 }
 
-/// Failed: what depends on it is terminated, then the restart policy decides (`wsfc.md` section 7).
-pub(super) fn fail_alone(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+/// Fails a resource, terminates its dependents, and applies its restart policy (`wsfc:W-RST-02`).
+pub(super) fn fail_without_starting_others(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     become_failed(cx, resource, reason);
-    terminate_orphans(cx, cx.estate.resources[resource].group);
+    terminate_unsupported_dependents(cx, cx.estate.resources[resource].group);
     after_failure(cx, resource);
 }
 
@@ -26,20 +27,24 @@ pub(super) fn become_failed(cx: &mut StepContext<'_>, resource: ResourceId, reas
     services::terminate_for(cx, resource);
     cx.set_resource_state(resource, ResourceState::Failed, reason);
     if online::is_witness(cx, resource) {
-        cx.report(News::WitnessFailed);
+        cx.report(Notification::WitnessFailed);
     }
 }
 
-/// A failed resource that was going offline anyway continues to; any other follows its restart policy.
+/// Applies a failed resource's restart policy, unless it was going offline anyway.
 fn after_failure(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.world.resources[resource].going_down {
-        return offline::go_down(cx, cx.estate.resources[resource].group, Reason::OfflineWithGroup);
+        return offline::continue_going_offline(
+            cx,
+            cx.estate.resources[resource].group,
+            Reason::OfflineWithGroup,
+        );
     }
-    restart::decide(cx, resource);
+    restart::apply_policy(cx, resource);
 }
 
-/// The monitor process of these resources has ended: what was going offline is offline, everything else fails, each
-/// for its own restart policy (`wsfc:W-HP-06`).
+/// Handles the end of a monitor process. Resources that were going offline are offline; the others fail, each
+/// under its own restart policy (`wsfc:W-HP-06`).
 pub(crate) fn lose_monitor(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
     let stopping = |cx: &StepContext<'_>, resource: &ResourceId| {
         cx.world.resources[*resource].state == ResourceState::OfflinePending
@@ -54,10 +59,10 @@ pub(crate) fn lose_monitor(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
     groups.sort();
     groups.dedup();
     for group in &groups {
-        terminate_orphans(cx, *group);
+        terminate_unsupported_dependents(cx, *group);
     }
     for resource in failed {
-        // An earlier one may have sent the whole group away.
+        // An earlier failure may have started to move the whole group.
         if cx.world.resources[resource].state == ResourceState::Failed {
             after_failure(cx, resource);
         }
@@ -73,8 +78,9 @@ pub(crate) fn lose_monitor(cx: &mut StepContext<'_>, hosted: Vec<ResourceId>) {
     }
 }
 
-/// Terminates what no longer has its providers; it comes back after them (`wsfc:W-DEP-05`, `W-RST-11`).
-pub(crate) fn terminate_orphans(cx: &mut StepContext<'_>, group: GroupId) {
+/// Terminates the resources whose dependencies are no longer online. They restart after those
+/// (`wsfc:W-DEP-05`, `W-RST-11`).
+pub(crate) fn terminate_unsupported_dependents(cx: &mut StepContext<'_>, group: GroupId) {
     loop {
         let orphan = cx.estate.groups[group].resources.iter().copied().find(|resource| {
             let state = cx.world.resources[*resource].state;

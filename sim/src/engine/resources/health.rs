@@ -1,8 +1,9 @@
-//! Health checks: LooksAlive, IsAlive, `sp_server_diagnostics`, renewals. A check that finds nothing is never an
-//! event: the next one that can find something is computed when something changes (`wsfc:W-HP-01`, `W-HP-04`).
+//! Schedules health checks: LooksAlive, IsAlive, `sp_server_diagnostics` and disk reservation renewals. A
+//! check that detects nothing is never queued: after each change, the next one that can detect a failure is
+//! computed (`wsfc:W-HP-01`, `W-HP-04`).
 
 use super::{failure, monitors};
-use crate::decisions::polls::{self, Polls, Seen};
+use crate::decisions::polls::{self, PollResults, Polls};
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::estate::Estate;
@@ -13,8 +14,8 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
-/// Schedules the next health check that counts, in the place of the one that was due.
-pub(crate) fn arm(estate: &Estate, world: &mut World, resource: ResourceId) {
+/// Schedules a resource's next relevant health check, replacing the one that was scheduled.
+pub(crate) fn schedule_next_check(estate: &Estate, world: &mut World, resource: ResourceId) {
     if world.resources[resource].state != ResourceState::Online {
         return;
     }
@@ -24,7 +25,7 @@ pub(crate) fn arm(estate: &Estate, world: &mut World, resource: ResourceId) {
     }
     let due = match world.polls {
         Polls::Skipped => polls::next_finding(estate, world, resource),
-        Polls::Every(_) => polls::next_of_any(estate, world, resource),
+        Polls::Every(_) => polls::next_poll_of_any_kind(estate, world, resource),
     };
     let mut schedule = |due| world.queue.schedule(due, Event::HealthCheckDue(resource));
     if let Some(due) = due {
@@ -32,8 +33,7 @@ pub(crate) fn arm(estate: &Estate, world: &mut World, resource: ResourceId) {
     }
 }
 
-/// Something about a resource has changed, in the world or in what the estate says of it at this moment: the next
-/// health check that finds something is another one.
+/// Reschedules a resource's health check after its state or its settings have changed.
 pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let now = cx.world.now;
@@ -43,7 +43,7 @@ pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
     let from = std::mem::replace(&mut cx.world.resources[resource].maintenance, info.maintenance_mode);
     if from != info.maintenance_mode {
-        // A DLL that nobody called while it was out of service hangs from the next health check on.
+        // A DLL that was not called during maintenance hangs from the next health check on.
         let hangs = &mut cx.world.resources[resource].faults.dll_hangs;
         if from >= MaintenanceMode::OfflineInside && hangs.is_some() {
             *hangs = Some(now);
@@ -52,10 +52,10 @@ pub(crate) fn recheck(cx: &mut StepContext<'_>, resource: ResourceId) {
         let owner = cx.world.owner_of(cx.estate, resource);
         cx.record(Some(owner), RecordKind::MaintenanceChanged { resource, on }, Reason::OperatorMaintenance);
     }
-    arm(cx.estate, cx.world, resource);
+    schedule_next_check(cx.estate, cx.world, resource);
 }
 
-/// The resource has just come online: its checks begin.
+/// Starts the health checks of a resource that has just come online.
 pub(crate) fn begin(cx: &mut StepContext<'_>, resource: ResourceId) {
     let now = cx.world.now;
     let health = cx.estate.resources[resource].sql_health();
@@ -64,44 +64,45 @@ pub(crate) fn begin(cx: &mut StepContext<'_>, resource: ResourceId) {
         cx.world.resources[resource].diagnostics = Diagnostics::started(now, components);
     }
     if let Polls::Every(seen) = &mut cx.world.polls {
-        seen[resource] = Seen { result: ServerResult { at: now, components }, stuck_since: None };
+        seen[resource] = PollResults { result: ServerResult { at: now, components }, stuck_since: None };
     }
-    arm(cx.estate, cx.world, resource);
+    schedule_next_check(cx.estate, cx.world, resource);
 }
 
-/// The process behind a resource has ended by itself. A type that is told of it fails at once (`wsfc:W-HP-03`).
-pub(crate) fn break_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Marks a resource's process as crashed. A type that detects this by itself fails at once (`wsfc:W-HP-03`).
+pub(crate) fn mark_crashed(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = true;
-    tell(cx, resource, Reason::ToldAtOnce);
+    report_failure(cx, resource, Reason::ToldAtOnce);
 }
 
-/// A resource that is not polled fails at once; any other at its next health check.
-pub(crate) fn tell(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    let told = cx.estate.resources[resource].looks_alive_poll_interval.is_none();
+/// Reports a problem to a resource. One without LooksAlive polling fails at once, any other at its next
+/// health check.
+pub(crate) fn report_failure(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+    let detects_by_itself = cx.estate.resources[resource].looks_alive_poll_interval.is_none();
     let online = cx.world.resources[resource].state == ResourceState::Online;
     let watched = cx.world.resources[resource].maintenance == MaintenanceMode::Off;
-    if told && online && watched && cx.world.is_alive(cx.world.owner_of(cx.estate, resource)) {
+    if detects_by_itself && online && watched && cx.world.is_alive(cx.world.owner_of(cx.estate, resource)) {
         return failure::fail(cx, resource, reason);
     }
-    arm(cx.estate, cx.world, resource);
+    schedule_next_check(cx.estate, cx.world, resource);
 }
 
-/// It runs again before a health check saw that it had ended.
-pub(crate) fn mend_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Clears the crash of a process that was restarted before a health check detected it.
+pub(crate) fn clear_crash(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = false;
-    arm(cx.estate, cx.world, resource);
+    schedule_next_check(cx.estate, cx.world, resource);
 }
 
 pub(crate) fn on_health_check_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
     if let Polls::Every(seen) = &cx.world.polls {
-        let look = polls::look(cx.estate, cx.world, resource, seen[resource]);
+        let look = polls::observe_polls(cx.estate, cx.world, resource, seen[resource]);
         let Polls::Every(seen) = &mut cx.world.polls else { unreachable!("it was a moment ago") };
         seen[resource] = look;
     }
     match polls::found_at(cx.estate, cx.world, resource, cx.world.now) {
         Some(reason @ Reason::Deadlock { .. }) => monitors::deadlocked(cx, resource, reason),
         Some(reason) => failure::fail(cx, resource, reason),
-        None => arm(cx.estate, cx.world, resource),
+        None => schedule_next_check(cx.estate, cx.world, resource),
     }
 }

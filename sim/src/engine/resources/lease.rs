@@ -1,5 +1,5 @@
-//! The lease between an availability group and the cluster: it expires when SQL Server stands still for half of LeaseTimeout
-//! (`observed:O-026`).
+//! The lease between an availability group and the cluster. It expires when SQL Server is unresponsive for
+//! half of LeaseTimeout (`observed:O-026`).
 
 use super::{failure, restart};
 use crate::engine::context::StepContext;
@@ -10,7 +10,7 @@ use crate::world::ResourceState;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// SQL Server or its machine stands still from now on.
+/// Starts the lease timeout, because SQL Server or its machine has stopped responding.
 pub(crate) fn stop_renewing(cx: &mut StepContext<'_>, resource: ResourceId) {
     if let Some(timeout) = cx.estate.resources[resource].lease_timeout
         && !cx.world.queue.has(|event| event == Event::LeaseExpired(resource))
@@ -19,12 +19,12 @@ pub(crate) fn stop_renewing(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// It goes on, in time or not.
+/// Resumes lease renewal after a hang or freeze, and fails the resource if the lease expired meanwhile.
 pub(crate) fn renew(cx: &mut StepContext<'_>, resource: ResourceId) {
     if cx.estate.resources[resource].lease_timeout.is_none() || is_frozen(cx, resource) {
         return;
     }
-    if cx.world.resources[resource].faults.lease_expired && is_watched(cx, resource) {
+    if cx.world.resources[resource].faults.lease_expired && is_online_on_member(cx, resource) {
         failure::fail(cx, resource, Reason::LeaseExpired);
     }
     if !cx.world.is_hung(cx.estate, resource) {
@@ -36,22 +36,26 @@ fn is_frozen(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.links.frozen.contains(cx.world.owner_of(cx.estate, resource))
 }
 
-fn is_watched(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn is_online_on_member(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.resources[resource].state == ResourceState::Online
         && cx.world.is_alive(cx.world.owner_of(cx.estate, resource))
 }
 
 pub(crate) fn on_lease_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
-    match (is_watched(cx, resource), is_frozen(cx, resource), cx.world.is_hung(cx.estate, resource)) {
+    match (is_online_on_member(cx, resource), is_frozen(cx, resource), cx.world.is_hung(cx.estate, resource))
+    {
         (false, ..) | (true, false, false) => {}
         (true, true, _) => cx.world.resources[resource].faults.lease_expired = true,
-        (true, false, true) if cx.world.resources[resource].going_down || restart::is_left(cx, resource) => {
+        (true, false, true)
+            if cx.world.resources[resource].going_down || restart::has_restarts_left(cx, resource) =>
+        {
             failure::fail(cx, resource, Reason::LeaseExpired);
         }
-        // The role can't leave before SQL Server has answered, or the cluster has given up on it (`observed:O-036`).
+        // The role can't move until SQL Server responds or the cluster stops waiting for it
+        // (`observed:O-036`).
         (true, false, true) => {
             failure::become_failed(cx, resource, Reason::LeaseExpired);
-            failure::terminate_orphans(cx, cx.estate.resources[resource].group);
+            failure::terminate_unsupported_dependents(cx, cx.estate.resources[resource].group);
             let wait = cx.assumed_time(Assumption::FrozenFailoverDelay);
             cx.set_timer(resource, wait, Event::TerminateEnded(resource));
         }
@@ -61,6 +65,6 @@ pub(crate) fn on_lease_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
 pub(crate) fn on_terminate_ended(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].timer = None;
     if cx.world.resources[resource].state == ResourceState::Failed {
-        restart::fail_over_or_give_up(cx, resource);
+        restart::fail_over_or_leave_failed(cx, resource);
     }
 }

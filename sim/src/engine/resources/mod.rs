@@ -1,4 +1,5 @@
-//! What happens to single resources: their states, restarts, health checks, services and checkpoints.
+//! The lowest layer of the engine: the states, restarts, health checks, services and checkpoints of single
+//! resources.
 
 pub(crate) mod checkpoints;
 pub(crate) mod failure;

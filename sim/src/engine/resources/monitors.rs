@@ -1,5 +1,5 @@
-//! Resource monitors: the RHS processes that call into resource DLLs, and what one call that never returns does to
-//! everything in the same process (`wsfc:W-HP-06` to `W-HP-08`).
+//! Resource monitors (RHS), the processes that host resource DLLs. One deadlocked call fails every resource
+//! in the same process (`wsfc:W-HP-06` to `W-HP-08`).
 
 use super::failure;
 use crate::engine::context::StepContext;
@@ -9,14 +9,15 @@ use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
 
-/// A pending call has not returned. (That a health check has not is found by `health`.)
+/// Handles an online or offline call that has deadlocked. `health` detects deadlocked health checks.
 pub(crate) fn on_call_deadlocked(cx: &mut StepContext<'_>, resource: ResourceId) {
     let limit = cx.estate.resources[resource].deadlock_timeout;
     cx.world.resources[resource].timer = None;
     deadlocked(cx, resource, Reason::Deadlock { limit });
 }
 
-/// The process is ended and started again: the hang is over, and so is everything that ran in it.
+/// Restarts the monitor process of a deadlocked resource, which ends the hang and fails every resource in
+/// that process.
 pub(crate) fn deadlocked(cx: &mut StepContext<'_>, culprit: ResourceId, reason: Reason) {
     let node = cx.world.owner_of(cx.estate, culprit);
     let hosted = hosted_with(cx, culprit);
@@ -35,27 +36,33 @@ fn is_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     state == ResourceState::Online || state.is_pending()
 }
 
-/// Everything in the culprit's process. An assumption is named where it decides who fails with the culprit.
+/// The resources in the same monitor process as `culprit`. An assumption is noted if it changes which
+/// resources fail.
 fn hosted_with(cx: &mut StepContext<'_>, culprit: ResourceId) -> Vec<ResourceId> {
     let shared = cx.estate.assumptions.is(Assumption::RhsLayout, "shared");
     let isolate = cx.estate.assumptions.is(Assumption::IsolateAfterDeadlock, "true");
-    let hosted = hosted_if(cx, culprit, shared, isolate);
+    let hosted = hosted_under_assumptions(cx, culprit, shared, isolate);
     let differs = |cx: &StepContext<'_>, other: Vec<ResourceId>| {
         let active = |all: &[ResourceId]| -> Vec<ResourceId> {
             all.iter().copied().filter(|resource| is_active(cx, *resource)).collect()
         };
         active(&other) != active(&hosted)
     };
-    if differs(cx, hosted_if(cx, culprit, !shared, isolate)) {
+    if differs(cx, hosted_under_assumptions(cx, culprit, !shared, isolate)) {
         cx.assume(Assumption::RhsLayout);
     }
-    if differs(cx, hosted_if(cx, culprit, shared, !isolate)) {
+    if differs(cx, hosted_under_assumptions(cx, culprit, shared, !isolate)) {
         cx.assume(Assumption::IsolateAfterDeadlock);
     }
     hosted
 }
 
-fn hosted_if(cx: &StepContext<'_>, culprit: ResourceId, shared: bool, isolate: bool) -> Vec<ResourceId> {
+fn hosted_under_assumptions(
+    cx: &StepContext<'_>,
+    culprit: ResourceId,
+    shared: bool,
+    isolate: bool,
+) -> Vec<ResourceId> {
     let alone = |resource: ResourceId| {
         let state = &cx.world.resources[resource];
         state.own_monitor || (state.deadlocked && isolate)

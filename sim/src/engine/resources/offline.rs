@@ -1,23 +1,24 @@
-//! Resources go offline: dependents first, the last one tells the group (`wsfc.md` sections 5 and 6).
+//! Takes resources offline, dependents first, and notifies the group layer when the last one is offline
+//! (`wsfc:W-DEP-07`).
 
 use super::{online, pending, services};
 use crate::decisions::polls;
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::model::ids::*;
 use crate::world::ResourceState;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// Everything in the group goes offline, dependents first (`wsfc:W-DEP-07`).
+/// Takes every resource of a group offline, dependents first (`wsfc:W-DEP-07`).
 pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     for resource in &cx.estate.groups[group].resources {
         cx.world.resources[*resource].going_down = true;
     }
-    go_down(cx, group, reason);
+    continue_going_offline(cx, group, reason);
 }
 
-/// Some resources of a group go offline, in order; what has failed stays Failed.
+/// Takes some resources of a group offline, dependents first. Other resources that have failed stay Failed.
 pub(crate) fn take_these_offline(
     cx: &mut StepContext<'_>,
     group: GroupId,
@@ -27,25 +28,25 @@ pub(crate) fn take_these_offline(
     for resource in these {
         cx.world.resources[*resource].going_down = true;
     }
-    go_down(cx, group, reason);
+    continue_going_offline(cx, group, reason);
 }
 
-/// A resource goes offline after its dependents (`wsfc:W-RES-10`).
+/// Takes a resource offline after its dependents (`wsfc:W-RES-10`).
 pub(crate) fn take_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    for marked in goes_down_with(cx, resource) {
+    for marked in resource_and_dependents(cx, resource) {
         cx.world.resources[marked].going_down = true;
     }
-    go_down(cx, cx.estate.resources[resource].group, reason);
+    continue_going_offline(cx, cx.estate.resources[resource].group, reason);
 }
 
-/// A resource and what cannot stay without it (`wsfc:W-RES-10`, `W-DEP-05`).
-pub(crate) fn goes_down_with(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
+/// A resource and every dependent that cannot stay online without it (`wsfc:W-RES-10`, `W-DEP-05`).
+pub(crate) fn resource_and_dependents(cx: &StepContext<'_>, resource: ResourceId) -> Vec<ResourceId> {
     let mut down = vec![resource];
     let mut looked_at = 0;
     while let Some(next) = down.get(looked_at).copied() {
         looked_at += 1;
         for dependent in &cx.estate.resources[next].dependents {
-            if !down.contains(dependent) && !stays_provided_without(cx, *dependent, &down) {
+            if !down.contains(dependent) && !dependencies_stay_online_without(cx, *dependent, &down) {
                 down.push(*dependent);
             }
         }
@@ -53,12 +54,13 @@ pub(crate) fn goes_down_with(cx: &StepContext<'_>, resource: ResourceId) -> Vec<
     down
 }
 
-/// Whether a resource keeps running when everything that is marked is gone (`wsfc:W-DEP-05`).
-pub(super) fn stays_provided(cx: &StepContext<'_>, resource: ResourceId) -> bool {
-    stays_provided_without(cx, resource, &[])
+/// Whether a resource's dependencies are still met once all resources marked to go offline are offline
+/// (`wsfc:W-DEP-05`).
+pub(super) fn dependencies_stay_online(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    dependencies_stay_online_without(cx, resource, &[])
 }
 
-fn stays_provided_without(cx: &StepContext<'_>, resource: ResourceId, gone: &[ResourceId]) -> bool {
+fn dependencies_stay_online_without(cx: &StepContext<'_>, resource: ResourceId, gone: &[ResourceId]) -> bool {
     cx.estate.resources[resource].depends_on.satisfied(|provider| {
         let state = &cx.world.resources[provider];
         state.state == ResourceState::Online && !state.going_down && !gone.contains(&provider)
@@ -66,16 +68,16 @@ fn stays_provided_without(cx: &StepContext<'_>, resource: ResourceId, gone: &[Re
 }
 
 /// Calls Offline on every marked resource whose dependents are down; when none is left, the group is down.
-pub(super) fn go_down(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+pub(super) fn continue_going_offline(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
     for resource in &cx.estate.groups[group].resources {
         if cx.world.resources[*resource].going_down && dependents_down(cx, *resource) {
-            step_down(cx, *resource, reason);
+            begin_offline_call(cx, *resource, reason);
         }
     }
     let left =
         cx.estate.groups[group].resources.iter().any(|resource| cx.world.resources[*resource].going_down);
     if !left {
-        cx.report(News::GroupDown(group));
+        cx.report(Notification::GroupDown(group));
     }
 }
 
@@ -86,7 +88,7 @@ fn dependents_down(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     })
 }
 
-fn step_down(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+fn begin_offline_call(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     match cx.world.resources[resource].state {
         ResourceState::OfflinePending => {}
         ResourceState::Offline => {
@@ -106,7 +108,7 @@ fn step_down(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
             cx.world.resources[resource].stalled = false;
             cx.set_resource_state(resource, ResourceState::OfflinePending, reason);
             let info = &cx.estate.resources[resource];
-            let time = cx.timing_for(info.group, Site::OfflineTime, info.offline_time);
+            let time = cx.timing_for(info.group, ChoicePoint::OfflineTime, info.offline_time);
             pending::begin(cx, resource, stuck, time, Event::OfflineCompleted(resource));
         }
     }
@@ -119,12 +121,12 @@ pub(crate) fn on_offline_completed(cx: &mut StepContext<'_>, resource: ResourceI
     }
     services::stop_for(cx, resource);
     let reason = Reason::OfflineTook { time: cx.estate.resources[resource].offline_time.usual() };
-    has_gone_offline(cx, resource, ResourceState::Offline, reason);
+    complete_offline(cx, resource, ResourceState::Offline, reason);
 }
 
-/// The end of an offline, by itself or by force. What is meant to be online and no longer waits for anything comes
-/// back at once: branches are independent (`wsfc:W-DEP-03`).
-pub(crate) fn has_gone_offline(
+/// Completes an offline transition, whether normal or forced. Resources that are meant to be online and no
+/// longer blocked restart at once, because branches of the dependency tree are independent (`wsfc:W-DEP-03`).
+pub(crate) fn complete_offline(
     cx: &mut StepContext<'_>,
     resource: ResourceId,
     to: ResourceState,
@@ -137,8 +139,8 @@ pub(crate) fn has_gone_offline(
     state.process_is_gone();
     cx.set_resource_state(resource, to, reason);
     if online::is_witness(cx, resource) && !cx.world.resources[resource].wanted {
-        cx.report(News::WitnessChanged);
+        cx.report(Notification::WitnessChanged);
     }
-    go_down(cx, group, Reason::DependentsOffline);
+    continue_going_offline(cx, group, Reason::DependentsOffline);
     online::bring_group_online(cx, group, Reason::ProvidersOnline);
 }

@@ -1,35 +1,37 @@
-//! Resources come online: what may start, how long it takes, what follows (`wsfc.md` sections 5 and 6).
+//! Brings resources online in dependency order, and decides whether and when each start succeeds
+//! (`wsfc:W-DEP-03`, `W-RES-02`).
 
 use super::{checkpoints, failure, health, offline, pending, restart, services};
 use crate::decisions::{quorum, start_failures};
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::ids::*;
 use crate::model::network::NetworkRole;
 use crate::model::resource::ResourceKind;
 use crate::model::time::Millis;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, ResourceState};
 
-/// Starts everything in a group that is meant to be online and whose providers are (`wsfc:W-DEP-03`). A start that
-/// fails at once can settle what another resource waits for, so the group is gone through until nothing starts.
+/// Starts every resource of a group that is meant to be online and has its dependencies (`wsfc:W-DEP-03`). A
+/// start that fails at once can unblock another resource, so this repeats until nothing starts.
 pub(crate) fn bring_group_online(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
-    while starts_settle_at_once(cx, group, &cx.estate.groups[group].resources, reason) {}
+    while start_ready_resources(cx, group, &cx.estate.groups[group].resources, reason) {}
 }
 
-/// A resource has come online: what waited for it may start, and what that settles at once.
+/// Starts the dependents of a resource that has come online, and anything that those unblock at once.
 fn bring_dependents_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
-    if starts_settle_at_once(cx, info.group, &info.dependents, Reason::ProvidersOnline) {
+    if start_ready_resources(cx, info.group, &info.dependents, Reason::ProvidersOnline) {
         bring_group_online(cx, info.group, Reason::ProvidersOnline);
     }
 }
 
-/// Starts those of a group's resources that can. Whether one of them needed no time for it: it failed, or is left alone.
-fn starts_settle_at_once(
+/// Starts those of `resources` that can start. Returns whether one of them settled at once, by failing or
+/// staying offline.
+fn start_ready_resources(
     cx: &mut StepContext<'_>,
     group: GroupId,
     resources: &[ResourceId],
@@ -39,13 +41,13 @@ fn starts_settle_at_once(
     let mut settled = false;
     for resource in resources {
         let can = wants_to_start(cx, *resource)
-            && offline::stays_provided(cx, *resource)
+            && offline::dependencies_stay_online(cx, *resource)
             && may_run_here(cx, *resource)
-            && no_alternative_is_on_its_way(cx, *resource);
+            && no_alternative_is_pending(cx, *resource);
         if can {
             start(cx, *resource, reason);
             if cx.world.groups[group].owner != owner {
-                return false; // A failed start has sent the group away; it is brought online when it arrives.
+                return false; // A failed start has moved the group; it comes online on its new owner.
             }
             settled |= !cx.world.resources[*resource].state.is_pending();
         }
@@ -53,12 +55,12 @@ fn starts_settle_at_once(
     settled
 }
 
-/// Whether nothing but its providers keeps a resource from coming online where its group is.
+/// Whether a resource could start on its group's owner, ignoring its dependencies.
 pub(crate) fn may_start(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     wants_to_start(cx, resource) && may_run_here(cx, resource)
 }
 
-/// It is offline or given up, and nothing about itself keeps it so.
+/// Whether a resource is Offline or Failed without a pending restart, and its own flags allow it to start.
 fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let state = &cx.world.resources[resource];
     let failed_and_released = state.state == ResourceState::Failed && state.timer.is_none();
@@ -69,8 +71,8 @@ fn wants_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
         && !state.going_down
 }
 
-/// The group is at rest, neither waits for its turn nor is kept offline, and its node, a working member, takes what
-/// comes online.
+/// Whether the group and its owner node allow a resource to start: the group is not moving, waiting or
+/// blocked, and the node is a running member, a possible owner and not paused.
 fn may_run_here(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let info = &cx.estate.resources[resource];
     let group = &cx.world.groups[info.group];
@@ -82,11 +84,12 @@ fn may_run_here(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
         && node.cluster == ClusterService::Member
         && cx.world.view.contains(group.owner)
         && info.possible_owners.contains(group.owner)
-        && !restart::node_is_closed(cx, resource)
+        && !restart::is_blocked_by_pause(cx, resource)
 }
 
-/// An OR part that is satisfied waits for its other alternatives to settle (`wsfc:W-DEP-04`).
-fn no_alternative_is_on_its_way(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+/// Whether a resource need not wait for the other alternatives of an OR dependency that are still starting
+/// (`wsfc:W-DEP-04`).
+fn no_alternative_is_pending(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let on_its_way =
         |provider: &ResourceId| cx.world.resources[*provider].state == ResourceState::OnlinePending;
     let unsettled = cx.estate.resources[resource]
@@ -105,7 +108,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
     checkpoints::restore(cx, resource, owner);
     cx.set_resource_state(resource, ResourceState::OnlinePending, reason);
     if is_witness(cx, resource) && cx.world.witness_is_lost() {
-        cx.report(News::WitnessFailed);
+        cx.report(Notification::WitnessFailed);
         cx.world.resources[resource].parked = true;
         return cx.set_resource_state(resource, ResourceState::Failed, quorum::why_witness_is_lost(cx.world));
     }
@@ -114,15 +117,16 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
         cx.world.resources[resource].own_monitor = own_monitor;
     }
     let returns = cx.world.resources[resource].faults.dll_hangs.is_none();
-    if returns && let Err(refusal) = refused_at_once(cx, resource, owner) {
-        return failure::fail_alone(cx, resource, refusal);
+    if returns && let Err(refusal) = check_online_call(cx, resource, owner) {
+        return failure::fail_without_starting_others(cx, resource, refusal);
     }
     let (challenge, time) = online_time(cx, resource);
     pending::begin(cx, resource, None, challenge + time, Event::OnlineCompleted(resource));
 }
 
-/// What the Online call finds before it starts anything (`wsfc:W-GS-02`, `W-DISK-03`).
-fn refused_at_once(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
+/// Runs the checks that make an Online call fail immediately, and starts the service of a Generic Service
+/// (`wsfc:W-GS-02`, `W-DISK-03`).
+fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
     if let Some(defect) = start_failures::defect(cx.estate, resource) {
         return Err(defect);
     }
@@ -145,7 +149,8 @@ fn refused_at_once(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId
     }
 }
 
-/// An address needs a network for clients that its node has a working adapter in (`wsfc:W-IP-01`, `W-IP-02`).
+/// Checks that an IP address is in a client network in which its node has a working adapter (`wsfc:W-IP-01`,
+/// `W-IP-02`).
 fn address_allowed(cx: &StepContext<'_>, network: NetworkId, owner: NodeId) -> Result<(), Reason> {
     let cluster = &cx.estate.cluster;
     match &cluster.networks[network] {
@@ -158,16 +163,17 @@ fn address_allowed(cx: &StepContext<'_>, network: NetworkId, owner: NodeId) -> R
     }
 }
 
-/// A node that has just lost its last adapter has no agreed state of its interfaces yet. Its Online call takes its time, and
-/// fails only if the adapter is still missing at the end (assumed).
+/// Whether a node has just lost its last adapter and is still regrouping, so that its interface states are
+/// not agreed yet. An Online call then takes its normal time, and fails only if the adapter is still missing
+/// at the end (assumed).
 fn regroups_alone(cx: &StepContext<'_>, node: NodeId) -> bool {
     let mut own = cx.estate.cluster.networks.pairs().filter(|(_, network)| network.nodes.contains(node));
     own.all(|(network, _)| cx.world.networks[network].failed.contains(node))
         && cx.world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)))
 }
 
-/// An address whose network its node is not in stays offline where every dependent has an alternative
-/// (`wsfc:W-DEP-06`).
+/// Leaves an IP address offline if its node is not in its network and every dependent has an alternative.
+/// Returns whether it did (`wsfc:W-DEP-06`).
 fn stays_offline(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = cx.estate.resources[resource].kind else {
         return false;
@@ -181,8 +187,9 @@ fn stays_offline(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) 
     stays
 }
 
-/// What the last part of an Online call finds (`wsfc:W-DISK-03`, `W-IP-01`, `W-NN-01`).
-fn refused_at_the_end(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
+/// The reason, if any, why an Online call fails when it would have completed (`wsfc:W-DISK-03`, `W-IP-01`,
+/// `W-NN-01`).
+fn failure_at_completion(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
     let faults = &cx.world.resources[resource].faults;
     match cx.estate.resources[resource].kind {
         _ if cx.world.resources[resource].broken => Some(Reason::ServiceEndedWhileStarting),
@@ -202,14 +209,14 @@ pub(crate) fn is_witness(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.estate.cluster.witness.is_some_and(|witness| witness.resource == resource)
 }
 
-/// The arbitration time of a disk taken from a dead owner, and the type's own time.
+/// Returns the arbitration time for a disk taken from a lost owner, and the resource's own online time.
 fn online_time(cx: &mut StepContext<'_>, resource: ResourceId) -> (Millis, Millis) {
     let info = &cx.estate.resources[resource];
     let challenge = match cx.world.resources[resource].seized && !is_witness(cx, resource) {
         true => cx.assumed_time(Assumption::DiskChallengeWait),
         false => Millis::ZERO,
     };
-    (challenge, cx.timing_for(info.group, Site::OnlineTime, info.online_time))
+    (challenge, cx.timing_for(info.group, ChoicePoint::OnlineTime, info.online_time))
 }
 
 pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId) {
@@ -217,7 +224,7 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
     if cx.world.is_hung(cx.estate, resource) {
         return pending::stall(cx, resource);
     }
-    if let Some(refusal) = refused_at_the_end(cx, resource) {
+    if let Some(refusal) = failure_at_completion(cx, resource) {
         return failure::fail(cx, resource, refusal);
     }
     let challenge = match cx.world.resources[resource].seized {
@@ -237,7 +244,7 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
     }
     health::begin(cx, resource);
     if is_witness(cx, resource) {
-        cx.report(News::WitnessChanged);
+        cx.report(Notification::WitnessChanged);
     }
     bring_dependents_online(cx, resource);
 }

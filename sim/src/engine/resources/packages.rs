@@ -11,7 +11,7 @@ use crate::world::RunningPackage;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// A package starts on the service's node.
+/// Starts a package on the SSIS service's node.
 pub(crate) fn run(cx: &mut StepContext<'_>, target: ServiceTarget, package: PackageId, lasts: Millis) {
     let (service, _) = services::resolve(cx, target);
     let Some(service) = service.filter(|service| cx.world.services[*service].is_some()) else {
@@ -33,7 +33,7 @@ pub(crate) fn on_package_finished(cx: &mut StepContext<'_>, number: u16) {
     }
 }
 
-/// Why a package is lost with a service that has ended for a reason.
+/// Maps the reason why a service ended to the reason why its packages were lost.
 pub(crate) fn why_lost(ended: Reason) -> Reason {
     match ended {
         Reason::ProcessEnded | Reason::MachineStopped => Reason::PackageDiesWithProcess,
@@ -41,7 +41,7 @@ pub(crate) fn why_lost(ended: Reason) -> Reason {
     }
 }
 
-/// Whatever ran through a service that has ended.
+/// Interrupts every package that ran through a service that has ended.
 pub(crate) fn lose(cx: &mut StepContext<'_>, service: ServiceId, ended: Reason) {
     let reason = why_lost(ended);
     let node = cx.estate.services[service].node;

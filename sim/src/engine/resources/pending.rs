@@ -1,5 +1,5 @@
-//! The watchdog over pending calls: PendingTimeout is the longest silence, not the longest call (`wsfc:W-RES-04`
-//! to `W-RES-07`).
+//! Timeouts of pending online and offline calls. PendingTimeout limits the time without progress, not the
+//! length of the call (`wsfc:W-RES-04` to `W-RES-07`).
 
 use super::{failure, offline, services};
 use crate::engine::context::StepContext;
@@ -10,8 +10,8 @@ use crate::world::ResourceState;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// A call into the DLL begins that takes `time`: it completes, or the watchdog ends it, or it does not return.
-/// `stuck` is an earlier call that has not returned yet.
+/// Starts a call into the resource DLL that takes `time`, and schedules its completion, timeout or deadlock.
+/// `stuck` is the start of an earlier call that has not returned.
 pub(crate) fn begin(
     cx: &mut StepContext<'_>,
     resource: ResourceId,
@@ -23,13 +23,14 @@ pub(crate) fn begin(
     if cx.world.resources[resource].faults.dll_hangs.is_some() {
         return await_return(cx, resource, stuck);
     }
-    match info.is_patient(time) {
+    match info.completes_in_time(time) {
         true => cx.set_timer(resource, time, completed),
         false => cx.set_timer(resource, info.pending_limit(), Event::PendingExpired(resource)),
     }
 }
 
-/// A call that does not return is a deadlock DeadlockTimeout after it began, whatever is asked meanwhile.
+/// Schedules the deadlock of a hung call, DeadlockTimeout after it began. Later calls do not reset that
+/// timer.
 fn await_return(cx: &mut StepContext<'_>, resource: ResourceId, stuck: Option<SimTime>) {
     let awaited = Event::CallDeadlocked(resource);
     if cx.world.queue.has(|event| event == awaited) {
@@ -40,8 +41,8 @@ fn await_return(cx: &mut StepContext<'_>, resource: ResourceId, stuck: Option<Si
     cx.set_timer(resource, Millis(limit.0.saturating_sub(waited.0)), awaited);
 }
 
-/// The call could be complete, but the process behind the resource does not answer: the watchdog waits for it from
-/// the last report on (`wsfc:W-GS-05`).
+/// Schedules the timeout of a call whose process is not responding, counted from the last progress report
+/// (`wsfc:W-GS-05`).
 pub(crate) fn stall(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let limit = stall_limit(cx, resource);
@@ -55,14 +56,14 @@ pub(crate) fn stall(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.set_timer(resource, left, Event::PendingExpired(resource));
 }
 
-/// How long the watchdog waits for a process that does not answer.
+/// The timeout of a pending call whose process is not responding.
 fn stall_limit(cx: &mut StepContext<'_>, resource: ResourceId) -> Millis {
     let limit = cx.estate.resources[resource].pending_limit();
     super::replicas::instance::online_call_limit(cx, resource).map_or(limit, |own| own.min(limit))
 }
 
-/// The process answers again, or is gone: what waited for it is complete.
-pub(crate) fn answer(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Completes a stalled call, because its process responds again or has ended.
+pub(crate) fn complete_stalled(cx: &mut StepContext<'_>, resource: ResourceId) {
     if !std::mem::take(&mut cx.world.resources[resource].stalled) {
         return;
     }
@@ -73,7 +74,8 @@ pub(crate) fn answer(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.set_timer(resource, Millis::ZERO, completed);
 }
 
-/// Terminate. It is a call too: into a DLL that hangs it does not return either.
+/// Terminates a pending call that has timed out. Terminate is a DLL call too, so it does not return from a
+/// hung DLL either.
 pub(crate) fn on_pending_expired(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     cx.world.resources[resource].timer = None;
@@ -89,7 +91,8 @@ pub(crate) fn on_pending_expired(cx: &mut StepContext<'_>, resource: ResourceId)
     }
 }
 
-/// An offline was ended by force; a move continues as if it were Offline (`wsfc:W-RES-07`).
+/// Forces a resource that was going offline to stop. A move continues as if it were Offline
+/// (`wsfc:W-RES-07`).
 pub(crate) fn end_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let state = match cx.assumed(Assumption::OfflineTimeoutResult, "offline") {
         true => ResourceState::Offline,
@@ -97,5 +100,5 @@ pub(crate) fn end_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason
     };
     cx.world.resources[resource].parked |= state == ResourceState::Failed;
     services::terminate_for(cx, resource);
-    offline::has_gone_offline(cx, resource, state, reason);
+    offline::complete_offline(cx, resource, state, reason);
 }

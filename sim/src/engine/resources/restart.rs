@@ -1,8 +1,8 @@
-//! Restart policy (`wsfc.md` section 7).
+//! The restart policy of failed resources (`wsfc:W-RST-01` to `W-RST-12`).
 
 use super::online;
 use crate::decisions::quorum;
-use crate::engine::context::{News, StepContext};
+use crate::engine::context::{Notification, StepContext};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::cluster::WitnessKind;
@@ -10,12 +10,13 @@ use crate::model::ids::*;
 use crate::model::resource::RestartAction;
 use crate::model::time::Millis;
 use crate::world::ResourceState;
-use crate::world::choices::Site;
+use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 
-/// RestartAction, then RestartThreshold restarts within RestartPeriod.
-pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Applies a failed resource's restart policy: RestartAction, then at most RestartThreshold restarts within
+/// RestartPeriod.
+pub(crate) fn apply_policy(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let action = info.restart_action;
     if info.restart_action_is_assumed {
@@ -26,40 +27,41 @@ pub(crate) fn decide(cx: &mut StepContext<'_>, resource: ResourceId) {
         return;
     }
     if has_used_its_only_retry(cx, resource) {
-        return give_up(cx, resource, Reason::RetryUsedUp);
+        return leave_failed(cx, resource, Reason::RetryUsedUp);
     }
-    if is_left(cx, resource) && !node_is_closed(cx, resource) {
+    if has_restarts_left(cx, resource) && !is_blocked_by_pause(cx, resource) {
         let now = cx.world.now;
         cx.world.restarts.entry(resource).record(now, info.restart_period);
         return cx.set_timer(resource, info.restart_delay, Event::RestartDue(resource));
     }
-    fail_over_or_give_up(cx, resource);
+    fail_over_or_leave_failed(cx, resource);
 }
 
 fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.resources[resource].retried && cx.assumed(Assumption::RetryMode, "once")
 }
 
-/// No restart here: another node, or nothing. An alternative that nobody needs moves no group (`wsfc:W-DEP-06`).
-pub(super) fn fail_over_or_give_up(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Requests a failover for a resource that can't restart on its node, or leaves it Failed. An OR alternative
+/// that no dependent needs causes no failover (`wsfc:W-DEP-06`).
+pub(super) fn fail_over_or_leave_failed(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     match info.restart_action {
-        RestartAction::RestartNotify if is_spare(cx, resource) => {
-            give_up(cx, resource, Reason::AlternativeNotNeeded);
+        RestartAction::RestartNotify if is_unneeded_alternative(cx, resource) => {
+            leave_failed(cx, resource, Reason::AlternativeNotNeeded);
         }
         RestartAction::RestartNotify => {
             cx.world.resources[resource].parked = true;
-            cx.report(News::RestartsUsedUp(resource));
+            cx.report(Notification::RestartThresholdReached(resource));
         }
         _ => {
             let reason = why_no_restart(cx, resource);
-            give_up(cx, resource, reason);
+            leave_failed(cx, resource, reason);
         }
     }
 }
 
 /// Whether the restart threshold allows one more restart on this node.
-pub(super) fn is_left(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+pub(super) fn has_restarts_left(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let threshold = cx.estate.resources[resource].restart_threshold;
     let (sliding, anchored) = restarts_in_window(cx, resource);
     if (sliding < threshold) != (anchored < threshold) {
@@ -89,27 +91,27 @@ fn why_no_restart(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
     let owner = cx.world.owner_of(cx.estate, resource);
     if !info.possible_owners.contains(owner) {
         Reason::TargetNotEligible
-    } else if node_is_closed(cx, resource) {
+    } else if is_blocked_by_pause(cx, resource) {
         Reason::NodeIsPaused
     } else {
         Reason::RestartsExhausted { threshold: info.restart_threshold }
     }
 }
 
-/// Whether everything that depends on a resource has what it needs without it.
-fn is_spare(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+/// Whether a resource has dependents, and all of them have their dependencies met without it.
+fn is_unneeded_alternative(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let dependents = &cx.estate.resources[resource].dependents;
     !dependents.is_empty()
         && dependents.iter().all(|dependent| cx.world.providers_online(cx.estate, *dependent))
 }
 
-/// A paused node brings nothing online, a restart neither (`wsfc:W-NODE-06m`).
-pub(super) fn node_is_closed(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
+/// Whether a resource's owner is paused and therefore starts nothing, not even a restart (`wsfc:W-NODE-06m`).
+pub(super) fn is_blocked_by_pause(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.nodes[owner].paused && cx.assumed(Assumption::PausedNodeAllowsRestart, "false")
 }
 
-/// Restarts that count now, in both readings of the assumption `restart-window`.
+/// The current restart count under both values of the assumption `restart-window`: sliding and anchored.
 fn restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (u32, u32) {
     let (now, period) = (cx.world.now, cx.estate.resources[resource].restart_period);
     match cx.world.restarts.get_mut(resource) {
@@ -122,8 +124,9 @@ fn is_sliding(cx: &StepContext<'_>) -> bool {
     cx.estate.assumptions.is(Assumption::RestartWindow, "sliding")
 }
 
-/// It stays Failed until RetryPeriodOnFailure has passed or somebody acts (`wsfc:W-RST-05`, `W-RST-09`).
-pub(crate) fn give_up(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+/// Leaves a resource Failed until RetryPeriodOnFailure has passed or somebody acts (`wsfc:W-RST-05`,
+/// `W-RST-09`).
+pub(crate) fn leave_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.resources[resource].parked = true;
     let period = retry_period(cx, resource).filter(|_| !has_used_its_only_retry(cx, resource));
@@ -140,7 +143,7 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let number = if is_sliding(cx) { sliding } else { anchored };
     start_again(cx, resource, Reason::Restart { number, threshold: info.restart_threshold });
     let starts = cx.world.resources[resource].state == ResourceState::OnlinePending;
-    if starts && !cx.draw_likely_outcome(info.group, Site::Restart, cx.estate.rates.restart_success) {
+    if starts && !cx.draw_likely_outcome(info.group, ChoicePoint::Restart, cx.estate.rates.restart_success) {
         cx.world.resources[resource].broken = true;
     }
 }
@@ -159,7 +162,8 @@ pub(crate) fn on_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     start_again(cx, resource, Reason::Retry { period });
 }
 
-/// Comes online where its group is now; without its providers it waits for them, and comes online after them.
+/// Restarts a failed resource on its group's current owner. If its dependencies are not online, it starts
+/// after them.
 fn start_again(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let state = &mut cx.world.resources[resource];
     state.timer = None;
@@ -168,8 +172,8 @@ fn start_again(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     }
     let owner = cx.world.owner_of(cx.estate, resource);
     let may_run = cx.estate.resources[resource].possible_owners.contains(owner);
-    if !may_run || node_is_closed(cx, resource) {
-        return fail_over_or_give_up(cx, resource);
+    if !may_run || is_blocked_by_pause(cx, resource) {
+        return fail_over_or_leave_failed(cx, resource);
     }
     if cx.world.providers_online(cx.estate, resource) {
         online::start(cx, resource, reason);

@@ -1,4 +1,5 @@
-//! The SCM of each node: services start, stop and die, clustered or not (`wsfc.md` section 12.1).
+//! The Service Control Manager of each node, which starts and stops Windows services, clustered or not
+//! (`wsfc:W-GS-02` to `W-GS-08`).
 
 use super::{health, packages, pending};
 use crate::decisions::ssis;
@@ -13,7 +14,7 @@ use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState, RunningService};
 
-/// The Online call of a generic service: the SCM starts it, or refuses (`wsfc:W-GS-02`).
+/// Starts the service of a Generic Service resource, or returns why it can't (`wsfc:W-GS-02`).
 pub(crate) fn start_for(cx: &mut StepContext<'_>, resource: ResourceId, node: NodeId) -> Result<(), Reason> {
     let service = cx.estate.service_of(resource, node).ok_or(Reason::ServiceNotInstalled)?;
     let running = cx.world.services[service];
@@ -44,7 +45,7 @@ fn start(cx: &mut StepContext<'_>, service: ServiceId, by: Option<ResourceId>, r
     cx.world.services[service] = Some(RunningService { by, loaded, hung: false });
 }
 
-/// Services with start type Automatic start with the machine.
+/// Starts a node's services with the startup type Automatic, at boot.
 pub(crate) fn start_automatic(cx: &mut StepContext<'_>, node: NodeId) {
     for service in cx.estate.services_on(node) {
         let automatic = cx.estate.services[service].start_type == StartType::Automatic;
@@ -54,12 +55,12 @@ pub(crate) fn start_automatic(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// The Offline call: what the resource started is stopped (`wsfc:W-GS-05`).
+/// Stops the service of a resource that goes offline (`wsfc:W-GS-05`).
 pub(crate) fn stop_for(cx: &mut StepContext<'_>, resource: ResourceId) {
     end_for(cx, resource, Reason::StoppedByResource);
 }
 
-/// Terminate: what is left of a resource that failed, or lost what it depends on, is ended.
+/// Terminates the service of a resource that has failed or lost a dependency.
 pub(crate) fn terminate_for(cx: &mut StepContext<'_>, resource: ResourceId) {
     end_for(cx, resource, Reason::Terminated);
 }
@@ -78,7 +79,7 @@ fn end_for(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     }
 }
 
-/// A service process ends, with the packages that run in it.
+/// Ends a service's process, with the packages that run in it.
 pub(crate) fn end(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
     if cx.world.services[service].take().is_some() {
         let node = cx.estate.services[service].node;
@@ -88,7 +89,7 @@ pub(crate) fn end(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) 
     }
 }
 
-/// Every service that the cluster runs on a node ends with the Cluster service.
+/// Ends every service that the cluster runs on a node, because its Cluster service has stopped.
 pub(crate) fn end_clustered(cx: &mut StepContext<'_>, node: NodeId, reason: Reason) {
     for service in cx.estate.services_on(node) {
         if cx.world.services[service].is_some_and(|running| running.by.is_some()) {
@@ -97,7 +98,8 @@ pub(crate) fn end_clustered(cx: &mut StepContext<'_>, node: NodeId, reason: Reas
     }
 }
 
-/// The process ends by itself. The SCM knows at once, the cluster at its next health check (`wsfc:W-GS-04`).
+/// Crashes a service's process. The Service Control Manager notices at once, the cluster at its next health
+/// check (`wsfc:W-GS-04`).
 pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
     let (service, resource) = resolve(cx, target);
     let object = service.map_or_else(|| resource.map_or(Object::Cluster, Object::Resource), Object::Service);
@@ -117,17 +119,18 @@ pub(crate) fn kill(cx: &mut StepContext<'_>, target: ServiceTarget) {
         end(cx, service, Reason::ProcessEnded);
         schedule_recovery(cx, service);
     }
-    // What ends on the side that has lost is nothing to the cluster.
+    // A crash on a node that was removed from membership does not affect the running cluster.
     let is_stale = service
         .is_some_and(|service| !cx.world.nodes[cx.estate.services[service].node].stale_roles.is_empty());
     if let Some(by) = by.filter(|_| !is_stale) {
         cx.world.resources[by].diagnostics.hung = false;
-        health::break_resource(cx, by);
-        pending::answer(cx, by);
+        health::mark_crashed(cx, by);
+        pending::complete_stalled(cx, by);
     }
 }
 
-/// The service and the resource a target stands for: a resource without a service is its own process.
+/// Resolves a target to its service and its resource. A resource without a service counts as a process of its
+/// own.
 pub(crate) fn resolve(
     cx: &StepContext<'_>,
     target: ServiceTarget,
@@ -147,7 +150,8 @@ fn schedule_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
     }
 }
 
-/// The SCM restarts the service; restarted before the health check, the cluster sees nothing (`wsfc:W-GS-08`).
+/// Restarts a crashed service as its recovery action. If that happens before the next health check, the
+/// cluster notices nothing (`wsfc:W-GS-08`).
 pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: ServiceId) {
     let node = cx.estate.services[service].node;
     if cx.world.services[service].is_some() || cx.world.nodes[node].machine != Machine::On {
@@ -156,7 +160,8 @@ pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: Service
     start_outside_cluster(cx, service, Reason::RestartedByScm);
 }
 
-/// A service that does not run starts. A resource that has not missed it yet never will.
+/// Starts a stopped service without the cluster. If its resource has not detected the stop yet, it never
+/// will.
 pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
     let node = cx.estate.services[service].node;
     let resource = cx.world.resources.ids().find(|resource| {
@@ -166,6 +171,6 @@ pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId
     });
     start(cx, service, resource, reason);
     if let Some(resource) = resource {
-        health::mend_resource(cx, resource);
+        health::clear_crash(cx, resource);
     }
 }

@@ -8,32 +8,32 @@ use crate::engine::step::step_into;
 use crate::history::record::{Detail, Step};
 use crate::model::scenario::Scenario;
 use crate::model::time::{Millis, SimTime};
-use crate::sample::memo::form::{self, Open};
-use crate::sample::memo::history::Since;
-use crate::sample::memo::tree::{Choice, Draw, End, Opened};
+use crate::sample::memo::state_key::{self, PendingEvent};
+use crate::sample::memo::timestamps::TimestampOffsets;
+use crate::sample::memo::tree::{CachedOutcome, Draw, DrawnEvent, RecordedDraw};
 use crate::sample::memo::{StateId, Trigger};
+use crate::sample::package_runs::PackageChange;
 use crate::sample::watch::Level;
-use crate::sample::work::PackageChange;
 use crate::world::World;
-use crate::world::choices::{Choices, Site};
+use crate::world::choices::{ChoicePoint, Choices};
 use crate::world::event::Event;
 
-/// What was seen since a trigger.
+/// Records the draws and effects since a trigger, to build a cache entry.
 #[derive(Clone)]
 pub(in crate::sample) struct Recorder {
     pub(in crate::sample) state: StateId,
     pub(in crate::sample) trigger: Trigger,
     pub(in crate::sample) at: SimTime,
-    path: Vec<Choice>,
+    path: Vec<RecordedDraw>,
     levels: Vec<(Millis, Level)>,
     changes: Vec<(Millis, PackageChange)>,
-    opened: Vec<(Opened, Open)>,
+    opened: Vec<(DrawnEvent, PendingEvent)>,
     steps: u64,
-    looked_back: bool,
+    used_history: bool,
 }
 
 impl Recorder {
-    /// Begins with what a trigger does at a moment.
+    /// Starts recording the effects of a trigger at time `at`.
     pub(in crate::sample) fn begin(state: StateId, trigger: Trigger, at: SimTime) -> Recorder {
         Recorder {
             state,
@@ -44,12 +44,12 @@ impl Recorder {
             changes: Vec::new(),
             opened: Vec::new(),
             steps: 0,
-            looked_back: false,
+            used_history: false,
         }
     }
 
-    /// What was opened since.
-    pub(in crate::sample) fn opened(&self) -> impl ExactSizeIterator<Item = Open> {
+    /// The randomly timed events scheduled since the trigger.
+    pub(in crate::sample) fn opened(&self) -> impl ExactSizeIterator<Item = PendingEvent> {
         self.opened.iter().map(|(_, open)| *open)
     }
 
@@ -60,43 +60,49 @@ impl Recorder {
         scenario: &Scenario,
         world: &mut World,
         random: &mut ChaCha12Rng,
-        told: &mut Step,
+        output: &mut Step,
     ) -> Option<Recorder> {
         let before = world.clone();
-        let mut noting = Noting { random, noted: Vec::new() };
-        step_into(scenario, world, &mut noting, told);
-        let noted = noting.noted;
+        let mut recording = RecordingChoices { random, recorded: Vec::new() };
+        step_into(scenario, world, &mut recording, output);
+        let recorded = recording.recorded;
         self.steps += 1;
-        self.looked_back |= told.looked_back;
-        let wide: Vec<usize> = (0..noted.len()).filter(|index| noted[*index].draw.is_wide()).collect();
+        self.used_history |= output.used_history;
+        let wide: Vec<usize> = (0..recorded.len()).filter(|index| recorded[*index].draw.is_wide()).collect();
         if let [index] = wide[..] {
-            let event = only_says_when(scenario, &before, &noted, index)?;
+            let event = event_timed_by_draw(scenario, &before, &recorded, index)?;
             let due = world.queue.find(|other| other == event).first()?.0;
-            let drawn = noted[index].draw.length(noted[index].came);
+            let drawn = recorded[index].draw.length(recorded[index].value);
             let from = SimTime(due.0.checked_sub(drawn.0)?);
             let draw = self.path.iter().filter(|choice| choice.draw.is_wide()).count();
-            let opened = Opened { event, from: from.since(self.at), draw };
-            self.opened.push((opened, Open { event, due }));
+            let opened = DrawnEvent { event, from: from.since(self.at), draw };
+            self.opened.push((opened, PendingEvent { event, due }));
         }
-        self.path.extend(noted);
+        self.path.extend(recorded);
         let is_checked = world.queue.events().any(|event| matches!(event, Event::HealthCheckDue(_)));
         (wide.len() < 2 && !is_checked).then_some(self)
     }
 
-    /// How much is there now.
-    pub(in crate::sample) fn see(&mut self, now: SimTime, level: Level) {
+    /// Records a change of the availability level.
+    pub(in crate::sample) fn record_level(&mut self, now: SimTime, level: Level) {
         self.levels.push((now.since(self.at), level));
     }
 
-    /// What packages depend on has changed.
-    pub(in crate::sample) fn see_change(&mut self, now: SimTime, change: PackageChange) {
+    /// Records a change that affects running packages.
+    pub(in crate::sample) fn record_package_change(&mut self, now: SimTime, change: PackageChange) {
         self.changes.push((now.since(self.at), change));
     }
 
-    /// The cluster is at rest.
-    pub(in crate::sample) fn end(self, to: StateId, world: &World, closed: Vec<Event>) -> (Vec<Choice>, End) {
-        let since = Since { world, from: self.at };
-        let end = End {
+    /// Finishes recording once the cluster has settled in state `to`. Returns the draws and the outcome to
+    /// cache.
+    pub(in crate::sample) fn end(
+        self,
+        to: StateId,
+        world: &World,
+        closed: Vec<Event>,
+    ) -> (Vec<RecordedDraw>, CachedOutcome) {
+        let since = TimestampOffsets { world, from: self.at };
+        let end = CachedOutcome {
             to,
             lasts: world.now.since(self.at),
             levels: self.levels.into(),
@@ -107,7 +113,7 @@ impl Recorder {
             opened: self.opened.into_iter().map(|(opened, _)| opened).collect(),
             closed: closed.into(),
             steps: self.steps,
-            looked_back: self.looked_back,
+            used_history: self.used_history,
         };
         (self.path, end)
     }
@@ -115,26 +121,31 @@ impl Recorder {
 
 /// Repeats a step with the smallest and largest value of a wide draw. If only one event moves, and by the same amount,
 /// the draw affects nothing else.
-fn only_says_when(scenario: &Scenario, before: &World, noted: &[Choice], wide: usize) -> Option<Event> {
-    let draw = &noted[wide].draw;
+fn event_timed_by_draw(
+    scenario: &Scenario,
+    before: &World,
+    recorded: &[RecordedDraw],
+    wide: usize,
+) -> Option<Event> {
+    let draw = &recorded[wide].draw;
     let (low, high) = draw.ends();
-    let after = |came: u64| {
-        let mut choices: Vec<Choice> = noted.to_vec();
-        choices[wide].came = came;
+    let after = |value: u64| {
+        let mut choices: Vec<RecordedDraw> = recorded.to_vec();
+        choices[wide].value = value;
         let mut world = before.clone();
-        let mut again = Again(choices.into_iter());
-        step_into(scenario, &mut world, &mut again, &mut Step::telling(Detail::Nothing));
+        let mut again = ReplayedChoices(choices.into_iter());
+        step_into(scenario, &mut world, &mut again, &mut Step::with_detail(Detail::Nothing));
         world
     };
     let (soon, late) = (after(low), after(high));
-    let event = moved(&soon, &late, Millis(draw.length(high).0 - draw.length(low).0))?;
+    let event = only_shifted_event(&soon, &late, Millis(draw.length(high).0 - draw.length(low).0))?;
     let estate = scenario.in_force(before.estate);
-    (form::of(estate, &soon, &[]) == form::of(estate, &late, &[])).then_some(event)
+    (state_key::of(estate, &soon, &[]) == state_key::of(estate, &late, &[])).then_some(event)
 }
 
-/// The one event that is due later in one world than in the other, by so much, while everything else is due at the
-/// same time.
-fn moved(soon: &World, late: &World, by: Millis) -> Option<Event> {
+/// The one event that is scheduled `by` later in `late` than in `soon`, provided that all other events have
+/// the same times.
+fn only_shifted_event(soon: &World, late: &World, by: Millis) -> Option<Event> {
     let (soon, late) = (soon.queue.find(|_| true), late.queue.find(|_| true));
     let only_in = |these: &[(SimTime, Event)], those: &[(SimTime, Event)]| -> Vec<(SimTime, Event)> {
         these.iter().filter(|due| !those.contains(due)).copied().collect()
@@ -145,45 +156,45 @@ fn moved(soon: &World, late: &World, by: Millis) -> Option<Event> {
     }
 }
 
-/// Draws, and notes what came.
-struct Noting<'a> {
+/// A [`Choices`] that draws at random and records each draw.
+struct RecordingChoices<'a> {
     random: &'a mut ChaCha12Rng,
-    noted: Vec<Choice>,
+    recorded: Vec<RecordedDraw>,
 }
 
-impl Noting<'_> {
+impl RecordingChoices<'_> {
     fn note(&mut self, draw: Draw) -> u64 {
-        let came = draw.draw(self.random);
-        self.noted.push(Choice { draw, came });
-        came
+        let value = draw.draw(self.random);
+        self.recorded.push(RecordedDraw { draw, value });
+        value
     }
 }
 
-impl Choices for Noting<'_> {
-    fn pick(&mut self, _: Site, weights: &[u32]) -> usize {
+impl Choices for RecordingChoices<'_> {
+    fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {
         self.note(Draw::Pick(weights.into())) as usize
     }
 
-    fn duration(&mut self, _: Site, _: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, _: ChoicePoint, _: Millis, range: RangeInclusive<Millis>) -> Millis {
         Millis(self.note(Draw::Length(range.start().0, range.end().0)))
     }
 
-    fn exponential(&mut self, _: Site, mean: Millis) -> Millis {
+    fn exponential(&mut self, _: ChoicePoint, mean: Millis) -> Millis {
         let draw = Draw::Exponential(mean);
-        let came = self.note(draw.clone());
-        draw.length(came)
+        let value = self.note(draw.clone());
+        draw.length(value)
     }
 }
 
-/// The same again.
-struct Again(std::vec::IntoIter<Choice>);
+/// A [`Choices`] that replays recorded draws.
+struct ReplayedChoices(std::vec::IntoIter<RecordedDraw>);
 
-impl Choices for Again {
-    fn pick(&mut self, _: Site, _: &[u32]) -> usize {
-        self.0.next().map_or(0, |choice| choice.came as usize)
+impl Choices for ReplayedChoices {
+    fn pick(&mut self, _: ChoicePoint, _: &[u32]) -> usize {
+        self.0.next().map_or(0, |choice| choice.value as usize)
     }
 
-    fn duration(&mut self, _: Site, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
-        self.0.next().map_or(nominal, |choice| Millis(choice.came))
+    fn duration(&mut self, _: ChoicePoint, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
+        self.0.next().map_or(nominal, |choice| Millis(choice.value))
     }
 }

@@ -1,4 +1,4 @@
-//! The effects of a trigger, by random outcome.
+//! A decision tree that maps the random draws after a trigger to its cached outcome.
 
 use rand::RngExt;
 use rand_chacha::ChaCha12Rng;
@@ -6,36 +6,37 @@ use rand_chacha::ChaCha12Rng;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
 use crate::sample::memo::StateId;
+use crate::sample::package_runs::PackageChange;
 use crate::sample::watch::Level;
-use crate::sample::work::PackageChange;
 use crate::world::MoveCause;
 use crate::world::choices::{QUANTILES, exponential};
 use crate::world::event::Event;
 
-/// A range of more values than this is wide: it does not fork the tree, its value only says when something comes.
-pub(super) const WIDE: u64 = 4096;
+/// A draw from more values than this is *wide*. It does not branch the tree, and only sets the time of one
+/// event.
+pub(super) const MAX_BRANCHING_VALUES: u64 = 4096;
 
-/// A draw and its outcome.
+/// A random draw and the value that it gave.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) struct Choice {
+pub(in crate::sample) struct RecordedDraw {
     pub(in crate::sample) draw: Draw,
-    /// The option, or the length in milliseconds.
-    pub(in crate::sample) came: u64,
+    /// The option index, duration in milliseconds or quantile that was drawn.
+    pub(in crate::sample) value: u64,
 }
 
-/// What is drawn.
+/// The distribution of one random draw.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::sample) enum Draw {
-    /// One of some options.
+    /// A pick among options with these weights.
     Pick(Box<[u32]>),
-    /// A length, both ends included.
+    /// A uniform duration between two bounds, inclusive.
     Length(u64, u64),
-    /// A memoryless length with this mean: what comes is its quantile.
+    /// An exponential duration with this mean. The drawn value is its quantile.
     Exponential(Millis),
 }
 
 impl Draw {
-    /// Draws, exactly as [`crate::world::choices::Drawn`] does.
+    /// Draws a value, using the generator exactly as [`crate::world::choices::Drawn`] does.
     pub(in crate::sample) fn draw(&self, random: &mut ChaCha12Rng) -> u64 {
         match self {
             Draw::Pick(weights) => {
@@ -53,15 +54,15 @@ impl Draw {
         }
     }
 
-    /// The length that came.
-    pub(in crate::sample) fn length(&self, came: u64) -> Millis {
+    /// Converts a drawn value to a duration.
+    pub(in crate::sample) fn length(&self, value: u64) -> Millis {
         match self {
-            Draw::Exponential(mean) => exponential(*mean, Millis(came)),
-            _ => Millis(came),
+            Draw::Exponential(mean) => exponential(*mean, Millis(value)),
+            _ => Millis(value),
         }
     }
 
-    /// The least and the greatest that can come.
+    /// The smallest and the largest value that can be drawn.
     pub(in crate::sample) fn ends(&self) -> (u64, u64) {
         match self {
             Draw::Pick(weights) => (0, weights.len() as u64 - 1),
@@ -73,17 +74,17 @@ impl Draw {
     pub(in crate::sample) fn is_wide(&self) -> bool {
         match self {
             Draw::Pick(_) => false,
-            Draw::Length(low, high) => high - low >= WIDE,
+            Draw::Length(low, high) => high - low >= MAX_BRANCHING_VALUES,
             Draw::Exponential(_) => true,
         }
     }
 
-    /// The branch of a value.
-    fn branch(&self, came: u64) -> usize {
+    /// The index of the tree branch for a drawn value.
+    fn branch(&self, value: u64) -> usize {
         match self {
             _ if self.is_wide() => 0,
-            Draw::Pick(_) => came as usize,
-            Draw::Length(low, _) => (came - low) as usize,
+            Draw::Pick(_) => value as usize,
+            Draw::Length(low, _) => (value - low) as usize,
             Draw::Exponential(_) => 0,
         }
     }
@@ -98,46 +99,47 @@ impl Draw {
     }
 }
 
-/// Something whose moment was drawn widely.
+/// An event in a cached outcome whose time comes from a wide draw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::sample) struct Opened {
+pub(in crate::sample) struct DrawnEvent {
     pub(in crate::sample) event: Event,
-    /// From the trigger to the moment from which the drawn length counts.
+    /// The offset from the trigger at which the drawn duration starts.
     pub(in crate::sample) from: Millis,
-    /// Which of the wide draws on the way it is.
+    /// The index of its draw among the wide draws of the outcome.
     pub(in crate::sample) draw: usize,
 }
 
-/// The next rest; lengths count from the trigger.
+/// The cached effects of a trigger, up to the next settled state. All times are offsets from the trigger.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) struct End {
-    /// The state in which the cluster rests.
+pub(in crate::sample) struct CachedOutcome {
+    /// The state in which the cluster settles.
     pub(in crate::sample) to: StateId,
-    /// Until the last thing that happened.
+    /// The offset of the last event.
     pub(in crate::sample) lasts: Millis,
-    /// When how much is there changed.
+    /// The changes of the availability level.
     pub(in crate::sample) levels: Box<[(Millis, Level)]>,
-    /// When what packages depend on changed.
+    /// The changes that affect running packages.
     pub(in crate::sample) changes: Box<[(Millis, PackageChange)]>,
-    /// When resources entered their states.
+    /// The offset at which each changed resource entered its state.
     pub(in crate::sample) since: Box<[(ResourceId, Millis)]>,
-    /// When groups changed their owners.
+    /// The owner changes of groups.
     pub(in crate::sample) failovers: Box<[(GroupId, Millis, MoveCause)]>,
-    /// When nodes lost their membership.
+    /// The membership losses of nodes.
     pub(in crate::sample) losses: Box<[(NodeId, Millis)]>,
-    /// What comes at a moment that was drawn.
-    pub(in crate::sample) opened: Box<[Opened]>,
-    /// What was open before and does not come any more.
+    /// The randomly timed events that the outcome schedules.
+    pub(in crate::sample) opened: Box<[DrawnEvent]>,
+    /// The previously pending events that the outcome cancels.
     pub(in crate::sample) closed: Box<[Event]>,
-    /// Steps of the engine.
+    /// The number of engine steps that the outcome took.
     pub(in crate::sample) steps: u64,
-    /// Whether what happened before the trigger was looked at: this follows only where nothing of it counts any more.
-    pub(in crate::sample) looked_back: bool,
+    /// Whether the outcome consulted earlier failovers or losses. If so, it applies only when all of those
+    /// have expired.
+    pub(in crate::sample) used_history: bool,
 }
 
-impl End {
+impl CachedOutcome {
     fn bytes(&self) -> usize {
-        size_of::<End>()
+        size_of::<CachedOutcome>()
             + size_of_val(&*self.levels)
             + size_of_val(&*self.changes)
             + size_of_val(&*self.since)
@@ -149,37 +151,42 @@ impl End {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-enum Place {
+enum TreeNode {
     #[default]
     Unknown,
-    Fork(Draw, Box<[u32]>),
-    End(Box<End>),
+    Branch(Draw, Box<[u32]>),
+    CachedOutcome(Box<CachedOutcome>),
 }
 
-/// The tree: place 0 is its root.
+/// A decision tree over random draws, stored in a vector with the root at index 0.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::sample) struct Tree(Vec<Place>);
+pub(in crate::sample) struct Tree(Vec<TreeNode>);
 
 impl Default for Tree {
     fn default() -> Self {
-        Tree(vec![Place::Unknown])
+        Tree(vec![TreeNode::Unknown])
     }
 }
 
 impl Tree {
-    /// Draws a path to a leaf and notes the wide draws on it. `None` if the path is not cached.
-    pub(in crate::sample) fn find(&self, random: &mut ChaCha12Rng, wide: &mut Vec<Millis>) -> Option<&End> {
+    /// Draws random values along the tree to a cached outcome, and collects the wide draws in `wide`. `None`
+    /// if that path is not cached.
+    pub(in crate::sample) fn find(
+        &self,
+        random: &mut ChaCha12Rng,
+        wide: &mut Vec<Millis>,
+    ) -> Option<&CachedOutcome> {
         let mut place = &self.0[0];
         loop {
             match place {
-                Place::Unknown => return None,
-                Place::End(end) => return Some(end),
-                Place::Fork(draw, branches) => {
-                    let came = draw.draw(random);
+                TreeNode::Unknown => return None,
+                TreeNode::CachedOutcome(end) => return Some(end),
+                TreeNode::Branch(draw, branches) => {
+                    let value = draw.draw(random);
                     if draw.is_wide() {
-                        wide.push(draw.length(came));
+                        wide.push(draw.length(value));
                     }
-                    place = match branches[draw.branch(came)] {
+                    place = match branches[draw.branch(value)] {
                         0 => return None,
                         next => &self.0[next as usize],
                     };
@@ -188,29 +195,29 @@ impl Tree {
         }
     }
 
-    /// Adds an end and the way to it; what that takes of memory, in bytes.
-    pub(in crate::sample) fn add(&mut self, path: &[Choice], end: End) -> usize {
+    /// Stores an outcome under its sequence of draws. Returns the added memory in bytes.
+    pub(in crate::sample) fn add(&mut self, path: &[RecordedDraw], end: CachedOutcome) -> usize {
         let (mut place, mut bytes) = (0, end.bytes());
         for choice in path {
-            if let Place::Unknown = self.0[place] {
+            if let TreeNode::Unknown = self.0[place] {
                 let branches = choice.draw.branches();
                 bytes += branches * size_of::<u32>();
-                self.0[place] = Place::Fork(choice.draw.clone(), vec![0; branches].into());
+                self.0[place] = TreeNode::Branch(choice.draw.clone(), vec![0; branches].into());
             }
             let next = self.0.len() as u32;
-            let Place::Fork(draw, branches) = &mut self.0[place] else { return bytes };
+            let TreeNode::Branch(draw, branches) = &mut self.0[place] else { return bytes };
             assert_eq!(*draw, choice.draw, "the same is drawn after the same");
-            let branch = &mut branches[choice.draw.branch(choice.came)];
+            let branch = &mut branches[choice.draw.branch(choice.value)];
             if *branch == 0 {
                 *branch = next;
                 place = next as usize;
-                self.0.push(Place::Unknown);
-                bytes += size_of::<Place>();
+                self.0.push(TreeNode::Unknown);
+                bytes += size_of::<TreeNode>();
             } else {
                 place = *branch as usize;
             }
         }
-        self.0[place] = Place::End(Box::new(end));
+        self.0[place] = TreeNode::CachedOutcome(Box::new(end));
         bytes
     }
 }
@@ -219,15 +226,17 @@ impl Tree {
 mod tests {
     use super::*;
 
-    /// One branch too few would be a panic, one too many memory for every fork.
+    /// One branch too few would panic, and one too many would waste memory at every node.
     #[test]
     fn every_value_of_a_draw_has_a_branch_of_its_own() {
-        for draw in [Draw::Pick([3, 1, 2].into()), Draw::Length(5, 9), Draw::Length(7, 7 + WIDE - 1)] {
+        for draw in
+            [Draw::Pick([3, 1, 2].into()), Draw::Length(5, 9), Draw::Length(7, 7 + MAX_BRANCHING_VALUES - 1)]
+        {
             let (low, high) = draw.ends();
-            let branches: Vec<usize> = (low..=high).map(|came| draw.branch(came)).collect();
+            let branches: Vec<usize> = (low..=high).map(|value| draw.branch(value)).collect();
             assert_eq!(branches, (0..draw.branches()).collect::<Vec<_>>(), "{draw:?}");
         }
-        for wide in [Draw::Length(7, 7 + WIDE), Draw::Exponential(Millis(1))] {
+        for wide in [Draw::Length(7, 7 + MAX_BRANCHING_VALUES), Draw::Exponential(Millis(1))] {
             assert_eq!((wide.branch(9), wide.branches()), (0, 1), "{wide:?}");
         }
     }

@@ -1,4 +1,4 @@
-//! Groups that differ in nothing but their names.
+//! Finds groups that differ only in their names.
 
 use crate::model::client::NameTarget;
 use crate::model::estate::Estate;
@@ -12,23 +12,24 @@ use crate::sweep::coupling::Coupling;
 use crate::world::event::Event;
 use crate::world::{ResourceWorld, World};
 
-/// For each group the first that is interchangeable with it.
-pub(super) fn twins(estate: &Estate) -> Vec<GroupId> {
+/// For each group, the first group that is interchangeable with it.
+pub(super) fn representatives(estate: &Estate) -> Vec<GroupId> {
     let coupling = Coupling::of(estate);
-    let keeps_to_itself: IdVec<GroupId, bool> = estate
+    let is_unreferenced: IdVec<GroupId, bool> = estate
         .groups
         .ids()
-        .map(|group| coupling.is_independent(group) && keeps_to_itself(estate, group))
+        .map(|group| coupling.is_independent(group) && is_unreferenced(estate, group))
         .collect();
     let owner_and_size =
         |group: GroupId| (estate.groups[group].owner_node, estate.groups[group].resources.len());
     super::first_of_each(estate.groups.len(), owner_and_size, |one, other| {
-        keeps_to_itself[one] && keeps_to_itself[other] && are_alike(estate, one, other)
+        is_unreferenced[one] && is_unreferenced[other] && are_alike(estate, one, other)
     })
 }
 
-/// Whether no promise, client or file names a group, and it holds nothing that is unlike any other.
-fn keeps_to_itself(estate: &Estate, group: GroupId) -> bool {
+/// Whether a group can be interchangeable: no promise, client or file refers to it, and it has no special
+/// resources or policies.
+fn is_unreferenced(estate: &Estate, group: GroupId) -> bool {
     let info = &estate.groups[group];
     let own = |resource: ResourceId| estate.resources[resource].group == group;
     let named_by_promise =
@@ -68,36 +69,40 @@ fn are_alike(estate: &Estate, one: GroupId, other: GroupId) -> bool {
         && a.resources.len() == b.resources.len()
         && a.resources.iter().zip(&b.resources).all(|(one, other)| {
             let (one, other) = (&estate.resources[*one], &estate.resources[*other]);
-            told(one, a) == told(other, b)
+            anonymized(one, a) == anonymized(other, b)
         })
 }
 
-/// What a group says of itself, without its name and its resources.
+/// A copy of a group without its name and resources, for comparison.
 fn policies(group: &Group) -> Group {
     Group { name: String::new(), resources: Vec::new(), ..group.clone() }
 }
 
-/// What a resource says of itself, with those of its group by their places in it.
-fn told(resource: &Resource, group: &Group) -> Resource {
+/// A copy of a resource for comparison: without names, and with dependencies as positions within its group.
+fn anonymized(resource: &Resource, group: &Group) -> Resource {
     let place = |of: ResourceId| {
         let index = group.resources.iter().position(|resource| *resource == of);
         ResourceId::from_index(index.expect("a resource depends on those of its group"))
     };
-    let mut told = Resource { name: String::new(), group: GroupId::from_index(0), ..resource.clone() };
-    told.depends_on.parts.iter_mut().flat_map(|part| &mut part.any_of).for_each(|of| *of = place(*of));
-    told.dependents.iter_mut().for_each(|of| *of = place(*of));
-    told.dependents.sort();
-    if let ResourceKind::NetworkName { dns_name } = &mut told.kind {
+    let mut anonymized = Resource { name: String::new(), group: GroupId::from_index(0), ..resource.clone() };
+    anonymized.depends_on.parts.iter_mut().flat_map(|part| &mut part.any_of).for_each(|of| *of = place(*of));
+    anonymized.dependents.iter_mut().for_each(|of| *of = place(*of));
+    anonymized.dependents.sort();
+    if let ResourceKind::NetworkName { dns_name } = &mut anonymized.kind {
         dns_name.clear();
     }
-    told
+    anonymized
 }
 
-/// Of the interchangeable groups, the first that is in the same condition as each.
-pub(super) fn in_the_same_condition(estate: &Estate, twins: &[GroupId], world: &World) -> Vec<GroupId> {
+/// For each group, the first interchangeable group with the same runtime state.
+pub(super) fn in_the_same_condition(
+    estate: &Estate,
+    representatives: &[GroupId],
+    world: &World,
+) -> Vec<GroupId> {
     super::first_of_each(
-        twins.len(),
-        |group: GroupId| twins[group.index()],
+        representatives.len(),
+        |group: GroupId| representatives[group.index()],
         |one, other| are_in_the_same_condition(estate, world, one, other),
     )
 }

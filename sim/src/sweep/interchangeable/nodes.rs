@@ -1,4 +1,4 @@
-//! Nodes that nothing tells apart.
+//! Finds nodes that differ only in their names.
 
 use crate::model::client::NameTarget;
 use crate::model::cluster::ShareHost;
@@ -11,19 +11,19 @@ use crate::model::storage::{StoreKind, Volume};
 use crate::world::World;
 use crate::world::event::Event;
 
-/// For each node the first that is interchangeable with it.
-pub(super) fn twins(estate: &Estate) -> Vec<NodeId> {
+/// For each node, the first node that is interchangeable with it.
+pub(super) fn representatives(estate: &Estate) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for node in estate.cluster.nodes.ids() {
         let before = firsts.last().copied();
-        let first = before.filter(|first| is_spare(estate, node) && is_spare(estate, *first));
+        let first = before.filter(|first| is_unreferenced(estate, node) && is_unreferenced(estate, *first));
         firsts.push(first.filter(|first| are_alike(estate, *first, node)).unwrap_or(node));
     }
     firsts
 }
 
-/// Whether nothing names a node, and nothing is on it that others have not.
-fn is_spare(estate: &Estate, node: NodeId) -> bool {
+/// Whether a node can be interchangeable: no setting refers to it, and it holds nothing that others lack.
+fn is_unreferenced(estate: &Estate, node: NodeId) -> bool {
     let named_by_group = estate.groups.iter().any(|group| {
         group.owner_node == node
             || group.preferred_owners.contains(&node)
@@ -42,11 +42,11 @@ fn is_spare(estate: &Estate, node: NodeId) -> bool {
         && !named_by_promise
         && estate.cluster.lower_quorum_priority_node != Some(node)
         && estate.cluster.share_host() != Some(ShareHost::Node(node))
-        && !holds_anything(estate, node)
+        && !has_local_data(estate, node)
 }
 
-/// Files, folders or an instance of its own.
-fn holds_anything(estate: &Estate, node: NodeId) -> bool {
+/// Whether a node has local files, package folders or a SQL Server instance.
+fn has_local_data(estate: &Estate, node: NodeId) -> bool {
     let local = Volume::Local(node);
     let files =
         estate.files.pairs().any(|(id, file)| file.volume == local && estate.file_contents[id].is_some());
@@ -70,10 +70,10 @@ fn are_alike(estate: &Estate, one: NodeId, other: NodeId) -> bool {
         && estate.resources.iter().all(|resource| both(resource.possible_owners))
         && estate.cluster.networks.iter().all(|network| both(network.nodes))
         && services(estate, one) == services(estate, other)
-        && estate.contents.iter().all(|content| means_the_same(content, one, other))
+        && estate.contents.iter().all(|content| resolves_equally(content, one, other))
 }
 
-/// What is installed on a node, described without naming it.
+/// Describes the services of a node without the node's name, for comparison.
 fn services(estate: &Estate, node: NodeId) -> Vec<String> {
     let of_node = estate.services.pairs().filter(|(_, service)| service.node == node);
     of_node
@@ -89,8 +89,8 @@ fn services(estate: &Estate, node: NodeId) -> Vec<String> {
         .collect()
 }
 
-/// Whether a configuration reaches the same instances from both.
-fn means_the_same(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
+/// Whether an SSIS configuration resolves to the same instances on both nodes.
+fn resolves_equally(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
     let ServiceConfig::Valid(configuration) = content else { return true };
     configuration.folders.iter().all(|folder| match &folder.store {
         FolderStore::SqlServer { on_node, .. } => on_node[one] == on_node[other],
@@ -98,13 +98,13 @@ fn means_the_same(content: &ServiceConfig, one: NodeId, other: NodeId) -> bool {
     })
 }
 
-/// Of the interchangeable nodes, the first that is in the same condition as each, with none in another condition
+/// For each node, the first interchangeable node with the same runtime state and no node in another state
 /// between them.
-pub(super) fn in_the_same_condition(twins: &[NodeId], world: &World) -> Vec<NodeId> {
+pub(super) fn in_the_same_condition(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
-    for (index, twin) in twins.iter().enumerate() {
+    for (index, twin) in representatives.iter().enumerate() {
         let node = NodeId::from_index(index);
-        let before = index.checked_sub(1).filter(|before| twins[*before] == *twin);
+        let before = index.checked_sub(1).filter(|before| representatives[*before] == *twin);
         let before =
             before.filter(|before| are_in_the_same_condition(world, NodeId::from_index(*before), node));
         firsts.push(before.map_or(node, |before| firsts[before]));
@@ -132,7 +132,7 @@ fn are_in_the_same_condition(world: &World, one: NodeId, other: NodeId) -> bool 
         !owns && !is_drained
     };
     world.nodes[one] == world.nodes[other]
-        && world.links.whole()
+        && world.links.is_intact()
         && world.replication.stopped_instances.values().all(|stopped| both(*stopped))
         && is_idle(one)
         && is_idle(other)

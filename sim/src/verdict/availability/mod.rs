@@ -1,4 +1,5 @@
-//! The effects of a run on availability groups: data loss, the reasons why a group stays down, and the way forward.
+//! The effects of a run on availability groups: data loss, the reasons why a group stays down, and how to
+//! recover it.
 
 mod obstacles;
 mod orders;
@@ -9,13 +10,13 @@ mod upgrade;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use obstacles::{Obstacle, UnfitReplica};
-pub use orders::Refusal;
+pub use orders::ReplicaRefusal;
 pub(super) use orders::{cause_of_order, missed_target};
 pub use outage::{GroupCause, GroupOutage};
 pub use sweep::{Downtime, FaultSequence, GroupSweep};
 pub use upgrade::{Upgrade, UpgradeFailover};
 
-use super::effects::Observed;
+use super::effects::CompletedRun;
 use crate::decisions::availability::GroupView;
 use crate::decisions::availability::catalog::{self, CatalogDuty};
 use crate::decisions::quiescence::{self, Quiescence};
@@ -28,7 +29,7 @@ use crate::model::unknown::UnknownFact;
 use crate::run::{Failover, ListenerChange, MissingFact, Run};
 use crate::world::World;
 
-/// The key of a replica whose value can be unknown.
+/// The estate file key for a replica's synchronization state, which can be unknown.
 pub const SYNCHRONIZATION_STATE: &str = "synchronization-state";
 
 /// The effects of one run on the availability groups. Each group is named by its resource.
@@ -40,13 +41,13 @@ pub struct AvailabilityEffects {
     pub unplaced: BTreeSet<ResourceId>,
     /// The groups that are Online for some time without being able to commit (`ag:AG-09`).
     pub blocked: BTreeSet<ResourceId>,
-    /// The secondaries of online groups whose instances have stopped or hang since the start, on nodes that run.
+    /// The secondaries of online groups whose instances stopped or hung during the run, on nodes that are up.
     pub stopped: Vec<UnfitReplica>,
     /// The replicas that a forced failover leaves suspended.
     pub suspended: Vec<Suspended>,
     /// The listeners that end online with other addresses, or with other addresses in DNS.
     pub listeners: Vec<ListenerChange>,
-    /// What SSISDB needs because of the failovers and updates.
+    /// The manual SSISDB tasks that the failovers and updates require, by availability group.
     pub catalog_duties: Vec<(ResourceId, CatalogDuty)>,
     /// The rolling upgrade, if the steps patch a cluster that has replicas.
     pub upgrade: Option<Upgrade>,
@@ -55,17 +56,17 @@ pub struct AvailabilityEffects {
 /// The replicas of one group to which data movement is suspended at the end of a run, and was not before (`ag:AG-51`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Suspended {
-    /// The group.
+    /// The resource of the availability group.
     pub availability_group: ResourceId,
-    /// Their nodes.
+    /// The nodes of the suspended replicas.
     pub nodes: NodeSet,
-    /// Those of them that can have transactions which the primary lacks (`ag:AG-64`).
+    /// The nodes whose replicas can have transactions that the primary lacks (`ag:AG-64`).
     pub diverged: NodeSet,
 }
 
 impl AvailabilityEffects {
-    pub(super) fn of(run: &Observed<'_>) -> AvailabilityEffects {
-        let (estate, world, all) = (run.estate(), run.last(), &run.played.run.failovers);
+    pub(super) fn of(run: &CompletedRun<'_>) -> AvailabilityEffects {
+        let (estate, world, all) = (run.estate(), run.last(), &run.simulated.run.failovers);
         let upgrade = Upgrade::of(estate, run.steps());
         let is_changed = |change: &&ListenerChange| {
             let (first, last) = (&change.first, &change.last);
@@ -79,14 +80,14 @@ impl AvailabilityEffects {
         });
         let unplaced = all.iter().filter(|failover| failover.rests_on == Some(MissingFact::Replicas));
         AvailabilityEffects {
-            failovers: worst_failovers(&run.played.run),
+            failovers: worst_failovers(&run.simulated.run),
             unplaced: unplaced.map(|failover| failover.availability_group).collect(),
             blocked: blocked.collect(),
             stopped: GroupView::all(estate, world).flat_map(|view| stopped(view, run.before())).collect(),
             suspended: GroupView::all(estate, world)
                 .filter_map(|view| suspended(view, run.before()))
                 .collect(),
-            listeners: run.played.run.listeners.iter().filter(is_changed).cloned().collect(),
+            listeners: run.simulated.run.listeners.iter().filter(is_changed).cloned().collect(),
             catalog_duties: catalog_duties(run, upgrade.as_ref()),
             upgrade,
         }
@@ -102,7 +103,8 @@ fn has_lost_data(failover: &Failover) -> bool {
     failover.at.is_some() && matches!(failover.loss, DataLoss::Possible { .. })
 }
 
-/// For each group that fails over in a run or waits for a failover, the one with the worst loss; of equal ones the last.
+/// For each group that fails over in a run or needs to, the failover with the worst data loss. Ties go to the
+/// last.
 pub fn worst_failovers(run: &Run) -> Vec<Failover> {
     let rank = |failover: &Failover| (has_lost_data(failover), failover.loss);
     // A group that is still changing may not need the failover that it seems to wait for.
@@ -126,7 +128,7 @@ fn stopped(view: GroupView<'_>, before: &World) -> Vec<UnfitReplica> {
     let unfit = view
         .secondaries()
         .filter(is_new)
-        .filter_map(|one| obstacles::of(view, one, obstacles::Mover::SqlServer));
+        .filter_map(|one| obstacles::of(view, one, obstacles::FailoverInitiator::SqlServer));
     let is_stand_alone =
         |one: &UnfitReplica| matches!(view.estate.replicas[one.replica].instance, Instance::StandAlone(_));
     unfit
@@ -136,7 +138,8 @@ fn stopped(view: GroupView<'_>, before: &World) -> Vec<UnfitReplica> {
         .collect()
 }
 
-/// The worst loss of each group that has failed over in a run or is down at its end, if it goes on without what has failed.
+/// The worst data loss of each group that failed over in a run, or that is down at its end and would have to
+/// continue without its primary.
 pub fn data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataLoss> {
     let at_risk =
         with_data_at_risk(estate, &run.last).map(|group| (group, DataLoss::Possible { estimate: None }));
@@ -161,13 +164,14 @@ fn suspended(view: GroupView<'_>, before: &World) -> Option<Suspended> {
     })
 }
 
-fn catalog_duties(run: &Observed<'_>, upgrade: Option<&Upgrade>) -> Vec<(ResourceId, CatalogDuty)> {
+fn catalog_duties(run: &CompletedRun<'_>, upgrade: Option<&Upgrade>) -> Vec<(ResourceId, CatalogDuty)> {
     let (estate, mut duties) = (run.estate(), Vec::new());
     let patched = upgrade.map_or(NodeSet::EMPTY, |upgrade| upgrade.nodes);
     for group in &estate.availability_groups {
         let is_patched =
             group.replicas.iter().any(|one| !estate.replica_nodes(*one).intersection(patched).is_empty());
-        let fails_over = run.played.run.failovers.iter().any(|one| one.availability_group == group.resource);
+        let fails_over =
+            run.simulated.run.failovers.iter().any(|one| one.availability_group == group.resource);
         let at_update = catalog::at_update(group).filter(|_| is_patched);
         let at_failover = catalog::at_failover(estate, group).into_iter().filter(|_| fails_over);
         duties.extend(at_update.into_iter().chain(at_failover).map(|duty| (group.resource, duty)));
@@ -186,7 +190,8 @@ pub(super) fn with_data_at_risk<'a>(
     GroupView::all(estate, world).filter(is_at_risk).map(|view| view.group.resource)
 }
 
-/// The unread facts of an estate, with one for each group that has a synchronous secondary whose state was not read.
+/// The unknown settings of an estate, plus one for each group that has a synchronous secondary of unknown
+/// state.
 pub(super) fn unknown_facts(estate: &Estate) -> Vec<UnknownFact> {
     let groups = estate.availability_groups.iter().filter(|group| {
         let mut secondaries =

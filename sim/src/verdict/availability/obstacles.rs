@@ -1,10 +1,10 @@
-//! What keeps a replica from taking its availability group (`ag:AG-10`).
+//! The reasons why a replica cannot take over its availability group (`ag:AG-10`).
 
 use crate::decisions::availability::{GroupView, listener};
 use crate::model::ids::{NodeId, ReplicaId};
 use crate::world::Machine;
 
-/// What keeps a replica from taking its group. Those that are easiest to remove come first.
+/// A reason why a replica cannot take over its group, ordered from easiest to hardest to fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Obstacle {
     /// `NT AUTHORITY\SYSTEM` lacks permissions on its instance (`ag:AG-90`).
@@ -38,7 +38,7 @@ pub enum Obstacle {
 }
 
 impl Obstacle {
-    /// Its name in answers.
+    /// The name used in output.
     pub fn name(self) -> &'static str {
         match self {
             Obstacle::SystemLacksPermissions => "system-lacks-permissions",
@@ -54,26 +54,26 @@ impl Obstacle {
         }
     }
 
-    /// Whether the replica itself is out of reach.
+    /// Whether the obstacle is that the replica's instance or node is unavailable.
     pub fn is_absence(self) -> bool {
         (Obstacle::InstanceStopped..=Obstacle::NodeDown).contains(&self)
     }
 }
 
-/// A replica that can't take its group.
+/// A replica that can't take over its group, with the reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnfitReplica {
-    /// The first thing that keeps it from doing so.
+    /// The first reason why it can't take over.
     pub obstacle: Obstacle,
-    /// The replica.
+    /// The replica that can't take over.
     pub replica: ReplicaId,
-    /// Its node.
+    /// The node of that replica.
     pub node: NodeId,
 }
 
-/// Who would give the group to a replica.
+/// The component that would fail the group over to a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Mover {
+pub(super) enum FailoverInitiator {
     /// The cluster, by itself or through its tools.
     Cluster,
     /// A planned failover in SQL Server, for which failover modes and owners do not matter.
@@ -81,10 +81,14 @@ pub(super) enum Mover {
 }
 
 /// The obstacle of a replica, if it has one.
-pub(super) fn of(view: GroupView<'_>, replica: ReplicaId, mover: Mover) -> Option<UnfitReplica> {
+pub(super) fn of(
+    view: GroupView<'_>,
+    replica: ReplicaId,
+    initiator: FailoverInitiator,
+) -> Option<UnfitReplica> {
     let (node, state) = (view.node_of(replica), view.world.replica(replica));
     let is_behind = !view.has_all_commits(replica);
-    let needs_partner = mover == Mover::Cluster && replica != view.primary();
+    let needs_partner = initiator == FailoverInitiator::Cluster && replica != view.primary();
     let checks = [
         (view.world.nodes[node].machine != Machine::On, Obstacle::NodeDown),
         (!view.runs(replica), Obstacle::InstanceStopped),
@@ -112,9 +116,12 @@ pub(super) fn of(view: GroupView<'_>, replica: ReplicaId, mover: Mover) -> Optio
 }
 
 /// The obstacles of the secondaries, the easiest first; `None` if one of them has none.
-pub(super) fn of_all_secondaries(view: GroupView<'_>, mover: Mover) -> Option<Vec<UnfitReplica>> {
+pub(super) fn of_all_secondaries(
+    view: GroupView<'_>,
+    initiator: FailoverInitiator,
+) -> Option<Vec<UnfitReplica>> {
     let mut all: Vec<UnfitReplica> =
-        view.secondaries().map(|one| of(view, one, mover)).collect::<Option<_>>()?;
+        view.secondaries().map(|one| of(view, one, initiator)).collect::<Option<_>>()?;
     all.sort_unstable();
     Some(all)
 }

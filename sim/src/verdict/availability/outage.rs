@@ -1,28 +1,29 @@
 //! The reason why an availability group with replicas is down at the end of a run, and the ways to bring it back.
 
-use super::obstacles::{self, Mover, Obstacle, UnfitReplica};
+use super::obstacles::{self, FailoverInitiator, Obstacle, UnfitReplica};
 use crate::decisions::availability::GroupView;
 use crate::decisions::availability::recovery::Recovery;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
 use crate::verdict::causes::{last_failure, refused_failover};
-use crate::verdict::effects::Observed;
+use crate::verdict::effects::CompletedRun;
 use crate::world::ResourceState;
 
 /// An availability group that clients can't use at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupOutage {
-    /// Its resource.
+    /// The resource of the availability group.
     pub availability_group: ResourceId,
-    /// The reason.
+    /// The reason why the group is down.
     pub cause: GroupCause,
     /// The node of its last primary.
     pub primary: NodeId,
-    /// What keeps that primary from going on, if anything does.
+    /// The reason why that primary cannot continue, if any.
     pub primary_obstacle: Option<Obstacle>,
-    /// The replicas that have every committed transaction and are out of reach. The return of any of them loses nothing.
+    /// The unavailable replicas that have every committed transaction. Bringing any of them back loses no
+    /// data.
     pub absent: Vec<UnfitReplica>,
-    /// The way to go on with the instances that run, and the node to do it on.
+    /// The way to recover with the instances that still run, and the node to do it on.
     pub recovery: Option<(Recovery, NodeId)>,
 }
 
@@ -35,30 +36,32 @@ pub enum GroupCause {
     ForcedQuorum,
     /// It is Online, and too few secondaries are synchronized for a commit (`ag:AG-09`).
     TooFewSecondaries {
-        /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`.
+        /// The number of secondaries that must confirm each commit.
         required: u8,
         /// The secondaries that confirm no commit.
         unfit: Vec<UnfitReplica>,
     },
     /// A partner is ready, but the role has reached its failover threshold (`ag:AG-32`).
     FailoverThreshold {
-        /// `FailoverThreshold`.
+        /// The role's `FailoverThreshold`: the maximum failovers per period.
         limit: u32,
-        /// `FailoverPeriod`.
+        /// The role's `FailoverPeriod`, in which failovers are counted.
         period: Millis,
     },
-    /// No secondary can take over (`ag:AG-13`). The one that is nearest to it comes first.
+    /// No secondary can take over (`ag:AG-13`). The one that is easiest to fix comes first.
     NoTarget(Vec<UnfitReplica>),
 }
 
 impl GroupOutage {
-    /// `None` if the role has no group with replicas, or is offline for a reason that any role can have.
-    pub(in crate::verdict) fn of(run: &Observed<'_>, role: GroupId) -> Option<GroupOutage> {
+    /// Explains why a role's availability group is down; `None` if it has no replicas, or is offline for a
+    /// reason that any role can have.
+    pub(in crate::verdict) fn of(run: &CompletedRun<'_>, role: GroupId) -> Option<GroupOutage> {
         let (estate, world) = (run.estate(), run.last());
         let group =
             estate.availability_group_in(role).filter(|group| !world.serving(estate, group.resource))?;
         let view = GroupView { estate, world, group };
-        let primary_obstacle = obstacles::of(view, view.primary(), Mover::Cluster).map(|one| one.obstacle);
+        let primary_obstacle =
+            obstacles::of(view, view.primary(), FailoverInitiator::Cluster).map(|one| one.obstacle);
         let cause = cause(run, view, role, primary_obstacle)?;
         let complete = std::iter::once(view.primary())
             .chain(view.secondaries())
@@ -72,7 +75,7 @@ impl GroupOutage {
             primary: view.node_of(view.primary()),
             primary_obstacle,
             absent: complete
-                .filter_map(|one| obstacles::of(view, one, Mover::SqlServer))
+                .filter_map(|one| obstacles::of(view, one, FailoverInitiator::SqlServer))
                 .filter(is_absent)
                 .collect(),
             recovery: view.recovery().map(|recovery| (recovery, view.node_of(recovery.replica))),
@@ -80,7 +83,7 @@ impl GroupOutage {
         })
     }
 
-    /// The name of its cause in answers.
+    /// The name of the cause in output.
     pub fn name(&self) -> &'static str {
         match &self.cause {
             GroupCause::NoQuorum => "no-quorum",
@@ -93,7 +96,7 @@ impl GroupOutage {
 }
 
 fn cause(
-    run: &Observed<'_>,
+    run: &CompletedRun<'_>,
     view: GroupView<'_>,
     role: GroupId,
     primary: Option<Obstacle>,
@@ -107,8 +110,10 @@ fn cause(
     }
     if view.has_active_primary() && view.blocks_commits() {
         let is_unfit = |one: &UnfitReplica| one.obstacle >= Obstacle::NotSynchronized;
-        let unfit =
-            view.secondaries().filter_map(|one| obstacles::of(view, one, Mover::SqlServer)).filter(is_unfit);
+        let unfit = view
+            .secondaries()
+            .filter_map(|one| obstacles::of(view, one, FailoverInitiator::SqlServer))
+            .filter(is_unfit);
         let required = view.group.required_synchronized_secondaries;
         return Some(GroupCause::TooFewSecondaries { required, unfit: unfit.collect() });
     }
@@ -118,7 +123,7 @@ fn cause(
     if state.state == ResourceState::Online || !state.wanted || !has_failed {
         return None;
     }
-    match obstacles::of_all_secondaries(view, Mover::Cluster) {
+    match obstacles::of_all_secondaries(view, FailoverInitiator::Cluster) {
         Some(unfit) => Some(GroupCause::NoTarget(unfit)),
         // A failover does not help where the listener is what fails.
         None if last_failure(run, role, None).is_some_and(|failure| failure.resource != resource) => None,

@@ -1,6 +1,7 @@
-//! The faults and pairs of faults after which an availability group stays down.
+//! Searches for the faults and pairs of faults after which an availability group stays down.
 //!
-//! The general sweep keeps only what breaks a promise. This search keeps each result, with its data loss and the way forward.
+//! The general sweep keeps only what breaks a promise. This search keeps each result, with its data loss and
+//! recovery.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -20,18 +21,18 @@ use crate::model::verb::Action;
 use crate::run::Failover;
 use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
-use crate::verdict::effects::Observed;
+use crate::verdict::effects::CompletedRun;
 use crate::verdict::outcomes::Outcomes;
 use crate::verdict::trial::with_script;
 
 /// Work budget, in runs times resources.
 const BUDGET: usize = 500_000;
-/// The most random outcomes of one sequence.
+/// Maximum random outcomes tried for one fault sequence.
 const MAX_OUTCOMES: usize = 16;
 /// The time that the cluster gets to become stable.
 const HORIZON: Millis = Millis::hours(24);
 
-/// What lasting faults do to the availability groups with replicas.
+/// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
 pub struct GroupSweep {
     /// The different ways in which a group stays down, the worst first.
@@ -40,16 +41,16 @@ pub struct GroupSweep {
     pub longest_outage: Option<Millis>,
     /// The number of sequences that were simulated.
     pub tried: usize,
-    /// The number of those that were left out, for lack of budget or because the search was stopped.
+    /// The number of sequences that were skipped, for lack of budget or because the search was stopped.
     pub untried: usize,
 }
 
-/// One or two faults.
+/// A sequence of one or two faults.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultSequence {
     /// The faults, in order.
     pub faults: Vec<Action>,
-    /// Whether two happen at the same moment, and not one after the cluster has become stable.
+    /// Whether two faults happen at the same time, rather than the second after the cluster has settled.
     pub at_once: bool,
 }
 
@@ -62,17 +63,17 @@ pub struct Downtime {
     pub sequences: Vec<FaultSequence>,
     /// The longest time until the cluster's own retry brings it back; `None` if a person must act.
     pub back_after: Option<Millis>,
-    /// The reason.
+    /// The reason why the group stays down.
     pub cause: OfflineCause,
-    /// The failover that it waits for.
+    /// The manual failover that the group needs, if any.
     pub failover: Option<Failover>,
-    /// The loss of going on without what has failed.
+    /// The data lost by continuing without the failed replica.
     pub loss: DataLoss,
     /// Whether another random choice ends better.
     pub by_chance: bool,
 }
 
-/// Greater is worse.
+/// How bad it is that a group stays down. Greater is worse.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Severity {
     UntilRetry,
@@ -89,7 +90,7 @@ impl Downtime {
         }
     }
 
-    /// Whether both need the same from a person.
+    /// Whether two results concern the same group and need the same remedy.
     fn is_like(&self, other: &Downtime) -> bool {
         let has_same_remedy = match (&self.cause, &other.cause) {
             (OfflineCause::AvailabilityGroup(a), OfflineCause::AvailabilityGroup(b)) => {
@@ -104,7 +105,8 @@ impl Downtime {
 }
 
 impl GroupSweep {
-    /// Tries the lasting faults of a sweep that concern a group, and their pairs if the sweep has more than one fault.
+    /// Simulates the sweep's permanent faults that concern an availability group, and their pairs if the
+    /// sweep allows more than one fault.
     pub fn of(vocabulary: &Scenario, settings: &Settings, stop: &AtomicBool) -> GroupSweep {
         let estate = &vocabulary.estate;
         if estate.availability_groups.is_empty() {
@@ -112,7 +114,7 @@ impl GroupSweep {
         }
         let faults = relevant_faults(vocabulary);
         let scenario = Scenario { horizon: SimTime::START + HORIZON, ..Scenario::of_nothing(estate.clone()) };
-        let mut search = Search {
+        let mut search = DowntimeSearch {
             chain: Chain { scenario, turns: Vec::new(), ends: Ends::AtRest },
             max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES },
             runs_left: BUDGET / estate.resources.len(),
@@ -140,7 +142,7 @@ impl GroupSweep {
     }
 }
 
-/// The lasting faults, but for those of unrelated roles. Losses of nodes and sites come first.
+/// The permanent faults, except those of unrelated roles. Losses of nodes and sites come first.
 fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
     let estate = &vocabulary.estate;
     let is_relevant = |fault: &&Action| match (fault, fault.target().0) {
@@ -169,7 +171,7 @@ fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
 
 type Severities = BTreeMap<ResourceId, Severity>;
 
-struct Search<'a> {
+struct DowntimeSearch<'a> {
     chain: Chain,
     max_outcomes: usize,
     runs_left: usize,
@@ -177,7 +179,7 @@ struct Search<'a> {
     found: GroupSweep,
 }
 
-impl Search<'_> {
+impl DowntimeSearch<'_> {
     /// Notes each group that a sequence leaves worse off than its faults alone do, in its worst outcome.
     fn try_sequence(&mut self, faults: &[&Action], at_once: bool, alone: &[&Severities]) -> Severities {
         if self.runs_left == 0 || self.stop.load(Ordering::Relaxed) {
@@ -191,9 +193,9 @@ impl Search<'_> {
         Outcomes::of(&self.chain.scenario, true).for_each(max_outcomes, |choices| {
             if outcomes.len() < max_outcomes {
                 self.runs_left = self.runs_left.saturating_sub(1);
-                let played =
-                    chain::play(&self.chain, choices).expect("no turn has a moment that another could pass");
-                outcomes.push(self.downtimes(&played));
+                let simulated = chain::simulate(&self.chain, choices)
+                    .expect("no turn has a moment that another could pass");
+                outcomes.push(self.downtimes(&simulated));
             }
         });
         let mut worst: BTreeMap<ResourceId, &Downtime> = BTreeMap::new();
@@ -228,8 +230,8 @@ impl Search<'_> {
     }
 
     /// The groups that one run leaves down; none if one of its faults can't happen.
-    fn downtimes(&mut self, played: &ChainOutcome) -> Vec<Downtime> {
-        let run = &played.run;
+    fn downtimes(&mut self, simulated: &ChainOutcome) -> Vec<Downtime> {
+        let run = &simulated.run;
         if run.trace.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
             return Vec::new();
         }
@@ -248,11 +250,11 @@ impl Search<'_> {
         if down.is_empty() {
             return Vec::new();
         }
-        let script = self.chain.script(&played.starts);
+        let script = self.chain.script(&simulated.starts);
         with_script(&mut self.chain.scenario, script, |scenario| {
             let mut aftermath = Aftermath::default();
             aftermath.wait(scenario, run);
-            let (observed, failovers) = (Observed { scenario, played }, worst_failovers(run));
+            let (observed, failovers) = (CompletedRun { scenario, simulated }, worst_failovers(run));
             let losses = data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
                 let failover =

@@ -18,7 +18,8 @@ pub struct Upgrade {
     pub failovers: Vec<UpgradeFailover>,
     /// The groups whose automatic failover is turned off meanwhile, each with the node of such a replica.
     pub made_manual: Vec<(ResourceId, NodeId)>,
-    /// The same for replicas that are synchronous only meanwhile.
+    /// The groups with a replica that is made synchronous only for the upgrade, each with that replica's
+    /// node.
     pub made_synchronous: Vec<(ResourceId, NodeId)>,
     /// Whether every failover follows a wait for synchronization, because nothing fails in the run.
     pub waits_for_synchronization: bool,
@@ -36,13 +37,13 @@ pub struct UpgradeFailover {
 }
 
 impl Upgrade {
-    /// `None` if the estate has no replicas, or no node is patched.
+    /// Recognizes a rolling upgrade in a script; `None` if the estate has no replicas, or no node is patched.
     pub fn of(estate: &Estate, steps: &[ScriptStep]) -> Option<Upgrade> {
         if estate.replicas.is_empty() {
             return None;
         }
         let mut upgrade = Upgrade::default();
-        // From the end: whether a step supports a patch depends on the step after it.
+        // Scan backward, because whether a step supports a patch depends on the step after it.
         let (mut next_patched, mut precedes_upgrade_step) = (None, false);
         for (position, step) in steps.iter().enumerate().rev() {
             if let Some(node) = patched_by(&steps[position..]) {
@@ -98,7 +99,8 @@ fn patched_by(steps: &[ScriptStep]) -> Option<NodeId> {
     }
 }
 
-/// Whether the same mode of the same replica gets its other value beyond the next restart of a node.
+/// Whether one of `others`, beyond the next node restart, sets the same mode of the same replica to its other
+/// value.
 fn is_reverted_across_restart<'a>(action: &Action, others: impl Iterator<Item = &'a ScriptStep>) -> bool {
     let Action::ModifyReplica { change, .. } = action else { return false };
     others.skip_while(|step| !matches!(step.action, Action::NodeReboot(_))).any(|step| match &step.action {

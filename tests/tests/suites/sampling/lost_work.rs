@@ -160,7 +160,7 @@ fn packages_change_no_life_and_what_is_remembered_changes_no_package() {
             SampledEstate::of(estate, Availability::Quorum, Millis::hours(24 * 2000)).unwrap()
         };
         let (with, without) = (study(&with), study(&without));
-        let (mut remembered, mut played) = (RunSimulator::of(&with), RunSimulator::played(&with));
+        let (mut remembered, mut played) = (RunSimulator::of(&with), RunSimulator::uncached(&with));
         let mut idle = RunSimulator::of(&without);
         for life in 0..3 {
             let mut seen = remembered.simulate(9, life);

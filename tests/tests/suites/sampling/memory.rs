@@ -32,7 +32,7 @@ fn watches(estate: &Estate) -> Vec<Availability> {
 fn assert_same(name: &str, estate: &Estate, days: u64, lives: u64) {
     for watch in watches(estate) {
         let study = SampledEstate::of(estate, watch.clone(), Millis::hours(24 * days)).unwrap();
-        let (mut remembered, mut played) = (RunSimulator::of(&study), RunSimulator::played(&study));
+        let (mut remembered, mut played) = (RunSimulator::of(&study), RunSimulator::uncached(&study));
         for number in 0..lives {
             assert_eq!(
                 remembered.simulate(5, number),

@@ -12,7 +12,7 @@ use crate::model::time::Millis;
 use crate::world::reason::Reason;
 use crate::world::{Machine, ResourceState};
 
-/// Checks what the Online call of an availability group finds on a node.
+/// Checks whether the Online call of an availability group can succeed on a node.
 pub(crate) fn check_online_call(
     cx: &mut StepContext<'_>,
     resource: ResourceId,
@@ -46,18 +46,19 @@ pub(crate) fn online_call_limit(cx: &mut StepContext<'_>, resource: ResourceId) 
         .then(|| cx.assumed_time(Assumption::FrozenFailoverDelay))
 }
 
-/// Makes the resource share the fate of the instance on its node. A restart of the resource ends no hang.
+/// Mirrors a crash or hang of the SQL Server instance onto the availability group's resource. Restarting the
+/// resource does not end a hang.
 pub(super) fn watch(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let state = cx.world.resources[group.resource].state;
     if state != ResourceState::Online {
         lose_catalog_packages(cx, group);
     }
     if (state == ResourceState::Online || state.is_pending()) && cx.world.is_alive(view(cx, group).owner()) {
-        follow_instance(cx, group);
+        mirror_instance_state(cx, group);
     }
 }
 
-fn follow_instance(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+fn mirror_instance_state(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let (resource, view) = (group.resource, view(cx, group));
     let replica = view.replica_at(view.owner()).filter(|replica| view.runs(*replica));
     let hangs = replica.is_some_and(|replica| view.hangs(replica));
@@ -70,21 +71,21 @@ fn follow_instance(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
         }
         health::recheck(cx, resource);
     } else if !hangs && state.diagnostics.hung {
-        cx.world.resources[resource].diagnostics.mend(now);
+        cx.world.resources[resource].diagnostics.recover(now);
         lease::renew(cx, resource);
         health::recheck(cx, resource);
-        pending::answer(cx, resource);
+        pending::complete_stalled(cx, resource);
     }
     let state = &cx.world.resources[resource];
     if replica.is_none()
         && !state.broken
         && !matches!(state.state, ResourceState::Failed | ResourceState::Offline)
     {
-        health::break_resource(cx, resource);
+        health::mark_crashed(cx, resource);
     }
 }
 
-/// Packages of the SSIS catalog end when its database closes (`ag:AG-110`).
+/// Interrupts the SSIS catalog's packages, because its database has gone offline (`ag:AG-110`).
 fn lose_catalog_packages(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     if cx.world.running.is_empty() || !group.has_ssisdb() {
         return;
@@ -101,7 +102,8 @@ fn lose_catalog_packages(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     }
 }
 
-/// Without replicas, a crashed instance is back once its machine or its service has been started again.
+/// For groups without listed replicas, clears the crashed instances whose machine or service has been
+/// restarted.
 pub(super) fn forget_restarted(cx: &mut StepContext<'_>) {
     let (estate, mut stopped) = (cx.estate, std::mem::take(&mut cx.world.replication.stopped_instances));
     let stays_down = |node: &NodeId| {

@@ -11,7 +11,7 @@ use crate::engine::context::StepContext;
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::ids::ReplicaId;
 
-/// An availability group as it is at this point of a step.
+/// A view of an availability group in the current state.
 pub(crate) fn view<'a>(cx: &'a StepContext<'_>, group: &'a AvailabilityGroup) -> GroupView<'a> {
     GroupView { estate: cx.estate, world: cx.world, group }
 }
@@ -26,8 +26,8 @@ pub(crate) fn group_of<'a>(cx: &StepContext<'a>, replica: ReplicaId) -> &'a Avai
 pub(crate) fn follow_up(cx: &mut StepContext<'_>) {
     instance::forget_restarted(cx);
     for group in &cx.estate.availability_groups {
-        primary::follow_resource(cx, group);
+        primary::promote_if_online(cx, group);
         instance::watch(cx, group);
-        sessions::follow(cx, group);
+        sessions::update_sessions(cx, group);
     }
 }

@@ -1,4 +1,5 @@
-//! Another replica becomes the primary (`ag:AG-15`, `AG-40`, `AG-42`, `AG-50` to `AG-52`, `AG-62` to `AG-64`).
+//! Changes which replica is the primary (`ag:AG-15`, `AG-40`, `AG-42`, `AG-50` to `AG-52`, `AG-62` to
+//! `AG-64`).
 
 use super::{sessions, view};
 use crate::engine::context::StepContext;
@@ -9,15 +10,16 @@ use crate::world::ResourceState;
 use crate::world::reason::Reason;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld, Session};
 
-/// The running cluster has formed. After a forced start every availability group waits for a forced failover.
+/// Handles a newly formed cluster. After a forced start, every availability group waits for a forced
+/// failover.
 pub(crate) fn on_cluster_formed(cx: &mut StepContext<'_>, by_force: bool) {
     for state in cx.world.replication.groups.values_mut() {
         state.needs_forced_failover = by_force;
     }
 }
 
-/// The replica on which the resource has come online is the primary.
-pub(super) fn follow_resource(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+/// Promotes the replica on whose node the availability group has just come online.
+pub(super) fn promote_if_online(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let (view, resource) = (view(cx, group), &cx.world.resources[group.resource]);
     if resource.state != ResourceState::Online || resource.since != cx.world.now || resource.broken {
         return;
@@ -68,7 +70,7 @@ fn promote(cx: &mut StepContext<'_>, group: &AvailabilityGroup, to: ReplicaId, k
     }
 }
 
-/// Records a failover, as the state before it decides.
+/// Records a failover. Call it before the replica states change, because it reads them.
 pub(crate) fn record_change(
     cx: &mut StepContext<'_>,
     group: &AvailabilityGroup,

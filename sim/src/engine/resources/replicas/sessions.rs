@@ -12,7 +12,7 @@ use crate::world::reason::Reason;
 use crate::world::replicas::Session;
 
 /// Starts and ends sessions. Without an active primary nothing is committed, so readiness stays as it is (`ag:AG-06`).
-pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let (primary, owner) = (view(cx, group).primary(), view(cx, group).owner());
     let is_active = view(cx, group).has_active_primary() && !cx.world.nodes[owner].cut_off;
     for replica in group.replicas.iter().copied() {
@@ -23,7 +23,7 @@ pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
             (true, true) => cx.world.replica_mut(replica).was_stopped = false,
             (true, false) => {}
             (false, true) => {
-                follow_session(cx, group, replica);
+                update_session(cx, group, replica);
                 store_readiness(cx, group, replica);
             }
             // No commit was confirmed without a replica that is still ready, so it has missed nothing.
@@ -43,7 +43,7 @@ pub(super) fn follow(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     }
 }
 
-fn follow_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
+fn update_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
     let state = *cx.world.replica(replica);
     match (state.session, view(cx, group).reaches_primary(replica)) {
         _ if state.is_suspended => {}
@@ -73,7 +73,7 @@ fn connect(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cx.world.replica_mut(replica).session = Session::Connected;
 }
 
-/// Ends a session. The replica catches up as soon as it reaches the primary.
+/// Ends a replica's session. It catches up as soon as it reaches the primary again.
 pub(crate) fn disconnect(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cancel_timers(cx, replica);
     cx.world.replica_mut(replica).session = Session::Disconnected;
@@ -122,7 +122,7 @@ pub(crate) fn on_caught_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cx.world.replica_mut(replica).session = Session::Connected;
 }
 
-/// The primary writes to the cluster database whether a secondary is ready.
+/// Updates a secondary's failover readiness, if the primary can write to the cluster database.
 fn store_readiness(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
     let (view, state) = (view(cx, group), *cx.world.replica(replica));
     let (is_ready, reason) = match state.session {

@@ -1,4 +1,4 @@
-//! Availability groups as the estate states them, before anything happens.
+//! The initial state of availability groups.
 
 use crate::decisions::availability::GroupView;
 use crate::model::availability_group::{AvailabilityGroup, Instance, Replica, SynchronizationState};
@@ -7,8 +7,8 @@ use crate::model::service::StartType;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld, Session};
 use crate::world::{Machine, RunningService, World};
 
-/// Gives each availability group and replica its first state, in a world whose resources have theirs.
-pub(crate) fn add_to(estate: &Estate, world: &mut World) {
+/// Initializes each availability group and replica. The world's resources must be initialized already.
+pub(crate) fn initialize(estate: &Estate, world: &mut World) {
     for group in &estate.availability_groups {
         world.replication.groups.set(group.resource, group_at_start(estate, group));
         let primary = &estate.replicas[group.primary];
@@ -44,7 +44,7 @@ fn group_at_start(estate: &Estate, group: &AvailabilityGroup) -> AvailabilityGro
     }
 }
 
-/// An instance with a replica runs, even if somebody had to start it by hand.
+/// Marks a replica's instance as running even if its startup type is Manual.
 fn start_instance(estate: &Estate, world: &mut World, replica: &Replica) {
     let Instance::StandAlone(service) = replica.instance else { return };
     let info = &estate.services[service];

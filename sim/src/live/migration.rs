@@ -1,10 +1,11 @@
-//! A world moves to another estate, in which the same things have other ids. Cut links and running packages stay behind.
+//! Migrates a simulation state to another estate, in which the same objects have different ids. Cut links and
+//! running packages are not migrated.
 
 use std::collections::BTreeMap;
 
 use crate::containers::sparse::Sparse;
-use crate::engine::canonical::{forget_timers, owner_of};
-use crate::engine::start::is_out_of_place;
+use crate::engine::canonical::{forget_timers, timer_field};
+use crate::engine::start::is_unusable_address;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::Scenario;
@@ -14,10 +15,10 @@ use crate::world::event::Event;
 use crate::world::replicas::{AvailabilityGroupWorld, FailoverRequest};
 use crate::world::*;
 
-/// The new id of each old thing that is still there.
+/// Maps each old id to its new id; `None` if the object no longer exists.
 type NewIds<I> = IdVec<I, Option<I>>;
 
-struct Mapping {
+struct IdMapping {
     nodes: NewIds<NodeId>,
     networks: NewIds<NetworkId>,
     groups: NewIds<GroupId>,
@@ -28,7 +29,8 @@ struct Mapping {
     replicas: NewIds<ReplicaId>,
 }
 
-/// The name of each thing of a kind, after that of its owner.
+/// Lists the objects of one kind as (qualifier, name) pairs. The qualifier is an owner or type that makes the
+/// name unique.
 type Names = fn(&Estate) -> Vec<(&str, &str)>;
 
 fn new_ids<I: Id>(old: &Estate, new: &Estate, names: Names) -> NewIds<I> {
@@ -36,11 +38,15 @@ fn new_ids<I: Id>(old: &Estate, new: &Estate, names: Names) -> NewIds<I> {
     names(old).iter().map(|name| known.get(name).copied().map(I::from_index)).collect()
 }
 
-fn kept<I: Id>(ids: &NewIds<I>) -> impl Iterator<Item = (I, I)> {
+fn surviving_ids<I: Id>(ids: &NewIds<I>) -> impl Iterator<Item = (I, I)> {
     ids.pairs().filter_map(|(old, new)| Some((old, (*new)?)))
 }
 
-fn carried<I: Id, T>(ids: &NewIds<I>, old: &Sparse<I, T>, carry: impl Fn(&T) -> Option<T>) -> Sparse<I, T> {
+fn migrate_map<I: Id, T>(
+    ids: &NewIds<I>,
+    old: &Sparse<I, T>,
+    carry: impl Fn(&T) -> Option<T>,
+) -> Sparse<I, T> {
     let mut new = Sparse::default();
     for (id, value) in old.ids().filter_map(|id| Some((ids[id]?, carry(old.get(id)?)?))) {
         new.set(id, value);
@@ -48,10 +54,11 @@ fn carried<I: Id, T>(ids: &NewIds<I>, old: &Sparse<I, T>, carry: impl Fn(&T) -> 
     new
 }
 
-/// The world of `before` in the estate of `after`, which learns of files that are gone but that a service has read.
-pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World {
-    let map = Mapping::between(before, &after.estate);
-    let services: Vec<_> = kept(&map.services)
+/// Converts a world of the estate `before` to one of `after`. Files that a running service has read but that
+/// `after` lacks are added to it.
+pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) -> World {
+    let map = IdMapping::between(before, &after.estate);
+    let services: Vec<_> = surviving_ids(&map.services)
         .map(|(from, to)| {
             (
                 to,
@@ -74,12 +81,12 @@ pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World 
     for (service, running) in services {
         new.services[service] = running;
     }
-    map.carry_membership(old, &mut new);
-    map.carry_groups(old, &mut new);
+    map.migrate_membership(old, &mut new);
+    map.migrate_groups(old, &mut new);
     // A new witness, or another share, does not inherit the failure of the old one.
     let stated_witness = after.estate.cluster.witness.map(|witness| witness.resource);
     let stated_witness = stated_witness.map(|witness| (witness, new.resources[witness]));
-    map.carry_resources(&after.estate, old, &mut new);
+    map.migrate_resources(&after.estate, old, &mut new);
     if map.keeps_witness(before, &after.estate) {
         (new.witness_reachable, new.witness_lost_at) = (old.witness_reachable, old.witness_lost_at);
     } else if let Some((witness, stated)) = stated_witness.filter(|(witness, _)| {
@@ -87,21 +94,21 @@ pub(super) fn over(before: &Estate, old: &World, after: &mut Scenario) -> World 
     }) {
         new.resources[witness] = ResourceWorld { since: old.now, timer: None, ..stated };
     }
-    map.carry_replicas((before, &after.estate), old, &mut new);
+    map.migrate_replicas((before, &after.estate), old, &mut new);
     forget_timers(&mut new);
     for (due, event) in old.queue.find(|_| true) {
         let Some(event) = map.event(event) else { continue };
         let timer = new.queue.schedule(due, event);
-        if let Some(owned) = owner_of(&mut new, event) {
+        if let Some(owned) = timer_field(&mut new, event) {
             *owned = Some(timer);
         }
     }
     new
 }
 
-impl Mapping {
-    fn between(old: &Estate, new: &Estate) -> Mapping {
-        Mapping {
+impl IdMapping {
+    fn between(old: &Estate, new: &Estate) -> IdMapping {
+        IdMapping {
             nodes: new_ids(old, new, |of| of.cluster.nodes.iter().map(|one| ("", &*one.name)).collect()),
             networks: new_ids(old, new, |of| {
                 of.cluster.networks.iter().map(|one| ("", &*one.name)).collect()
@@ -128,9 +135,9 @@ impl Mapping {
 
     fn keeps_witness(&self, old: &Estate, new: &Estate) -> bool {
         let path = |of: &Estate| of.cluster.witness_share.as_ref().map(|share| share.path.clone());
-        let kept = old.cluster.witness.and_then(|witness| self.resources[witness.resource]);
-        kept.is_some()
-            && kept == new.cluster.witness.map(|witness| witness.resource)
+        let surviving_ids = old.cluster.witness.and_then(|witness| self.resources[witness.resource]);
+        surviving_ids.is_some()
+            && surviving_ids == new.cluster.witness.map(|witness| witness.resource)
             && path(old) == path(new)
     }
 
@@ -146,9 +153,9 @@ impl Mapping {
         Votes { nodes: self.set(votes.nodes), ..votes }
     }
 
-    fn carry_membership(&self, old: &World, new: &mut World) {
+    fn migrate_membership(&self, old: &World, new: &mut World) {
         let added = new.view.difference(self.set(self.nodes.ids().collect()));
-        for (from, to) in kept(&self.nodes) {
+        for (from, to) in surviving_ids(&self.nodes) {
             new.set_cluster_service(to, old.nodes[from].cluster);
             new.nodes[to] = NodeWorld {
                 registry: new.nodes[to].registry.clone(),
@@ -161,7 +168,7 @@ impl Mapping {
                 ..old.nodes[from].clone()
             };
         }
-        for (from, to) in kept(&self.networks) {
+        for (from, to) in surviving_ids(&self.networks) {
             new.networks[to] =
                 NetworkWorld { failed: self.set(old.networks[from].failed), ..old.networks[from] };
         }
@@ -182,13 +189,13 @@ impl Mapping {
                 ..*side
             })
             .collect();
-        new.missed = carried(&self.nodes, &old.missed, |nodes| Some(self.set(*nodes)));
+        new.missed = migrate_map(&self.nodes, &old.missed, |nodes| Some(self.set(*nodes)));
         new.drains =
-            carried(&self.nodes, &old.drains, |drain| Some(Drain { to: self.node(drain.to), ..*drain }));
+            migrate_map(&self.nodes, &old.drains, |drain| Some(Drain { to: self.node(drain.to), ..*drain }));
     }
 
-    fn carry_groups(&self, old: &World, new: &mut World) {
-        for (from, to) in kept(&self.groups) {
+    fn migrate_groups(&self, old: &World, new: &mut World) {
+        for (from, to) in surviving_ids(&self.groups) {
             let group = &old.groups[from];
             new.groups[to] = GroupWorld {
                 owner: self.nodes[group.owner].unwrap_or(new.groups[to].owner),
@@ -198,16 +205,16 @@ impl Mapping {
                 ..*group
             };
         }
-        for (from, to) in kept(&self.sets) {
+        for (from, to) in surviving_ids(&self.sets) {
             new.group_sets[to] = old.group_sets[from];
         }
-        new.failovers = carried(&self.groups, &old.failovers, |past| Some(past.clone()));
-        new.blocked = carried(&self.groups, &old.blocked, |why| Some(*why));
-        new.failbacks = carried(&self.groups, &old.failbacks, |failback| match *failback {
+        new.failovers = migrate_map(&self.groups, &old.failovers, |past| Some(past.clone()));
+        new.blocked = migrate_map(&self.groups, &old.blocked, |why| Some(*why));
+        new.failbacks = migrate_map(&self.groups, &old.failbacks, |failback| match *failback {
             Failback::Policy => Some(Failback::Policy),
             Failback::To(node) => self.nodes[node].map(Failback::To),
         });
-        new.waiting = carried(&self.groups, &old.waiting, |wait| match wait.stage {
+        new.waiting = migrate_map(&self.groups, &old.waiting, |wait| match wait.stage {
             StartStage::Owner(node) => {
                 Some(StartWait { stage: StartStage::Owner(self.nodes[node]?), ..*wait })
             }
@@ -215,19 +222,19 @@ impl Mapping {
         });
     }
 
-    fn carry_resources(&self, estate: &Estate, old: &World, new: &mut World) {
+    fn migrate_resources(&self, estate: &Estate, old: &World, new: &mut World) {
         for resource in estate.resources.ids() {
             (new.resources[resource].since, new.resources[resource].timer) = (old.now, None);
         }
-        for (from, to) in kept(&self.resources) {
+        for (from, to) in surviving_ids(&self.resources) {
             new.resources[to] = old.resources[from];
             new.resources[to].faults.no_path = self.set(old.resources[from].faults.no_path);
         }
-        new.restarts = carried(&self.resources, &old.restarts, |past| Some(past.clone()));
+        new.restarts = migrate_map(&self.resources, &old.restarts, |past| Some(past.clone()));
         // Nobody can start an address of another subnet. The name that depends on it does, when it gets there.
         for (resource, info) in estate.resources.pairs() {
             if !new.resources[resource].wanted
-                && is_out_of_place(estate, resource, new.owner_of(estate, resource))
+                && is_unusable_address(estate, resource, new.owner_of(estate, resource))
                 && info.dependents.iter().any(|name| new.resources[*name].wanted)
             {
                 (new.resources[resource].wanted, new.resources[resource].parked) = (true, true);
@@ -235,9 +242,10 @@ impl Mapping {
         }
     }
 
-    /// Modes and owners that the new estate changes count. Where it does not, those of the world stay.
-    fn carry_replicas(&self, (before, after): (&Estate, &Estate), old: &World, new: &mut World) {
-        for (from, to) in kept(&self.replicas) {
+    /// Migrates the replica states. Modes and owners that the new estate changes are applied; the others keep
+    /// their runtime values.
+    fn migrate_replicas(&self, (before, after): (&Estate, &Estate), old: &World, new: &mut World) {
+        for (from, to) in surviving_ids(&self.replicas) {
             let (stated, mut state) = (after.replicas[to].modes, *old.replica(from));
             if stated != before.replicas[from].modes {
                 state.modes = stated;
@@ -272,7 +280,7 @@ impl Mapping {
             };
         }
         new.replication.stopped_instances =
-            carried(&self.resources, &old.replication.stopped_instances, |nodes| Some(self.set(*nodes)));
+            migrate_map(&self.resources, &old.replication.stopped_instances, |nodes| Some(self.set(*nodes)));
     }
 
     fn loaded(&self, old: &Estate, loaded: Loaded, new: &mut Estate) -> Loaded {
@@ -350,7 +358,8 @@ impl Mapping {
     }
 }
 
-/// What a configuration says, without ids. `Err` tells whether it is unknown or invalid.
+/// The server names and store paths of a configuration, for comparison across estates. The error is `true` if
+/// it is unknown and `false` if it is invalid.
 fn locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
     let ServiceConfig::Valid(configuration) = content else {
         return Err(matches!(content, ServiceConfig::Unknown));

@@ -1,4 +1,4 @@
-//! The clients that are tried: those of the estate, one outside the cluster, and one on every node.
+//! The clients used to test access: those of the estate, one outside the cluster, and one on every node.
 
 use std::collections::BTreeMap;
 
@@ -10,25 +10,25 @@ use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::second_hop::seats::add;
 
-/// An estate with clients at every node.
+/// An estate extended with test clients on every node.
 #[derive(Debug, Clone)]
-pub struct Seats {
-    /// The estate; what was added behaves as its first client.
+pub struct ProbeClients {
+    /// The extended estate. The added clients copy the settings of its first client.
     pub estate: Estate,
-    /// The clients that are shown: those of the estate, at least one outside the cluster, one at each node. Those of a
-    /// list get the same answer about msdb, wherever they ask.
+    /// The clients to report, grouped so that those of one list always get the same answer about msdb. They
+    /// are the estate's own, at least one outside the cluster, and one on each node.
     pub shown: Vec<Vec<ClientId>>,
-    /// Clients at each node that ask the SSIS of their own node.
+    /// For each node, a client there that connects to the node's own SSIS service.
     pub local: IdVec<NodeId, ClientId>,
     /// Whether the client outside the cluster was added, because the estate has none.
     pub third_is_assumed: bool,
-    /// What was typed into connect boxes for which the estate states nothing.
+    /// The server name assumed for clients for which the estate states none.
     pub assumed_name: Option<String>,
 }
 
-impl Seats {
-    /// Adds what an estate does not state.
-    pub fn of(estate: &Estate, subject: &MeasuredPair) -> Seats {
+impl ProbeClients {
+    /// Copies an estate and adds the test clients and default server names.
+    pub fn of(estate: &Estate, subject: &MeasuredPair) -> ProbeClients {
         let mut estate = estate.clone();
         let default = default_name(&estate, subject);
         let mut assumed_name = None;
@@ -57,15 +57,16 @@ impl Seats {
                 Ssis::StandAlone(_) => here,
             });
         }
-        Seats { shown: alike(&estate, shown), estate, local, third_is_assumed, assumed_name }
+        ProbeClients { shown: group_by_access(&estate, shown), estate, local, third_is_assumed, assumed_name }
     }
 }
 
-/// What decides the answer about msdb: the computer, what is behind the name that is typed, DCOM access on each node.
-type Key = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
+/// The inputs that determine a client's answer about msdb: its computer, the target of its server name, and
+/// its DCOM access on each node.
+type AccessKey = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
 
-fn alike(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
-    let mut seats: BTreeMap<Key, Vec<ClientId>> = BTreeMap::new();
+fn group_by_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
+    let mut seats: BTreeMap<AccessKey, Vec<ClientId>> = BTreeMap::new();
     for client in clients {
         let facts = &estate.clients[client];
         let target = facts.connects_to.as_ref().map(|name| match name.target {
@@ -73,19 +74,19 @@ fn alike(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {
             NameTarget::Node(node) => (1, node.index()),
             NameTarget::NetworkName(name) => (2, name.index()),
         });
-        let door = |node: &Node| match node.dcom[client.index()] {
+        let dcom_access = |node: &Node| match node.dcom[client.index()] {
             Access::Granted => 0,
             Access::Denied => 1,
             Access::NotStated => 2,
         };
-        let doors = estate.cluster.nodes.iter().map(door).collect();
-        seats.entry((facts.node, target, doors)).or_default().push(client);
+        let dcom_accesses = estate.cluster.nodes.iter().map(dcom_access).collect();
+        seats.entry((facts.node, target, dcom_accesses)).or_default().push(client);
     }
     seats.into_values().collect()
 }
 
-/// The default server name of clients: a network name that SSIS needs or has in its group; where SSIS stands alone, the
-/// name of SQL Server, behind which there is always an SSIS.
+/// The default server name of clients: a network name in SSIS's group, preferring one that SSIS depends on.
+/// If SSIS is not clustered, it is SQL Server's name, whose node always has an SSIS service.
 fn default_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> {
     let anchor = match subject.ssis {
         Ssis::Clustered(resource) => resource,
@@ -97,3 +98,8 @@ fn default_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> 
     let ResourceKind::NetworkName { dns_name } = &estate.resources[name].kind else { return None };
     Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) })
 }
+
+/// Former name of [`ProbeClients`].
+#[deprecated(note = "renamed: `ProbeClients`")]
+#[doc(hidden)]
+pub use self::ProbeClients as Seats;

@@ -1,44 +1,50 @@
-//! What a run shows of what is watched.
+//! Records the outages and downtime of one sampled run.
 
 use crate::model::time::{Millis, SimTime};
 use crate::sample::failure_schedule::FailureOrRepair;
-use crate::sample::tally::LifeTally;
+use crate::sample::tally::RunTally;
 use crate::sample::watch::Level;
 
-/// What is seen.
+/// Accumulates the outages and downtime of one run from changes of the availability level.
 #[derive(Clone)]
-pub(crate) struct Log {
+pub(crate) struct OutageRecorder {
     level: Level,
     since: SimTime,
-    /// When the interruption under way began, and the failure that came last before it.
+    /// The start of the current outage, and the last failure before it.
     outage: Option<(SimTime, Option<u32>)>,
-    last_blow: Option<u32>,
-    pub(crate) tally: LifeTally,
+    last_failure: Option<u32>,
+    pub(crate) tally: RunTally,
 }
 
-impl Log {
-    /// A run begins.
-    pub(crate) fn begin(level: Level) -> Log {
+impl OutageRecorder {
+    /// Starts recording with the initial availability level.
+    pub(crate) fn begin(level: Level) -> OutageRecorder {
         let outage = (level.lacking > 0).then_some((SimTime::START, None));
-        Log { level, since: SimTime::START, outage, last_blow: None, tally: LifeTally::default() }
-    }
-
-    /// A failure or a repair has happened.
-    pub(crate) fn note(&mut self, blow: Option<FailureOrRepair>) {
-        if let Some(blow) = blow.filter(|blow| blow.strikes) {
-            self.last_blow = Some(blow.failure);
+        OutageRecorder {
+            level,
+            since: SimTime::START,
+            outage,
+            last_failure: None,
+            tally: RunTally::default(),
         }
     }
 
-    /// How much is there now. Whether that has changed.
-    pub(crate) fn see(&mut self, now: SimTime, level: Level) -> bool {
+    /// Remembers the latest failure as the cause of the next outage. Repairs are ignored.
+    pub(crate) fn note(&mut self, change: Option<FailureOrRepair>) {
+        if let Some(change) = change.filter(|change| change.strikes) {
+            self.last_failure = Some(change.failure);
+        }
+    }
+
+    /// Sets the availability level from `now` on. Returns whether it changed.
+    pub(crate) fn record_level(&mut self, now: SimTime, level: Level) -> bool {
         if level == self.level {
             return false;
         }
         self.count_until(now);
         self.level = level;
         match (self.outage, level.lacking > 0) {
-            (None, true) => self.outage = Some((now, self.last_blow)),
+            (None, true) => self.outage = Some((now, self.last_failure)),
             (Some(outage), false) => self.close(outage, now),
             _ => {}
         }
@@ -52,7 +58,7 @@ impl Log {
         self.since = now;
     }
 
-    /// What was over at once was no interruption.
+    /// Ends the current outage. One of zero length is not counted.
     fn close(&mut self, (from, cause): (SimTime, Option<u32>), now: SimTime) {
         self.outage = None;
         let length: Millis = now.since(from);
@@ -61,17 +67,17 @@ impl Log {
         }
     }
 
-    /// How long what is watched has been lacking up to a moment.
+    /// The downtime up to `at`, in milliseconds times unavailable parts.
     pub(crate) fn down(&self, at: SimTime) -> u64 {
         self.tally.down + at.since(self.since).0 * u64::from(self.level.lacking)
     }
 
-    /// Whether it is lacking now.
+    /// Whether any watched part is unavailable now.
     pub(crate) fn is_down(&self) -> bool {
         self.level.lacking > 0
     }
 
-    /// A run ends.
+    /// Finishes the run at `at`, closing any open outage.
     pub(crate) fn end(&mut self, at: SimTime) {
         self.count_until(at);
         if let Some(outage) = self.outage {

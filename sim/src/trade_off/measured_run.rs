@@ -1,4 +1,5 @@
-//! What the first three rows look at: the estate as it is, and after each single loss of a node.
+//! The runs behind the first three rows of the trade-off table: one without faults, and one for the loss of
+//! each node.
 
 use std::collections::BTreeSet;
 
@@ -13,31 +14,32 @@ use crate::run;
 use crate::world::World;
 use crate::world::choices::Nominal;
 
-/// One run.
+/// A run with at most one node loss, and its final state.
 #[derive(Debug, Clone)]
 pub struct MeasuredRun {
     /// The node that loses power at the start; `None` when nothing happens.
     pub lost: Option<NodeId>,
     /// The state when everything has settled.
     pub last: World,
-    /// When SSIS and SQL Server first worked on one node if they had not before, or apart if they had not.
+    /// The first time at which SSIS and SQL Server changed from separate nodes to the same node, or the
+    /// reverse.
     pub turned_at: Option<SimTime>,
-    /// The named choices that decided something.
+    /// The assumptions that affected the run.
     pub knobs: BTreeSet<Assumption>,
-    /// Whether the run was given up.
+    /// Whether the run was aborted at the step limit.
     pub given_up: bool,
 }
 
 impl MeasuredRun {
-    /// Nothing, then the loss of each node that is up.
+    /// Simulates one run without faults, then one for the loss of each node that is up.
     pub fn all(estate: &Estate, subject: &MeasuredPair) -> Vec<MeasuredRun> {
-        let before = MeasuredRun::play(estate, subject, None);
+        let before = MeasuredRun::simulate(estate, subject, None);
         let losses: Vec<NodeId> = before.last.view.iter().collect();
-        let after = losses.into_iter().map(|node| MeasuredRun::play(estate, subject, Some(node)));
+        let after = losses.into_iter().map(|node| MeasuredRun::simulate(estate, subject, Some(node)));
         std::iter::once(before).chain(after).collect()
     }
 
-    fn play(estate: &Estate, subject: &MeasuredPair, lost: Option<NodeId>) -> MeasuredRun {
+    fn simulate(estate: &Estate, subject: &MeasuredPair, lost: Option<NodeId>) -> MeasuredRun {
         let scenario = scenario(estate, lost.map(Action::NodePowerOff));
         let (mut at_start, mut turned_at) = (None, None);
         let run = run::observe(&scenario, &mut Nominal, |world| {
@@ -53,6 +55,7 @@ impl MeasuredRun {
     }
 }
 
-/// [`MeasuredRun`].
+/// Former name of [`MeasuredRun`].
 #[deprecated(note = "renamed: `MeasuredRun`")]
+#[doc(hidden)]
 pub type Course = MeasuredRun;

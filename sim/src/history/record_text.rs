@@ -1,4 +1,4 @@
-//! Records as text for people and programs: names instead of ids. Nothing is decided here.
+//! Formats trace records for people and programs, replacing ids by names.
 
 use crate::decisions::clients::Answer;
 use crate::history::record::{Object, Record, RecordKind};
@@ -13,22 +13,22 @@ use crate::second_hop::words;
 use crate::world::reason::Reason;
 use crate::world::{Loaded, LoadedFrom, MoveCause, Votes};
 
-/// A fact in words: what kind it is, what it is about, and what changed.
+/// A trace record as text fields: its kind, its object, and the old and new value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordText {
     /// The kind, in kebab case.
     pub kind: &'static str,
-    /// What it is about.
+    /// The object that the record concerns.
     pub about: Object,
-    /// Its name.
+    /// The name of that object.
     pub object: String,
-    /// Before.
+    /// The previous value, if the record has one.
     pub from: Option<String>,
-    /// After.
+    /// The new value, if the record has one.
     pub to: Option<String>,
 }
 
-/// A name for an object.
+/// The display name of an object.
 pub fn object_name(estate: &Estate, object: Object) -> String {
     match object {
         Object::Cluster => estate.cluster.name.clone(),
@@ -63,11 +63,11 @@ fn entry_name(estate: &Estate, entry: EntryId) -> String {
     }
 }
 
-fn datum(estate: &Estate, data: Option<DataId>) -> String {
+fn registry_data_text(estate: &Estate, data: Option<DataId>) -> String {
     data.map_or("(no value)".to_owned(), |data| estate.data[data].clone())
 }
 
-/// The votes and who has them: `3 votes (N1, N2, witness)`.
+/// Formats the votes and their holders: `3 votes (N1, N2, witness)`.
 pub fn votes_text(estate: &Estate, votes: Votes) -> String {
     let mut voters: Vec<&str> =
         votes.nodes.iter().map(|node| estate.cluster.nodes[node].name.as_str()).collect();
@@ -106,7 +106,7 @@ fn clock_text(time: Millis) -> String {
     if rest == 0 { clock } else { format!("{clock}.{rest:03}") }
 }
 
-/// A move's cause, as an operator says it.
+/// The verb for a move with this cause, such as "failed over".
 pub fn cause_text(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown | MoveCause::ResourceFailure | MoveCause::WitnessFailure => "failed over",
@@ -116,46 +116,48 @@ pub fn cause_text(cause: MoveCause) -> &'static str {
     }
 }
 
-/// Tells a fact.
+/// Converts a trace record to text fields.
 pub fn describe(estate: &Estate, record: &Record) -> RecordText {
-    told(estate, record).text
+    template(estate, record).text
 }
 
-/// The same as [`describe`].
+/// Former name of [`describe`].
 #[deprecated(note = "renamed: `describe`")]
+#[doc(hidden)]
 pub fn tell(estate: &Estate, record: &Record) -> RecordText {
     describe(estate, record)
 }
 
-/// A fact as one sentence without its time, node and rules.
+/// Formats a trace record as one sentence, without its time, node and rules.
 pub fn sentence(estate: &Estate, record: &Record) -> String {
-    told(estate, record).sentence(record.reason)
+    template(estate, record).sentence(record.reason)
 }
 
-/// A fact in words, and the sentence that takes them: `{object}`, `{from}`, `{to}`, `{reason}` and `{more}`.
-struct Told {
+/// The text fields of a record, and a sentence template with the placeholders `{object}`, `{from}`, `{to}`,
+/// `{reason}` and `{more}`.
+struct RecordTemplate {
     text: RecordText,
     sentence: &'static str,
     more: String,
 }
 
-impl Told {
-    fn to(mut self, to: impl Into<String>) -> Told {
+impl RecordTemplate {
+    fn to(mut self, to: impl Into<String>) -> RecordTemplate {
         self.text.to = Some(to.into());
         self
     }
 
-    fn from(mut self, from: impl Into<String>) -> Told {
+    fn from(mut self, from: impl Into<String>) -> RecordTemplate {
         self.text.from = Some(from.into());
         self
     }
 
-    fn more(mut self, more: impl Into<String>) -> Told {
+    fn more(mut self, more: impl Into<String>) -> RecordTemplate {
         self.more = more.into();
         self
     }
 
-    /// What a file names is put in as it is, whatever it contains.
+    /// Fills in the template. Inserted values are not scanned for placeholders, so names may contain braces.
     fn sentence(&self, reason: Reason) -> String {
         let mut sentence = String::new();
         let mut rest = self.sentence;
@@ -176,9 +178,9 @@ impl Told {
     }
 }
 
-/// Every kind of fact: its name for programs, what it is about, and its sentence.
-fn told(estate: &Estate, record: &Record) -> Told {
-    let plain = |kind, about: Object, sentence| Told {
+/// Gives each kind of record its machine-readable name, its object and its sentence template.
+fn template(estate: &Estate, record: &Record) -> RecordTemplate {
+    let plain = |kind, about: Object, sentence| RecordTemplate {
         text: RecordText { kind, about, object: object_name(estate, about), from: None, to: None },
         sentence,
         more: String::new(),
@@ -408,8 +410,8 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::CheckpointRestored { entry, from, to, .. } => change(
             "checkpoint-restored",
             Object::Entry(*entry),
-            &datum(estate, *from),
-            &datum(estate, *to),
+            &registry_data_text(estate, *from),
+            &registry_data_text(estate, *to),
             "registry value {from} -> {to}: {reason}",
         ),
         RecordKind::CheckpointSaved { checkpoint } => {
@@ -428,8 +430,8 @@ fn told(estate: &Estate, record: &Record) -> Told {
         RecordKind::RegistryEdited { entry, from, to } => change(
             "registry-edited",
             Object::Entry(*entry),
-            &datum(estate, *from),
-            &datum(estate, *to),
+            &registry_data_text(estate, *from),
+            &registry_data_text(estate, *to),
             "registry edited {from} -> {to}: {reason}",
         ),
         RecordKind::FileEdited { file } => plain("file-edited", Object::File(*file), "file edited: {object}"),
@@ -527,7 +529,7 @@ fn answer_text(answer: &Answer, way: Option<&CredentialPath>) -> String {
     format!("{action} {}: {}{kdc}", target_text(answer), answer.spoken())
 }
 
-/// What a client asked for: the kind of store and, when it got that far, the location in force.
+/// Formats the target of a request: the kind of store, and its location if the request got that far.
 pub fn target_text(answer: &Answer) -> String {
     let kind = match answer.request.store {
         StoreName::Msdb => "msdb",
@@ -536,11 +538,17 @@ pub fn target_text(answer: &Answer) -> String {
     answer.location.as_ref().map_or(kind.to_owned(), |location| format!("{kind} ({location})"))
 }
 
-/// An assumption as reports name it.
-pub fn knob_text(estate: &Estate, knob: Assumption) -> (&'static str, String) {
-    (knob.name(), estate.assumptions.text(knob))
+/// The name and the current value of an assumption, for reports.
+pub fn assumption_text(estate: &Estate, assumption: Assumption) -> (&'static str, String) {
+    (assumption.name(), estate.assumptions.text(assumption))
 }
 
-/// [`RecordText`].
+/// Former name of [`RecordText`].
 #[deprecated(note = "renamed: `RecordText`")]
+#[doc(hidden)]
 pub type Telling = RecordText;
+
+/// Former name of [`assumption_text`].
+#[deprecated(note = "renamed: `assumption_text`")]
+#[doc(hidden)]
+pub use self::assumption_text as knob_text;

@@ -1,55 +1,62 @@
-//! The level of availability after each step of a run, without looking at every resource of a large cluster.
+//! Tracks the availability level after each step, without scanning every resource of a large cluster.
 
 use super::sampled_estate::SampledEstate;
 use super::watch::{Availability, Level};
 use crate::decisions::ssis::{self, Effective};
 use crate::model::estate::Estate;
 use crate::model::ids::{IdVec, ResourceId};
-use crate::run::{Seen, may_differ};
+use crate::run::{ServingSnapshot, possibly_changed};
 use crate::world::World;
 
-/// Up to so many watched resources, it is cheaper to look at all than to find those that have changed.
+/// Up to this many watched resources, scanning all is cheaper than finding those that have changed.
 const MAX_SCANNED: usize = 64;
 
-/// Gives what [`Availability::level`] gives.
+/// Computes [`Availability::level`] incrementally.
 #[derive(Clone)]
-pub(super) struct Gauge<'a> {
+pub(super) struct LevelTracker<'a> {
     watch: &'a Availability,
-    /// Where many resources must all serve: whether each is one of them.
+    /// Whether each resource is watched; `None` unless many resources must all be available.
     is_watched: Option<IdVec<ResourceId, bool>>,
-    /// The last world in which changes were looked for.
-    seen: Option<Seen>,
-    /// The watched resources that did not serve then, without those that were seen to serve since.
+    /// The snapshot taken at the last search for changes.
+    seen: Option<ServingSnapshot>,
+    /// The watched resources that were down in the snapshot and have not been seen up since.
     lacking: Vec<ResourceId>,
-    /// Those that were seen to serve since; they may have stopped again and be as they were.
+    /// The resources that have been seen up since. They may be down again, and then look unchanged from the
+    /// snapshot.
     returned: Vec<ResourceId>,
 }
 
-impl<'a> Gauge<'a> {
-    pub(super) fn of(study: &'a SampledEstate) -> Self {
-        let is_watched = match &study.watch {
+impl<'a> LevelTracker<'a> {
+    pub(super) fn of(sampled: &'a SampledEstate) -> Self {
+        let is_watched = match &sampled.watch {
             Availability::Every(resources) if resources.len() > MAX_SCANNED => {
-                let mut is_watched = IdVec::from_vec(vec![false; study.scenario.estate.resources.len()]);
+                let mut is_watched = IdVec::from_vec(vec![false; sampled.scenario.estate.resources.len()]);
                 resources.iter().for_each(|resource| is_watched[*resource] = true);
                 Some(is_watched)
             }
             _ => None,
         };
-        Gauge { watch: &study.watch, is_watched, seen: None, lacking: Vec::new(), returned: Vec::new() }
+        LevelTracker {
+            watch: &sampled.watch,
+            is_watched,
+            seen: None,
+            lacking: Vec::new(),
+            returned: Vec::new(),
+        }
     }
 
     pub(super) fn level(&mut self, estate: &Estate, world: &World) -> Level {
         let Some(is_watched) = &self.is_watched else { return self.watch.level(estate, world) };
-        // One resource that still lacks decides the level.
+        // One resource that is still down decides the level.
         while let Some(resource) = self.lacking.pop_if(|resource| world.serving(estate, *resource)) {
             self.returned.push(resource);
         }
         if self.lacking.is_empty() {
             let changed = match &self.seen {
-                Some(seen) => may_differ(estate, world, seen),
+                Some(seen) => possibly_changed(estate, world, seen),
                 None => world.resources.ids().collect(),
             };
-            self.seen.get_or_insert_with(|| Seen::of(world)).update(world);
+            self.seen.get_or_insert_with(|| ServingSnapshot::of(world)).update(world);
             let candidates = changed.into_iter().chain(self.returned.drain(..));
             self.lacking.extend(
                 candidates.filter(|resource| is_watched[*resource] && !world.serving(estate, *resource)),

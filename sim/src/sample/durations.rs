@@ -6,7 +6,7 @@ use rand_distr::{Distribution, Exp1};
 
 use crate::model::time::{Millis, Timing};
 
-/// A length of time, to the millisecond.
+/// Draws a duration from a distribution, rounded to milliseconds.
 pub(super) fn draw(timing: Timing, random: &mut ChaCha12Rng) -> Millis {
     match timing {
         Timing::Fixed(lasts) => lasts,

@@ -1,40 +1,40 @@
-//! What a run remembers beside the state in which its cluster rests: when things happened.
+//! The timestamps of a run, which are kept apart from its cached state.
 
-use crate::engine::membership::quarantine::COUNTED_OVER;
+use crate::engine::membership::quarantine::QUARANTINE_WINDOW;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::time::{Millis, SimTime};
-use crate::sample::memo::tree::End;
+use crate::sample::memo::tree::CachedOutcome;
 use crate::world::{MoveCause, World};
 
-/// Times.
+/// The times of resource state changes, failovers and membership losses in a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(in crate::sample) struct History {
+pub(in crate::sample) struct Timestamps {
     since: Vec<SimTime>,
     failovers: Vec<(GroupId, SimTime, MoveCause)>,
     losses: Vec<(NodeId, SimTime)>,
-    /// From when on nothing of it counts any more.
-    void_at: SimTime,
+    /// The time from which none of these failovers and losses counts toward a threshold.
+    expires_at: SimTime,
 }
 
-impl History {
-    /// Takes over the times of a world.
+impl Timestamps {
+    /// Copies the timestamps from a world.
     pub(in crate::sample) fn read(&mut self, estate: &Estate, world: &World) {
-        *self = History { since: std::mem::take(&mut self.since), ..History::default() };
+        *self = Timestamps { since: std::mem::take(&mut self.since), ..Timestamps::default() };
         self.since.clear();
         self.since.extend(world.resources.iter().map(|resource| resource.since));
         for group in world.failovers.ids() {
             let failovers = world.failovers.get(group).expect("it is one of those that have some");
             for (at, cause) in failovers.recent() {
-                self.fails_over(estate, group, at, cause);
+                self.add_failover(estate, group, at, cause);
             }
         }
         for (node, state) in world.nodes.pairs() {
-            state.losses.iter().for_each(|at| self.loses(node, *at));
+            state.losses.iter().for_each(|at| self.add_membership_loss(node, *at));
         }
     }
 
-    /// Gives a world these times.
+    /// Writes the timestamps into a world.
     pub(in crate::sample) fn write(&self, estate: &Estate, world: &mut World) {
         for (resource, since) in world.resources.ids().zip(&self.since) {
             let watched = estate.resources[resource].sql_health().is_some();
@@ -43,7 +43,7 @@ impl History {
                 let state = &mut world.resources[resource];
                 state.since = *since;
                 if watched {
-                    state.diagnostics.restate_times(|_| *since);
+                    state.diagnostics.map_times(|_| *since);
                 }
             }
         }
@@ -56,9 +56,9 @@ impl History {
         }
     }
 
-    /// What followed of a trigger at a moment.
-    pub(in crate::sample) fn follow(&mut self, estate: &Estate, at: SimTime, end: &End) {
-        if at >= self.void_at {
+    /// Applies the timestamps of a cached outcome whose trigger happened at `at`.
+    pub(in crate::sample) fn apply_outcome(&mut self, estate: &Estate, at: SimTime, end: &CachedOutcome) {
+        if at >= self.expires_at {
             self.failovers.clear();
             self.losses.clear();
         }
@@ -66,51 +66,51 @@ impl History {
             self.since[resource.index()] = at + *after;
         }
         for (group, after, cause) in &end.failovers {
-            self.fails_over(estate, *group, at + *after, *cause);
+            self.add_failover(estate, *group, at + *after, *cause);
         }
         for (node, after) in &end.losses {
-            self.loses(*node, at + *after);
+            self.add_membership_loss(*node, at + *after);
         }
     }
 
-    /// Whether nothing that happened before counts any more.
-    pub(in crate::sample) fn is_void(&self, at: SimTime) -> bool {
-        at >= self.void_at
+    /// Whether all recorded failovers and membership losses have expired by `at`.
+    pub(in crate::sample) fn has_expired(&self, at: SimTime) -> bool {
+        at >= self.expires_at
     }
 
-    fn fails_over(&mut self, estate: &Estate, group: GroupId, at: SimTime, cause: MoveCause) {
+    fn add_failover(&mut self, estate: &Estate, group: GroupId, at: SimTime, cause: MoveCause) {
         self.failovers.push((group, at, cause));
-        self.counts_until(at + estate.groups[group].failover_period);
+        self.extend_expiry(at + estate.groups[group].failover_period);
     }
 
-    fn loses(&mut self, node: NodeId, at: SimTime) {
+    fn add_membership_loss(&mut self, node: NodeId, at: SimTime) {
         self.losses.push((node, at));
-        self.counts_until(at + COUNTED_OVER);
+        self.extend_expiry(at + QUARANTINE_WINDOW);
     }
 
-    fn counts_until(&mut self, at: SimTime) {
-        self.void_at = self.void_at.max(at);
+    fn extend_expiry(&mut self, at: SimTime) {
+        self.expires_at = self.expires_at.max(at);
     }
 }
 
-/// What a world remembers from a moment on, counted from it.
-pub(in crate::sample) struct Since<'a> {
+/// Extracts the timestamps of a world from `from` on, as offsets from that time.
+pub(in crate::sample) struct TimestampOffsets<'a> {
     pub(in crate::sample) world: &'a World,
     pub(in crate::sample) from: SimTime,
 }
 
-impl Since<'_> {
+impl TimestampOffsets<'_> {
     fn after(&self, at: SimTime) -> Option<Millis> {
         (at >= self.from).then(|| at.since(self.from))
     }
 
-    /// When resources entered their states.
+    /// The offset at which each changed resource entered its state.
     pub(in crate::sample) fn resources(&self) -> Box<[(ResourceId, Millis)]> {
         let each = self.world.resources.pairs();
         each.filter_map(|(resource, state)| Some((resource, self.after(state.since)?))).collect()
     }
 
-    /// When groups changed their owners.
+    /// The offset and cause of each owner change.
     pub(in crate::sample) fn failovers(&self) -> Box<[(GroupId, Millis, MoveCause)]> {
         let of = |group| self.world.failovers.get(group).into_iter().flat_map(|failovers| failovers.recent());
         let each =
@@ -118,7 +118,7 @@ impl Since<'_> {
         each.filter_map(|(group, at, cause)| Some((group, self.after(at)?, cause))).collect()
     }
 
-    /// When nodes lost their membership.
+    /// The offset of each membership loss.
     pub(in crate::sample) fn losses(&self) -> Box<[(NodeId, Millis)]> {
         let each =
             self.world.nodes.pairs().flat_map(|(node, state)| state.losses.iter().map(move |at| (node, *at)));
