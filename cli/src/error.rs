@@ -8,6 +8,7 @@ use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::InvalidArgument;
 
 use crate::exit::Exit;
+use crate::text::phrases::argument;
 use crate::text::printable;
 
 /// An error of the operator's making, or of the machine's.
@@ -121,6 +122,11 @@ pub enum Error {
         /// Why.
         why: String,
     },
+    /// A command needs a cluster, and the estate has only services and accounts.
+    NoCluster {
+        /// The estate's file.
+        name: String,
+    },
 }
 
 impl Error {
@@ -219,6 +225,12 @@ impl fmt::Display for Error {
                 f,
                 "INCOMPLETE: stopped before the first run of `{}` ended; check the units in [rates], or ask for fewer `--years`",
                 printable(name)
+            ),
+            Error::NoCluster { name } => write!(
+                f,
+                "`{}` describes no cluster, and this command needs one; `callboard hop {}` follows its calls",
+                printable(name),
+                printable(&argument(name))
             ),
             Error::ClosedPipe => f.write_str("the output was closed"),
             Error::Output(error) => write!(f, "cannot write: {error}"),

@@ -10,6 +10,7 @@
 //! * [`run::run`] simulates a scenario; [`run::Run::verdict`] says whether its expectations were met.
 //! * [`chain::simulate`] simulates a what-if.
 //! * [`verdict::Assessment`] evaluates a run for every outcome of its random choices.
+//! * [`call_chain::answers`] follows a user's credentials through chains of calls.
 //! * [`live::Simulation`] takes one command at a time, and continues when the estate changes.
 //! * [`sweep::explore`] searches for fault sequences that break the estate's promises.
 //! * [`sample::simulated_run::RunSimulator`] estimates downtime from random failures over years.
@@ -18,6 +19,7 @@
 //! entry points drive one transition function, [`step::step`]. Nothing here reads a file, a clock or the
 //! environment, and nothing prints.
 
+pub mod call_chain;
 pub mod chain;
 pub mod containers;
 pub mod decisions;

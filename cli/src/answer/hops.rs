@@ -102,6 +102,18 @@ pub(crate) fn of(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
     answer
 }
 
+/// The effect of a change to the domain, such as "With NTLM blocked", on the access to package stores.
+pub(crate) fn effect_of_change(change: &str, before: &HopsV1, after: &HopsV1) -> String {
+    let stopped =
+        before.hops.iter().zip(&after.hops).filter(|(before, after)| works(before) && !works(after));
+    let stopped: BTreeSet<String> =
+        stopped.map(|(_, hop)| format!("{} to {}", host(&hop.client), hop.target)).collect();
+    match stopped.is_empty() {
+        true => format!("{change}, nobody loses access to a package store."),
+        false => format!("{change}, access stops working from {}.", list(stopped, "and")),
+    }
+}
+
 /// Microsoft's rule allows it, and the last exchange succeeds.
 pub(crate) fn works(hop: &HopV1) -> bool {
     hop.verdict == "allowed" && hop.steps.last().is_none_or(|step| step.allowed)

@@ -3,6 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod availability;
 
+pub(crate) mod chains;
 pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod doubts;
@@ -26,4 +27,6 @@ pub(crate) mod unknown;
 pub(crate) mod what_if;
 pub(crate) mod wording;
 
-pub(crate) use standing::{add_problems_of_estate, add_problems_with, caveats, existing_problems};
+pub(crate) use standing::{
+    add_errors_of_estate, add_problems_of_estate, add_problems_with, caveats, existing_problems,
+};

@@ -51,6 +51,11 @@ pub(crate) fn add_problems_with(
     }
     unknown::add(answer, estate, unread);
     flaws::add_unsimulated(answer, &report.findings);
+    add_errors_of_estate(answer, path, estate, report);
+}
+
+/// Adds only the errors that validation found. The estate need not have a cluster.
+pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
     flaws::add_first_error(answer, estate, &report.findings, &|_| true);
     flaws::advise_validate(answer, path, &report.findings);
 }

@@ -43,7 +43,17 @@ pub use validate::{show_harm, suggest};
 
 /// Reads an estate that is to be simulated, with what its validation found.
 fn playable(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+    take_estate(check::estate(io.files.as_ref(), name), name, io)
+}
+
+/// Reads an estate whose calls are to be followed. It may have no cluster, and must then not be given to the engine.
+fn with_or_without_cluster(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
+    report.estate = report.estate.or(report.without_cluster.take());
+    take_estate(report, name, io)
+}
+
+fn take_estate(mut report: Report, name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     match report.estate.take() {
         Some(estate) if Error::unreadable(&report, name).is_none() => {
             warn_of_misreadings(&report, &estate, io)?;
@@ -57,6 +67,9 @@ fn playable(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
 fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
     if let Some(error) = Error::unreadable(report, name) {
         return error;
+    }
+    if report.without_cluster.is_some() {
+        return Error::NoCluster { name: name.to_owned() };
     }
     match render::findings::diagnostics(report, Severity::Error, io.colour, io.err) {
         Ok(()) => Error::NothingToPlay { name: name.to_owned() },

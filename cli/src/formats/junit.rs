@@ -123,7 +123,7 @@ fn was_judged(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
                 | Check::State(_)
         )
     };
-    report.estate.is_some()
+    report.any_estate().is_some()
         && !rule.code.starts_with("EXP")
         && checked.rules.iter().any(|one| one.code == rule.code)
         && rule.checks.iter().any(of_an_estate)

@@ -18,6 +18,8 @@ use callboard_sim::second_hop::words;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::chains::ChainV1;
+
 /// `hops/1`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct HopsV1 {
@@ -33,6 +35,8 @@ pub struct HopsV1 {
     pub conditions: Vec<ConditionsV1>,
     /// What the estate does not state about its domain, and is taken to be so.
     pub assumed: Vec<String>,
+    /// Each chain of calls, once for each placement of its roles that gives another result.
+    pub chains: Vec<ChainV1>,
 }
 
 /// The two conditions of the documentation: separate (virtual) servers, and a client on neither of them.
@@ -157,6 +161,7 @@ impl HopsV1 {
             dcom: dcom(estate, rows),
             conditions: conditions(estate, mode, rows),
             assumed: domain::known(estate).assumed.iter().cloned().chain(credential_guard(rows)).collect(),
+            chains: Vec::new(),
         }
     }
 }
@@ -281,7 +286,7 @@ fn steps(estate: &Estate, row: &Row) -> Vec<StepV1> {
     steps
 }
 
-fn step(step: &HopStep) -> StepV1 {
+pub(super) fn step(step: &HopStep) -> StepV1 {
     StepV1 {
         step: step.kind.name(),
         exchange: step.kind.exchange(),

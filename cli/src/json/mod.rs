@@ -3,6 +3,7 @@
 pub mod answer;
 pub(crate) mod apply;
 pub mod availability;
+pub mod chains;
 pub mod comparison;
 pub mod diff;
 mod due;

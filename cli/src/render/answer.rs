@@ -54,7 +54,7 @@ pub(super) fn to_do(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()
         .try_for_each(|fact| layout.paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
-fn table(table: &TableV1, most: usize, layout: &mut Layout<'_>) -> io::Result<()> {
+pub(super) fn table(table: &TableV1, most: usize, layout: &mut Layout<'_>) -> io::Result<()> {
     let shown = TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), most) };
     if !shown.rows.is_empty() {
         layout.table(&shown)?;

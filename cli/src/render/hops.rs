@@ -7,7 +7,14 @@ use crate::json::hops::{CellV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
 use crate::text::printable;
 
 /// What `--show` can name.
-pub(crate) const SECTIONS: &[&str] = &["exchanges", "conditions", "dcom", "limits"];
+pub(crate) const SECTIONS: &[&str] = &["chains", "fixes", "exchanges", "conditions", "dcom", "limits"];
+
+/// The sections that have content without chains of calls, and those that have content without SSIS.
+pub(crate) const SSIS_SECTIONS: &[&str] = SECTIONS.split_at(2).1;
+pub(crate) const CHAIN_SECTIONS: &[&str] = SECTIONS.split_at(3).0;
+
+const NOT_SIMULATED: &str =
+    "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)";
 
 /// Every section.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
@@ -15,7 +22,10 @@ pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 pub(crate) fn section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    super::chains::section(&hops.chains, name, out)?;
     match name {
+        "chains" | "fixes" => Ok(()),
+        "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED}"),
         "exchanges" => folded(&hops.hops)
             .chunk_by(|(one, _), (other, _)| is_one_way(one, other))
             .try_for_each(|way| render_way(way, hops.mode, out)),
@@ -47,10 +57,7 @@ fn limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
         out,
         "assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)"
     )?;
-    writeln!(
-        out,
-        "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)"
-    )
+    writeln!(out, "{NOT_SIMULATED}")
 }
 
 fn is_one_way(one: &HopV1, other: &HopV1) -> bool {

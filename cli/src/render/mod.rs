@@ -2,6 +2,7 @@
 
 pub mod about;
 pub(crate) mod answer;
+pub(crate) mod chains;
 pub mod comparison;
 pub mod diff;
 pub mod findings;

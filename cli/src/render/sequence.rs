@@ -2,14 +2,28 @@
 
 use std::io::{self, Write};
 
+use crate::json::chains::ChainV1;
 use crate::json::hops::{HopV1, StepV1};
 use crate::text::is_hidden;
 
-/// Draws one way.
+/// Draws the exchanges between one client and one package store.
 pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
+    let vendor = hop.vendor.map(|vendor| format!("delegation is {vendor}"));
+    let notes: Vec<String> =
+        [format!("documented rule - {}", hop.verdict)].into_iter().chain(vendor).collect();
+    draw(&hop.steps, &notes, out)
+}
+
+/// Draws the exchanges of a chain of calls.
+pub(crate) fn render_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
+    let steps: Vec<StepV1> = chain.hops.iter().flat_map(|hop| hop.steps.iter().cloned()).collect();
+    draw(&steps, std::slice::from_ref(&chain.summary), out)
+}
+
+fn draw(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "sequenceDiagram")?;
     let mut names: Vec<&str> = Vec::new();
-    for name in hop.steps.iter().flat_map(|step| [step.from.as_str(), asked(step)]) {
+    for name in steps.iter().flat_map(|step| [step.from.as_str(), asked(step)]) {
         if !names.contains(&name) {
             names.push(name);
         }
@@ -19,19 +33,15 @@ pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "    participant P{number} as {}", escaped(shown))?;
     }
     let number_of = |name: &str| names.iter().position(|known| *known == name).unwrap_or_default();
-    for step in &hop.steps {
+    for step in steps {
         let (from, to) = (number_of(&step.from), number_of(asked(step)));
         let arrow = if step.allowed { "->>" } else { "-x" };
         writeln!(out, "    P{from}{arrow}P{to}: {}", escaped(&label(step)))?;
     }
-    if let Some(last) = hop.steps.last() {
-        let at = number_of(&last.from);
-        writeln!(out, "    Note over P{at}: {}", escaped(&format!("documented rule - {}", hop.verdict)))?;
-        if let Some(vendor) = hop.vendor {
-            writeln!(out, "    Note over P{at}: {}", escaped(&format!("delegation is {vendor}")))?;
-        }
-    }
-    Ok(())
+    let Some(last) = steps.last() else { return Ok(()) };
+    notes
+        .iter()
+        .try_for_each(|note| writeln!(out, "    Note over P{}: {}", number_of(&last.from), escaped(note)))
 }
 
 const KDC: &str = "krbtgt";

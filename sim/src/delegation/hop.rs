@@ -1,5 +1,6 @@
 //! A double hop that is to be tried: who comes from where, over which service, to what.
 
+use super::forwarded_tgt::Forwarding;
 use super::policy::DomainPolicy;
 
 /// How the client comes to the front service.
@@ -40,6 +41,8 @@ pub struct Client {
     pub level: ImpersonationLevel,
     /// Whether Credential Guard is on (`delegation:D-62`).
     pub credential_guard: bool,
+    /// The services to which the client program sends the TGT.
+    pub forwarding: Forwarding,
 }
 
 impl Client {
@@ -52,6 +55,7 @@ impl Client {
             asks_forwardable_ticket: None,
             level: ImpersonationLevel::Delegate,
             credential_guard: false,
+            forwarding: Forwarding::IfTrusted,
         }
     }
 }

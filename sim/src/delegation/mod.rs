@@ -11,6 +11,7 @@ pub mod ap_exchange;
 pub mod as_exchange;
 pub mod directory;
 pub mod encryption;
+pub(crate) mod exchanges;
 pub mod forwarded_tgt;
 pub mod hop;
 pub mod kdc;

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use super::assumptions::Assumptions;
 use super::availability_group::{AvailabilityGroup, Listener, Replica};
+use super::call::CallGraph;
 use super::client::Client;
 use super::cluster::Cluster;
 use super::domain::Domain;
@@ -94,6 +95,8 @@ pub struct Estate {
     /// The availability groups with neither replicas nor possible owners, whose failover targets are
     /// therefore unknown.
     pub unplaced_availability_groups: Vec<ResourceId>,
+    /// The services that clients reach through chains of calls.
+    pub calls: CallGraph,
 }
 
 /// Every group but the core group, highest priority first (`wsfc:W-START-01`).

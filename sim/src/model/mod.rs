@@ -3,6 +3,7 @@
 
 pub mod assumptions;
 pub mod availability_group;
+pub mod call;
 pub mod capacity;
 pub mod client;
 pub mod cluster;
@@ -25,6 +26,7 @@ pub mod registry;
 pub mod resource;
 pub mod scenario;
 pub mod service;
+pub mod service_type;
 pub mod ssis;
 pub mod states;
 pub mod storage;

@@ -7,21 +7,30 @@ use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// The groups with SSIS or SQL Server, each with its owner.
+/// Some roles, each with an owner node. Unless others are named, they are those with SSIS or SQL Server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Placement(pub Vec<(GroupId, NodeId)>);
 
 impl Placement {
     /// The estate's own placement.
     pub fn stated(estate: &Estate) -> Placement {
-        let owner = |group| (group, estate.groups[group].owner_node);
-        Placement(groups(estate).into_iter().map(owner).collect())
+        Placement::stated_for(estate, &groups(estate))
+    }
+
+    /// The stated owners of some roles.
+    pub fn stated_for(estate: &Estate, roles: &[GroupId]) -> Placement {
+        Placement(roles.iter().map(|role| (*role, estate.groups[*role].owner_node)).collect())
     }
 
     /// Every placement, the estate's own first. `None` when there are more than `most`.
     pub fn all(estate: &Estate, most: usize) -> Option<Vec<Placement>> {
+        Placement::all_for(estate, &groups(estate), most)
+    }
+
+    /// Every placement of some roles, the stated one first. `None` when there are more than `most`.
+    pub fn all_for(estate: &Estate, roles: &[GroupId], most: usize) -> Option<Vec<Placement>> {
         let mut placements = vec![Placement::default()];
-        for group in groups(estate) {
+        for &group in roles {
             let hosts = hosts(estate, group);
             if placements.len().checked_mul(hosts.len())? > most {
                 return None;

@@ -23,6 +23,7 @@ const SIM: &[&str] = &[
     "engine/context",
     "judge",
     "history",
+    "call_chain",
     "second_hop",
     "decisions",
     "world",

@@ -259,7 +259,8 @@ fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Repo
     let lowered = lower::estate(&survey, &script, &mut reader);
     let scenario = lowered.map(|(estate, _)| Scenario::of_nothing(estate));
     rehearsal::check(&survey, &script, scenario.as_ref(), &mut reader);
-    report(reader, Some(&survey), scenario.map(|scenario| scenario.estate))
+    let without_cluster = lower::without_cluster(&survey, &mut reader).map(Box::new);
+    Report { without_cluster, ..report(reader, Some(&survey), scenario.map(|scenario| scenario.estate)) }
 }
 
 fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, Stage) {
@@ -272,6 +273,11 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
     let estate_document = reader.document::<EstateDocument>(estate_tree.clone());
     let survey = Survey::build(estate_document, source, &mut reader);
     acknowledge::check_codes(&survey, &mut reader);
+    if !survey.has_cluster() {
+        let (place, message) = (document.estate.place().unwrap_or(survey.place), "the estate has no node");
+        let help = "a scenario needs a cluster; `callboard hop` follows the calls of an estate without one";
+        reader.report("SYN005", "node", place, message).help(help);
+    }
     let script = script::read(&document.script, &survey, &mut reader);
     let lowered = lower::estate(&survey, &script, &mut reader);
     let first = lowered.as_ref().map(|(estate, _)| estate);
@@ -480,6 +486,7 @@ fn report(
         sources,
         profile: profile.map(|profile| profile.name),
         estate: estate.map(Box::new),
+        without_cluster: None,
     }
 }
 

@@ -130,7 +130,7 @@ fn read_question(
         errors if errors.is_empty() => WhatIfError::Estate(Box::new(check::estate(files, name))),
         errors => WhatIfError::Words(errors),
     };
-    if !survey.is_sound() || lower::is_blocked(&reader) {
+    if !survey.is_sound() || !survey.has_cluster() || lower::is_blocked(&reader) {
         return Err(refused(&reader));
     }
     let asked = script::aliases::expand(asked, &survey, &|earlier| state_after(files, name, earlier));

@@ -4,6 +4,7 @@
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::call::{CallDocument, CalledServiceDocument};
 use super::replica::ReplicaDocument;
 use super::values::{Dependencies, Flag, Quantity, Share, Side, Spread};
 use crate::source::Located;
@@ -54,7 +55,7 @@ pub struct EstateDocument {
     pub ssis: SsisDocument,
     /// The Active Directory accounts that matter for delegation.
     pub directory: DirectoryDocument,
-    /// The users and client computers that run Management Studio.
+    /// The users and their computers: those who make calls, and those who run Management Studio.
     pub client: Vec<Located<ClientDocument>>,
     /// The times that resources need to start and stop, and nodes to boot.
     pub timings: TimingsDocument,
@@ -72,6 +73,10 @@ pub struct EstateDocument {
     pub unknown: Vec<Located<String>>,
     /// The replicas of availability groups.
     pub replica: Vec<Located<ReplicaDocument>>,
+    /// The services that clients reach through calls: web sites, SQL Servers, shares and others.
+    pub service: Vec<Located<CalledServiceDocument>>,
+    /// The calls from clients to services, and between services.
+    pub call: Vec<Located<CallDocument>>,
 }
 
 /// Cluster-wide properties, with Microsoft's names and units.
@@ -678,7 +683,7 @@ pub struct IntendedDocument {
     pub store_path: Field<String>,
 }
 
-/// A user who runs Management Studio on a client computer.
+/// A user on a client computer. A client with calls and no `connects-to` does not use SSIS.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientDocument {
@@ -700,6 +705,8 @@ pub struct ClientDocument {
     pub credential_guard: Field<Flag>,
     /// What the client lets the service do: "anonymous", "identify", "impersonate" or "delegate". Default "delegate" (assumed): what Management Studio asks for is not documented.
     pub impersonation_level: Field<String>,
+    /// To which services the client program sends the user's TGT: "if-trusted" (as Windows), "never" (Edge without a policy, some libraries) or "always" (MIT Kerberos with delegation on). Default "if-trusted".
+    pub forwards_ticket: Field<String>,
 }
 
 /// The Active Directory settings for delegation. Anything left out is assumed to be as after setup, and the result says so.

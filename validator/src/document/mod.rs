@@ -1,6 +1,7 @@
 //! The serde types of the input files. Values keep their source locations, and are not validated yet.
 
 pub mod any_value;
+pub mod call;
 pub mod estate;
 pub mod keys;
 pub mod lesson;

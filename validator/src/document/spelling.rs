@@ -4,7 +4,7 @@
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::model::verb::VERBS;
 
-use super::keys::{Form, Key, Meaning, NOT_SET, Row, TableKind};
+use super::keys::{Form, Key, Meaning, NOT_SET, Row, TableKind, header_in};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::keywords::{self, Synonyms, one_of};
@@ -44,7 +44,7 @@ pub(crate) fn normalize(name: &str, table: &mut Tree, invisible: &mut Vec<Locate
     let kind = TableKind::of_header(name);
     for (key, value) in entries {
         if !is_printable_scalar(value) {
-            normalize(&key.value, value, invisible);
+            normalize(header_in(name, &key.value), value, invisible);
         }
         if keys_are_types {
             if let Some(kind) = resource_types::display_name(&key.value) {

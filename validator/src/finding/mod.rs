@@ -244,9 +244,17 @@ pub struct Report {
     pub profile: Option<&'static str>,
     /// The simulator's model of the cluster, if the input could be converted to one.
     pub estate: Option<Box<Estate>>,
+    /// In place of `estate`, one that has only a directory, clients, services and calls. It has no nodes: its chains
+    /// can be followed, but it cannot be run.
+    pub without_cluster: Option<Box<Estate>>,
 }
 
 impl Report {
+    /// The estate whose chains of calls can be followed, with or without a cluster.
+    pub fn any_estate(&self) -> Option<&Estate> {
+        self.estate.as_deref().or(self.without_cluster.as_deref())
+    }
+
     /// The errors and warnings that an earlier report of the same cluster does not have.
     pub(crate) fn findings_since(&self, earlier: &Report) -> Vec<Finding> {
         fn identity(finding: &Finding) -> (&str, &str, Severity) {

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
 use callboard_sim::delegation::encryption::EncTypes;
+use callboard_sim::delegation::forwarded_tgt::Forwarding;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
 use callboard_sim::delegation::spn::Parts;
@@ -48,6 +49,7 @@ impl Lowering<'_, '_> {
             asks_forwardable: self.flag(&document.forwardable, true),
             level: self.word(&document.impersonation_level, &LEVELS, ImpersonationLevel::Delegate),
             credential_guard: self.flag(&document.credential_guard, false),
+            forwarding: self.word(&document.forwards_ticket, &Forwarding::NAMED, Forwarding::IfTrusted),
             ..hop::Client::new(without_domain(user))
         }
     }

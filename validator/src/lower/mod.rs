@@ -1,6 +1,9 @@
 //! Lowers a [`Survey`] to the simulator's model: assigns ids, fills in defaults and checks ranges. Nodes are
 //! sorted by NodeID and other objects by name, so that their order in the file has no effect.
 
+mod call_limits;
+mod called_services;
+mod calls;
 mod choices;
 mod clients;
 mod cluster;
@@ -28,6 +31,7 @@ mod transfer;
 mod unknown;
 mod values;
 
+use callboard_sim::model::call::CallGraph;
 use callboard_sim::model::estate::{Estate, in_priority_order, virtual_machines};
 use callboard_sim::model::ids::*;
 use callboard_sim::model::rates::Rates;
@@ -129,8 +133,20 @@ pub(crate) struct Lowering<'a, 'r> {
 /// Lowers an estate to the model, including the files, values and packages that `script` will create. Returns
 /// `None` if reported errors prevent that.
 pub(crate) fn estate(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, Lowered)> {
+    if survey.nodes.is_empty() { None } else { with_any_nodes(survey, script, reader) }
+}
+
+/// Lowers an estate that describes no cluster. The model has no nodes, so the engine must never run it.
+pub(crate) fn without_cluster(survey: &Survey, reader: &mut Reader<'_>) -> Option<Estate> {
+    if survey.has_cluster() {
+        return None;
+    }
+    with_any_nodes(survey, &Script::default(), reader).map(|(estate, _)| estate)
+}
+
+fn with_any_nodes(survey: &Survey, script: &Script, reader: &mut Reader<'_>) -> Option<(Estate, Lowered)> {
     let grouped = survey.resources.iter().all(|resource| resource.group.is_some());
-    if !survey.is_sound() || !grouped || survey.nodes.is_empty() || exceeds_size_limits(survey, reader) {
+    if !survey.is_sound() || !grouped || exceeds_size_limits(survey, reader) {
         return None;
     }
     let mut lowering = Lowering { survey, ids: Ids::new(survey), storage: Storage::default(), reader };
@@ -267,9 +283,11 @@ impl Lowering<'_, '_> {
             replicas: IdVec::new(),
             listeners: Vec::new(),
             unplaced_availability_groups: Vec::new(),
+            calls: CallGraph::default(),
         };
         self.add_availability_groups(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
+        estate.calls = self.call_graph(&estate);
         Some(estate)
     }
 

@@ -28,7 +28,7 @@ pub(crate) fn has_estate_key(tree: &Tree) -> bool {
 /// Whether a file that another one refers to is an estate. This is stricter than [`has_estate_key`],
 /// because `[client]` also occurs in database password files.
 pub(super) fn is_estate(tree: &Tree) -> bool {
-    ["windows-server", "sql-server", "node", "resource", "quorum", "ssis"]
+    ["windows-server", "sql-server", "node", "resource", "quorum", "ssis", "call"]
         .iter()
         .any(|key| tree.get(key).is_some())
 }

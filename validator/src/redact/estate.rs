@@ -8,7 +8,7 @@ use super::keys::Content;
 use super::pieces::{Kind, is_given};
 use super::stand_ins::StandIns;
 use super::{format_words, line_breaks};
-use crate::document::keys::{Key, TableKind};
+use crate::document::keys::{Key, TableKind, header_in};
 use crate::document::spelling::normalize_value;
 use crate::syntax::quoted;
 use crate::syntax::tree::{Node, Tree};
@@ -73,7 +73,10 @@ fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
             for (key, tree) in entries {
                 let key = if is_by_resource_type { at.key } else { &key.value };
                 let is_known = at.is_known && format_words::is_key(key);
-                collect(Value { table: at.key, key, is_in_list: false, is_known, tree }, values);
+                collect(
+                    Value { table: header_in(at.table, at.key), key, is_in_list: false, is_known, tree },
+                    values,
+                );
             }
         }
         Node::Array(items) => {
@@ -175,6 +178,8 @@ impl Rewriter<'_> {
             }
             Content::CommandLine => stand_ins.secret(text),
             Content::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
+            Content::ServiceClass if is_given(&format!("{text}/"), Kind::Endpoint) => text.to_owned(),
+            Content::ServiceClass => stand_ins.text(text, Kind::Endpoint),
             Content::Mask if is_mask(text) => text.to_owned(),
             Content::Mask => stand_ins.reference(text),
             Content::Setting if format_words::is_setting(value.key, text) => text.to_owned(),

@@ -22,6 +22,8 @@ pub(super) enum Content {
     CommandLine,
     /// The path of a file that the estate refers to, with the extension for its copy.
     File { ending: &'static str },
+    /// The class of an SPN, which stays if it is one of Windows.
+    ServiceClass,
     /// A subnet mask, which tells a size and nothing of an address.
     Mask,
     /// A number or keyword, which is kept. Any other text is replaced like a name.
@@ -40,6 +42,7 @@ impl Content {
             Meaning::ConfigurationFile => Content::File { ending: ".ini.xml" },
             Meaning::RegistryKey => Content::RegistryKey,
             Meaning::Volume => Content::Volume,
+            Meaning::ServiceClass => Content::ServiceClass,
             Meaning::SubnetMask => Content::Mask,
             Meaning::Node => Content::Pieces(Kind::Node),
             Meaning::Host | Meaning::NetworkName | Meaning::IpAddress => Content::Pieces(Kind::Host),

@@ -40,7 +40,9 @@ pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
 
 fn sorted_names(estate: &Tree) -> Sorted<'_> {
     let mut names: Vec<(Option<&Tree>, &str)> = Vec::new();
-    for (key, word) in [("group", "role"), ("network", "network"), ("client", "client")] {
+    for (key, word) in
+        [("group", "role"), ("network", "network"), ("client", "client"), ("service", "service")]
+    {
         names.extend(tables(estate, key).iter().map(|thing| (thing.get("name"), word)));
     }
     for resource in tables(estate, "resource") {

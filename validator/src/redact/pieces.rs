@@ -89,6 +89,11 @@ fn address(text: &str) -> Option<Piece<'_>> {
     Some(if is_nobodys { Piece::Given(written) } else { Piece::Address(written, address) })
 }
 
+/// Whether a text is the start of `MSOLAPSvc.3` or `MSOLAPDisco.3`.
+fn is_among_classes_with_version(start: &str) -> bool {
+    ["MSOLAPSvc.", "MSOLAPDisco."].iter().any(|class| class.eq_ignore_ascii_case(start))
+}
+
 impl Kind {
     /// Whether a word is a standard Windows name in this context. Context matters, because a computer may be
     /// called `WWW` or `S`.
@@ -102,8 +107,9 @@ impl Kind {
             (Kind::Path, Some('.')) if before != r"\\" => {
                 names::after(name, "MSSQL").is_some_and(|release| release.parse::<u8>().is_ok())
             }
+            (Kind::Endpoint, Some('/')) if name == "3" => is_among_classes_with_version(before),
             (Kind::Endpoint, Some('/')) => {
-                before.is_empty() && (is_among(&["HOST"]) || is_among(&ALIASES_OF_HOST))
+                before.is_empty() && (is_among(&["HOST", "ldap"]) || is_among(&ALIASES_OF_HOST))
             }
             (Kind::Endpoint, Some(':')) => {
                 before.trim().is_empty() && is_among(&["tcp", "np", "lpc", "admin"])

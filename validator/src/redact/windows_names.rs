@@ -24,10 +24,18 @@ const SERVICES: &[&str] = &[
     "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "SQLTELEMETRY", "MSOLAP",
     "MSSQLServerOLAPService", "MSSQLSvc", "RestrictedKrbHost", "MSServerCluster", "MSClusterVirtualServer", "TERMSRV", "WSMAN",
     "MSServerClusterMgmtAPI", "Integration Services", "SQL Server Integration Services", "MSDB", "File System", "local", "localhost",
+    "MSOLAPSvc", "MSOLAPDisco",
 ];
 
-const ACCOUNTS: &[&str] =
-    &["NT SERVICE", "Protected Users", "Domain Admins", "Domain Computers", "ANONYMOUS LOGON"];
+const ACCOUNTS: &[&str] = &[
+    "NT SERVICE",
+    "Protected Users",
+    "Domain Admins",
+    "Domain Computers",
+    "ANONYMOUS LOGON",
+    "IIS APPPOOL",
+    "ApplicationPoolIdentity",
+];
 
 #[rustfmt::skip]
 const IN_PATHS: &[&str] = &[

@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    for (position, client) in survey.clients.iter().enumerate() {
+    for client in &survey.clients {
         let Some(typed) = &client.connects_to else { continue };
         let Some((server, _)) = typed.value.split_once('\\').filter(|(server, _)| !server.trim().is_empty())
         else {
@@ -31,6 +31,6 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&client.name.value, typed.place, message)
             .help(format!("connect to `{}`, without the instance name", server.trim()))
-            .suggest(Edit::set(EstateTable::Listed("client", position), "connects-to", server.trim()));
+            .suggest(Edit::set(EstateTable::Listed("client", client.position), "connects-to", server.trim()));
     }
 }

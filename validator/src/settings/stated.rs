@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::meaning::Value;
-use crate::document::keys::{Form, Key, Meaning, TableKind};
+use crate::document::keys::{Form, Key, Meaning, TableKind, header_in};
 use crate::document::spelling::normalize;
 use crate::reader::Reader;
 use crate::source::Place;
@@ -15,8 +15,8 @@ use crate::words::names::folded;
 
 /// The keys that identify an entry of an array of tables if it has no `name`.
 #[rustfmt::skip]
-const IDENTIFYING_KEYS: [&str; 17] = [
-    "path", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
+const IDENTIFYING_KEYS: [&str; 18] = [
+    "path", "from", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
     "availability-group", "replica-server-name",
 ];
 
@@ -61,7 +61,7 @@ impl Reading<'_> {
                     thing.parts.insert((key.to_owned(), 0), self.thing(key, key.to_owned(), value));
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
-                    self.add_list(key, tables, &mut thing);
+                    self.add_list(key, header_in(header, key), tables, &mut thing);
                 }
                 // Unread keys get a placeholder, because they would otherwise look like defaults.
                 Node::Array(unread) if key == "unknown" => {
@@ -96,13 +96,15 @@ impl Reading<'_> {
         thing
     }
 
-    fn add_list(&mut self, key: &str, tables: &[Tree], owner: &mut Thing) {
+    fn add_list(&mut self, key: &str, header: &str, tables: &[Tree], owner: &mut Thing) {
         let kind = if key == "group" { "role" } else { key };
         let mut namesakes: BTreeMap<String, usize> = BTreeMap::new();
         for table in tables {
             let keys = if table.get("name").is_some() { &["name"][..] } else { &IDENTIFYING_KEYS };
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
-            for value in keys.iter().filter_map(|name| Some(Value::of(key_of(key, name), table.get(name)?))) {
+            // `from` identifies a call, but is only a setting of a file.
+            let keys = keys.iter().filter(|name| **name != "from" || key == "call");
+            for value in keys.filter_map(|name| Some(Value::of(key_of(header, name), table.get(name)?))) {
                 label = format!("{label} {}", value.written);
                 identity = format!("{identity} {}", value.meaning);
             }
@@ -110,7 +112,7 @@ impl Reading<'_> {
             *count += 1;
             owner
                 .parts
-                .insert((identity, *count), Thing { is_listed: true, ..self.thing(key, label, table) });
+                .insert((identity, *count), Thing { is_listed: true, ..self.thing(header, label, table) });
         }
     }
 }

@@ -38,6 +38,7 @@ impl Survey {
             folders: Vec::new(),
             checkpoints: Vec::new(),
             clients: Vec::new(),
+            callers: Vec::new(),
             replicas: Vec::new(),
             name_problems: Vec::new(),
             place,
@@ -66,7 +67,8 @@ impl Survey {
         survey.resolve_resources(&document, reader);
         survey.resolve_files(&document, reader);
         survey.resolve_checkpoints(&document, reader);
-        survey.resolve_clients(&document);
+        let positions = survey.take_callers(&mut document);
+        survey.resolve_clients(&document, &positions);
         survey.document = document;
         survey.resolve_ssis_resources(reader);
         survey.sql_servers = survey.find_sql_servers();
@@ -111,7 +113,7 @@ impl Survey {
             Some(_) => choice(reader, &document.profile, named, &names),
             None => self.sql.map(profile_of),
         };
-        if document.windows_server.0.is_none() {
+        if document.windows_server.0.is_none() && callers::has_cluster(document) {
             let help = "add the release, for example `windows-server = \"2012 R2\"`; heartbeats, quorum and defaults depend on it";
             reader
                 .report("SYN005", "windows-server", self.place, "the estate has no `windows-server`")
@@ -145,7 +147,7 @@ impl Survey {
     }
 
     fn resolve_nodes(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
-        if document.node.is_empty() {
+        if document.node.is_empty() && callers::has_cluster(document) {
             let help = "add a `[[node]]` with a `name`";
             reader.report("SYN005", "node", self.place, "the estate has no node").help(help);
         }
@@ -397,8 +399,8 @@ impl Survey {
         }
     }
 
-    fn resolve_clients(&mut self, document: &EstateDocument) {
-        for client in &document.client {
+    fn resolve_clients(&mut self, document: &EstateDocument, positions: &[usize]) {
+        for (client, &position) in document.client.iter().zip(positions) {
             let name = self.name("client", &client.value.name, client.place, |survey, name| {
                 let first = survey.client_names.take(name, survey.clients.len())?;
                 Some(survey.clients[first].name.place)
@@ -412,6 +414,7 @@ impl Survey {
                 principals: std::iter::once(user.clone()).chain(groups).collect(),
                 user,
                 connects_to: client.value.connects_to.located().map(|name| name.map(Clone::clone)),
+                position,
                 name,
             });
         }

@@ -4,6 +4,7 @@
 
 pub mod after;
 pub mod build;
+mod callers;
 pub mod capacity;
 pub mod dependencies;
 pub(crate) mod directory;
@@ -113,8 +114,10 @@ pub struct Survey {
     pub folders: Vec<FolderFacts>,
     /// The registry checkpoints of all resources.
     pub checkpoints: Vec<CheckpointFacts>,
-    /// Clients, in the order of the file.
+    /// The clients that use SSIS, in the order of the file. `document` has only these.
     pub clients: Vec<ClientFacts>,
+    /// The clients that make calls, in the order of the file.
+    pub(crate) callers: Vec<Located<ClientDocument>>,
     /// Replicas, by the resource of their availability group and then in the order of the file.
     pub replicas: Vec<replicas::ReplicaFacts>,
     /// Duplicate and missing names. Any of these prevents a simulation.
@@ -307,6 +310,8 @@ pub struct ClientFacts {
     pub principals: Vec<String>,
     /// The server name typed in Management Studio, when stated.
     pub connects_to: Option<Located<String>>,
+    /// Its position among all `[[client]]` tables of the file.
+    pub position: usize,
 }
 
 impl ClientFacts {

@@ -2,30 +2,36 @@
 
 use std::path::PathBuf;
 
+use callboard_sim::call_chain::{self, MAX_SIMULATIONS, Query, Route};
 use callboard_sim::delegation::mode::Mode;
+use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
-use callboard_sim::second_hop::table::{MOST_ROWS, Row, Selection, table};
-use callboard_sim::second_hop::target::Target;
-use callboard_validator::words::lists;
-use callboard_validator::words::names::{folded, same_name};
+use callboard_sim::second_hop::table::{MOST_ROWS, Row, table};
+use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::Kdc;
+use super::domain_change::DomainChange;
+use super::selection::Chosen;
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
-use crate::commands::playable;
+use crate::commands::with_or_without_cluster;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
+use crate::json::answer::AnswerV1;
+use crate::json::chains::ChainV1;
 use crate::json::hops::HopsV1;
 use crate::render;
+use crate::render::hops::{CHAIN_SECTIONS, SECTIONS, SSIS_SECTIONS};
+use crate::render::layout::Layout;
 
-/// Which ways are followed.
+/// The options of `hop ESTATE`.
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
-#[command(mut_arg("show", sections(render::hops::SECTIONS)))]
+#[command(mut_arg("show", sections(SECTIONS)))]
 pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
@@ -33,7 +39,7 @@ pub struct Args {
     /// Only from this client or node; may be repeated
     #[arg(long = "client", value_name = "NAME")]
     clients: Vec<String>,
-    /// Only to stores whose name contains this, such as `msdb`; may be repeated
+    /// Only to stores, or through services, whose name contains this, such as `msdb`; may be repeated
     #[arg(long = "target", value_name = "TEXT")]
     targets: Vec<String>,
     /// Only with the roles on their current owner nodes
@@ -42,6 +48,11 @@ pub struct Args {
     /// The kind of domain controller (KDC) to simulate
     #[arg(long, value_enum, default_value_t = Kdc(Mode::Windows))]
     mode: Kdc,
+    #[command(flatten)]
+    change: DomainChange,
+    /// End with exit code 1 if a chain has this result in any placement of its roles
+    #[arg(long, value_enum, value_name = "RESULT", value_delimiter = ',')]
+    fail_on: Vec<FailOn>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: HopsFormat,
@@ -49,7 +60,16 @@ pub struct Args {
     view: View,
 }
 
-/// How ways are written.
+/// The results of a chain that a pipeline can fail on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum FailOn {
+    /// Nobody or ANONYMOUS LOGON arrives.
+    Broken,
+    /// No source settles the result, or a fact is missing.
+    Unknown,
+}
+
+/// The output formats of `hop`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum HopsFormat {
     /// For people.
@@ -59,81 +79,150 @@ enum HopsFormat {
     Json,
     /// The answer alone, in at most 30 lines.
     Brief,
-    /// A Mermaid sequence diagram for one client and one store.
+    /// A Mermaid sequence diagram for one chain, or for one client and one store.
     Mermaid,
 }
 
-/// Reads, follows, renders.
+/// Follows the chains and the SSIS hops of an estate, and writes the result.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::estate(path, io)?;
-    let (estate, report) = playable(&name, io)?;
-    let estate = with_client_on_each_node(estate);
-    let rows = follow(&estate, args, &name)?;
-    if rows.is_empty() {
-        return Err(Error::NothingFound { name, what: "package store" });
+    let (mut estate, report) = with_or_without_cluster(&name, io)?;
+    let baseline = args.change.apply(&mut estate);
+    // Without SSIS, an estate with calls has nobody who could open a package store.
+    let has_stores = estate.calls.calls.is_empty() || estate.services.ids().any(|one| estate.is_ssis(one));
+    let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
+    let chosen = Chosen::of(&estate, has_stores, &args.clients, &args.targets)?;
+    let rows = store_rows(&estate, &chosen, args, &name)?;
+    let chains = chains(&estate, &chosen, args, baseline, &name)?;
+    if rows.is_empty() && chains.is_empty() {
+        let has_services = !estate.calls.services.is_empty() || estate.cluster.nodes.is_empty();
+        let what = if has_services { "chain of calls from a client" } else { "package store" };
+        return Err(Error::NothingFound { name, what });
     }
-    let hops = HopsV1::of(&estate, args.mode.0, &rows);
-    let mut answer = answer::hops::of(&name, &estate, &hops);
-    answer::add_problems_of_estate(&mut answer, &name, &estate, &report);
-    let mut write = |format| {
-        args.view.write(
-            format,
-            &answer,
-            || &hops,
-            (render::hops::SECTIONS, &|name, out| render::hops::section(&hops, name, out)),
-            io,
-        )
+    let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
+    hops.chains = chains;
+    let mut of_stores = (!rows.is_empty()).then(|| answer::hops::of(&name, &estate, &hops));
+    if let (Some(answer), Some(policy), Some(change)) = (&mut of_stores, baseline, args.change.phrase()) {
+        let mut earlier = estate.clone();
+        earlier.domain.policy = policy;
+        earlier.domain.forget();
+        let before = HopsV1::of(&earlier, args.mode.0, &store_rows(&earlier, &chosen, args, &name)?);
+        answer.sentences.insert(0, answer::hops::effect_of_change(&change, &before, &hops));
+    }
+    let mut of_chains =
+        (!hops.chains.is_empty()).then(|| chain_answer(&name, &estate, &hops, args, baseline));
+    if let Some(answer) = of_stores.as_mut().or(of_chains.as_mut()) {
+        add_problems(answer, &name, &estate, &report, !rows.is_empty());
+    }
+    if let (Some(answer), None) = (&of_chains, &of_stores) {
+        hops.assumed.clone_from(&answer.assumed);
+    }
+    write(args, &name, &hops, (of_chains, of_stores), io)?;
+    let fails = |chain: &ChainV1| match chain.arrival {
+        arrival if arrival.works() => false,
+        arrival => {
+            args.fail_on.contains(if arrival.is_broken() { &FailOn::Broken } else { &FailOn::Unknown })
+        }
     };
-    match args.format {
-        HopsFormat::Text => write(AnswerFormat::Text)?,
-        HopsFormat::Json => write(AnswerFormat::Json)?,
-        HopsFormat::Brief => write(AnswerFormat::Brief)?,
-        HopsFormat::Mermaid => match hops.hops.as_slice() {
-            [one] => render::sequence::render(one, io.out)?,
-            several => {
-                let found = format!("{} {COMBINATIONS}, and a diagram shows one", several.len());
-                return Err(Error::TooMany { name, found, help: HOW_TO_CHOOSE });
-            }
-        },
-    }
-    Ok(Exit::Ok)
+    Ok(if hops.chains.iter().any(fails) { Exit::Failed } else { Exit::Ok })
 }
 
-fn follow(estate: &Estate, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
-    let mut selection = Selection { as_stated: args.as_stated, ..Selection::default() };
-    let client = |name: &str| estate.clients.find(|client| same_name(&client.name, name));
-    for wanted in args.clients.iter().flat_map(|list| lists::names(list, |name| client(name).is_some())) {
-        selection.clients.push(client(wanted).ok_or_else(|| {
-            let names: Vec<&str> = estate.clients.iter().map(|client| client.name.as_str()).collect();
-            Error::none_of("client or node", wanted, &names)
-        })?);
+fn store_rows(estate: &Estate, chosen: &Chosen, args: &Args, name: &str) -> Result<Vec<Row>, Error> {
+    let Some(selection) = chosen.stores(args.as_stated) else { return Ok(Vec::new()) };
+    table(estate, args.mode.0, &selection)
+        .ok_or_else(|| too_many(name, format!("more than {MOST_ROWS} {COMBINATIONS}")))
+}
+
+fn chains(
+    estate: &Estate,
+    chosen: &Chosen,
+    args: &Args,
+    baseline: Option<DomainPolicy>,
+    name: &str,
+) -> Result<Vec<ChainV1>, Error> {
+    let filter = |route: &Route| chosen.includes(route);
+    let query = Query { mode: args.mode.0, as_stated: args.as_stated, filter: Some(&filter), baseline };
+    let answers = call_chain::answers(estate, query).ok_or_else(|| {
+        too_many(name, format!("more than {MAX_SIMULATIONS} combinations of chain and owner nodes"))
+    })?;
+    Ok(answers.iter().map(|answer| ChainV1::of(estate, answer)).collect())
+}
+
+fn chain_answer(
+    name: &str,
+    estate: &Estate,
+    hops: &HopsV1,
+    args: &Args,
+    baseline: Option<DomainPolicy>,
+) -> AnswerV1 {
+    let mut answer = answer::chains::of(name, &hops.chains, args.change.phrase().as_deref());
+    answer.unknown.extend(baseline.and_then(|policy| args.change.caveat(estate, policy)));
+    answer
+}
+
+/// The state of the cluster matters to SSIS. For chains alone, only errors in the estate do.
+fn add_problems(answer: &mut AnswerV1, name: &str, estate: &Estate, report: &Report, has_stores: bool) {
+    if has_stores {
+        answer::add_problems_of_estate(answer, name, estate, report);
+    } else {
+        answer::add_errors_of_estate(answer, name, estate, report);
     }
-    let all = Target::all(estate);
-    let stores = |text: &str| -> Vec<Target> {
-        let fits = |target: &Target| {
-            folded(&target.name(estate)).contains(folded(text).replace('/', "\\").trim_end_matches('\\'))
-        };
-        all.iter().copied().filter(fits).collect()
+}
+
+/// `answers` are those about the chains and about the package stores; at least one is there.
+fn write(
+    args: &Args,
+    name: &str,
+    hops: &HopsV1,
+    answers: (Option<AnswerV1>, Option<AnswerV1>),
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let section: render::Section<'_> = &|name, out| render::hops::section(hops, name, out);
+    let format = match args.format {
+        HopsFormat::Text => AnswerFormat::Text,
+        HopsFormat::Json => AnswerFormat::Json,
+        HopsFormat::Brief => AnswerFormat::Brief,
+        HopsFormat::Mermaid => return diagram(hops, name, io),
     };
-    for wanted in args.targets.iter().flat_map(|list| lists::names(list, |text| !stores(text).is_empty())) {
-        let mut found = stores(wanted);
-        if found.is_empty() {
-            let names: Vec<String> = all.iter().map(|target| target.name(estate)).collect();
-            return Err(Error::none_of(
-                "store",
-                wanted,
-                &names.iter().map(String::as_str).collect::<Vec<_>>(),
-            ));
+    match answers {
+        (Some(chains), stores) if format == AnswerFormat::Text => {
+            let offered = if stores.is_some() { &[] } else { args.view.offered(CHAIN_SECTIONS) };
+            render::chains::text(&chains, &hops.chains, offered, &mut Layout::of(io))?;
+            let Some(stores) = stores else { return args.view.write_sections(SECTIONS, section, io) };
+            writeln!(io.out)?;
+            args.view.write(format, &stores, || hops, (SECTIONS, section), io)
         }
-        found.retain(|target| !selection.targets.contains(target));
-        selection.targets.extend(found);
+        (Some(mut chains), stores) => {
+            if let Some(stores) = stores {
+                chains.sentences.extend(stores.sentences);
+                chains.to_do.extend(stores.to_do);
+                chains.unknown.extend(stores.unknown);
+                chains.assumed.extend(stores.assumed);
+            }
+            args.view.write(format, &chains, || hops, (SECTIONS, section), io)
+        }
+        (None, stores) => {
+            args.view.write(format, &stores.unwrap_or_default(), || hops, (SSIS_SECTIONS, section), io)
+        }
     }
-    table(estate, args.mode.0, &selection).ok_or_else(|| {
-        let found = format!("more than {MOST_ROWS} {COMBINATIONS}");
-        Error::TooMany { name: name.to_owned(), found, help: HOW_TO_CHOOSE }
-    })
+}
+
+fn diagram(hops: &HopsV1, name: &str, io: &mut Io<'_>) -> Result<(), Error> {
+    match (hops.hops.as_slice(), hops.chains.as_slice()) {
+        ([one], []) => Ok(render::sequence::render(one, io.out)?),
+        ([], [one]) => Ok(render::sequence::render_chain(one, io.out)?),
+        (stores, []) => {
+            Err(too_many(name, format!("{} {COMBINATIONS}, and a diagram shows one", stores.len())))
+        }
+        (stores, chains) => {
+            Err(too_many(name, format!("{} results, and a diagram shows one", stores.len() + chains.len())))
+        }
+    }
+}
+
+fn too_many(name: &str, found: String) -> Error {
+    Error::TooMany { name: name.to_owned(), found, help: "choose with --client, --target and --as-stated" }
 }
 
 const COMBINATIONS: &str = "combinations of client, store and owner nodes";
-const HOW_TO_CHOOSE: &str = "choose with --client, --target and --as-stated";

@@ -1,6 +1,8 @@
 //! `hop`.
 
+mod domain_change;
 pub mod estate;
+mod selection;
 pub mod verify;
 
 use callboard_sim::delegation::mode::Mode;
@@ -10,10 +12,12 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 
-/// Show who can manage which packages, and where a double hop blocks them
+/// Show who arrives at the end of a double hop, why not, and the safest fix
 ///
-/// Tries each client, and a user on each node, against each msdb, package folder and share, with the roles on each
-/// possible owner.
+/// Follows each chain of calls from a client through its services, with the roles on each possible owner. For SSIS,
+/// tries each client, and a user on each node, against each msdb, package folder and share.
+///
+/// Example: callboard hop shipped:iis-to-sql-server
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

@@ -83,14 +83,15 @@ impl View {
             AnswerFormat::Json => write_json(&Answered { answer: Some(answer), result: result() }, io.out),
             AnswerFormat::Brief => Ok(render::answer::brief(answer, io.out)?),
             AnswerFormat::Text => {
-                render::answer::text(
-                    answer,
-                    if self.verbose || !self.show.is_empty() { &[] } else { names },
-                    &mut Layout::of(io),
-                )?;
+                render::answer::text(answer, self.offered(names), &mut Layout::of(io))?;
                 self.write_sections(names, section, io)
             }
         }
+    }
+
+    /// The sections to point out below an answer: none if some are shown already.
+    pub(crate) fn offered<'a>(&self, names: &'a [&'a str]) -> &'a [&'a str] {
+        if self.verbose || !self.show.is_empty() { &[] } else { names }
     }
 
     pub(crate) fn write_sections(

@@ -96,6 +96,8 @@ pub enum Meaning {
     Secret,
     /// A fixed keyword, a date or an identifier.
     Other,
+    /// The part of an SPN before the slash.
+    ServiceClass,
 }
 
 impl Form {

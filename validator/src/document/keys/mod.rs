@@ -22,6 +22,12 @@ use crate::words::resource_types::ResourceType;
 /// The key under which a table lists the keys that were not read from the real cluster. It has no [`Row`].
 pub const UNKNOWN: &str = "unknown";
 
+/// The name by which [`TableKind::of_header`] knows the table `key` within the table `parent`. It is the key itself,
+/// except that `[[service]]` at the top of a file is not the same table as `[[node.service]]`.
+pub(crate) fn header_in<'a>(parent: &str, key: &'a str) -> &'a str {
+    if parent.is_empty() && key == "service" { "called-service" } else { key }
+}
+
 impl Key {
     /// Returns the key's name in an estate file.
     pub const fn name(self) -> &'static str {
@@ -88,7 +94,12 @@ mod tests {
             let key = table.key(name);
             let key = key.unwrap_or_else(|| panic!("add a row for `{name}` to {table:?} in keys/table.rs"));
             if let Form::Table(inner) = key.row().form {
-                assert_eq!(TableKind::of_header(name), Some(inner), "the header of {inner:?}");
+                let parent = if table == TableKind::Estate { "" } else { "other" };
+                assert_eq!(
+                    TableKind::of_header(header_in(parent, name)),
+                    Some(inner),
+                    "the header of {inner:?}"
+                );
                 let reference = field["$ref"].as_str().or(field["items"]["$ref"].as_str());
                 let document = reference.and_then(|path| schema.pointer(path.trim_start_matches('#')));
                 compare(schema, document.expect("the field holds a document"), inner, seen);

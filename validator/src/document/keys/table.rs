@@ -137,6 +137,8 @@ keys! {
         Assumptions "assumptions" => annotation(Entries),
         Acknowledgements "acknowledge" => annotation(Table(T::Acknowledgement)),
         Promises "promise" => annotation(Table(T::Promise)),
+        CalledServices "service" => annotation(Table(T::CalledService)),
+        Calls "call" => annotation(Table(T::Call)),
     }
 
     Cluster ["cluster"] in L::Cluster {
@@ -446,6 +448,7 @@ keys! {
         ImpersonationLevel "impersonation-level" =>
             plain(Word(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]])).kept_as_written(&["anonymous"])
                 .default_is(word("delegate")),
+        ForwardsTicket "forwards-ticket" => plain(WORD).default_is(word("if-trusted")),
     }
 
     NodeDefaults ["nodes"] {
@@ -517,5 +520,30 @@ keys! {
         PromiseState "is" => plain(WORD),
         PromiseWithin "within" => plain(Spread(Milliseconds)),
         PromiseAfter "after" => plain(WORD),
+    }
+
+    CalledService ["called-service"] {
+        CalledServiceName "name" => plain(Text(M::Name)),
+        CalledServiceKind "kind" => plain(WORD),
+        CalledServiceComputer "computer" => plain(Text(M::Host)),
+        CalledServiceResource "resource" => plain(Text(M::Resource)),
+        CalledServiceAccount "account" => plain(Text(Account)).default_is(Derived("the computer's identity, or the account of the resource")),
+        AcceptedAuthentication "authentication" => plain(WORD).default_is(Derived("that of its kind")),
+        CalledServicePort "port" => plain(PORT).default_is(Derived("that of its kind")),
+        CalledServiceInstance "instance" => plain(Text(M::Instance)),
+        ServiceClass "service-class" => plain(Text(M::ServiceClass)).default_is(Derived("that of its kind")),
+        UseKernelMode "use-kernel-mode" => plain(Flag).default(1),
+        UseAppPoolCredentials "use-app-pool-credentials" => plain(Flag).default(0),
+    }
+
+    Call ["call"] {
+        CallFrom "from" => plain(Text(M::Name)),
+        CallTo "to" => plain(Text(M::Name)),
+        CallHost "host" => plain(Text(M::Host)).default_is(Derived("the full name of the service's host")),
+        CnameOf "cname-of" => plain(Text(M::Host)),
+        CallAs "as" => plain(WORD).default_is(Derived("`caller`; `service` from `aspnet-core`")),
+        CallLogin "login" => plain(Text(Account)),
+        OfferedAuthentication "authentication" => plain(WORD).default_is(Derived("that of the client; `negotiate` from a service")),
+        IncludePortInSpn "include-port-in-spn" => plain(Flag).default(0),
     }
 }

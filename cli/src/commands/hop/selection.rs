@@ -1,0 +1,90 @@
+//! `--client` and `--target`, which choose among package stores as well as among chains of calls.
+
+use callboard_sim::call_chain::Route;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::second_hop::table::Selection;
+use callboard_sim::second_hop::target::Target;
+use callboard_validator::words::lists;
+use callboard_validator::words::names::{folded, same_name};
+
+use crate::error::Error;
+
+/// The options, checked against an estate.
+pub(super) struct Chosen {
+    /// The names of clients; empty for all.
+    clients: Vec<String>,
+    /// Parts of the names of stores and services; empty for all.
+    targets: Vec<String>,
+    /// `None` if no store is asked about.
+    stores: Option<Selection>,
+}
+
+impl Chosen {
+    pub(super) fn of(
+        estate: &Estate,
+        has_stores: bool,
+        clients: &[String],
+        targets: &[String],
+    ) -> Result<Chosen, Error> {
+        let stores = if has_stores { Target::all(estate) } else { Vec::new() };
+        let store_names: Vec<String> = stores.iter().map(|store| store.name(estate)).collect();
+        let graph = &estate.calls;
+
+        let of_stores = estate.clients.iter().filter(|_| has_stores).map(|client| client.name.as_str());
+        let known: Vec<&str> =
+            of_stores.chain(graph.clients.iter().map(|client| client.name.as_str())).collect();
+        let clients = checked(clients, &known, same_name, "client or node")?;
+        let services = graph.services.iter().map(|service| service.name.as_str());
+        let known: Vec<&str> = store_names.iter().map(String::as_str).chain(services).collect();
+        let targets = checked(
+            targets,
+            &known,
+            contains,
+            if graph.services.is_empty() { "store" } else { "service or store" },
+        )?;
+
+        let mut selection = Selection::default();
+        let client = |name: &String| estate.clients.find(|client| same_name(&client.name, name));
+        selection.clients.extend(clients.iter().filter_map(client));
+        for wanted in &targets {
+            for (store, _) in stores.iter().zip(&store_names).filter(|(_, name)| contains(name, wanted)) {
+                if !selection.targets.contains(store) {
+                    selection.targets.push(*store);
+                }
+            }
+        }
+        let is_asked = !stores.is_empty()
+            && selection.clients.is_empty() == clients.is_empty()
+            && selection.targets.is_empty() == targets.is_empty();
+        Ok(Chosen { clients, targets, stores: is_asked.then_some(selection) })
+    }
+
+    pub(super) fn stores(&self, as_stated: bool) -> Option<Selection> {
+        self.stores.clone().map(|selection| Selection { as_stated, ..selection })
+    }
+
+    pub(super) fn includes(&self, route: &Route) -> bool {
+        let is_on_route = |wanted: &String| route.path().skip(1).any(|service| contains(service, wanted));
+        (self.clients.is_empty() || self.clients.iter().any(|name| same_name(name, &route.client.name)))
+            && (self.targets.is_empty() || self.targets.iter().any(is_on_route))
+    }
+}
+
+/// Splits the lists of an option, and refuses a word that matches none of the `known` names.
+fn checked(
+    written: &[String],
+    known: &[&str],
+    matches: fn(&str, &str) -> bool,
+    kind: &'static str,
+) -> Result<Vec<String>, Error> {
+    let is_known = |wanted: &str| known.iter().any(|name| matches(name, wanted));
+    let words = written.iter().flat_map(|list| lists::names(list, is_known));
+    words
+        .map(|word| if is_known(word) { Ok(word.to_owned()) } else { Err(Error::none_of(kind, word, known)) })
+        .collect()
+}
+
+fn contains(name: &str, part: &str) -> bool {
+    let (name, part) = (folded(name), folded(part));
+    name.contains(&part) || name.contains(part.replace('/', "\\").trim_end_matches('\\'))
+}

@@ -1,0 +1,154 @@
+//! Completes the directory of an estate with the default accounts and SPNs of its clients and services.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::endpoint::Endpoint;
+use super::route::Leg;
+use crate::delegation::account::{Account, AccountKind};
+use crate::delegation::directory::Directory;
+use crate::delegation::spn;
+use crate::model::call::{ActsAs, Call, CalledService, Caller, Identity, computer_account, short_name};
+use crate::model::estate::Estate;
+use crate::second_hop::{domain, names};
+
+/// The accounts that the estate states, and the default ones of its cluster, clients and services.
+pub fn directory(estate: &Estate) -> Directory {
+    Directory { accounts: Accounts::of(estate).list }
+}
+
+/// A directory with indexes. All keys are in lower case.
+pub(super) struct Accounts {
+    list: Vec<Account>,
+    by_name: BTreeMap<String, usize>,
+    /// The accounts that have an SPN with this short host name.
+    by_host: BTreeMap<String, Vec<usize>>,
+}
+
+impl Accounts {
+    pub(super) fn of(estate: &Estate) -> Accounts {
+        let list = domain::directory(estate).accounts.clone();
+        let by_name = list.iter().zip(0..).map(|(account, at)| (account.name.to_lowercase(), at)).collect();
+        let mut accounts = Accounts { list, by_name, by_host: BTreeMap::new() };
+        let graph = &estate.calls;
+        for service in &graph.services {
+            accounts.add_service(service, estate);
+        }
+        for client in &graph.clients {
+            accounts.add_user(client);
+        }
+        for login in graph.calls.iter().filter_map(stored_account) {
+            accounts.entry(login);
+        }
+        accounts.prefer_stated_facts(estate);
+        for (account, at) in accounts.list.iter().zip(0..) {
+            for host in account.spns.iter().filter_map(|spn| host_of(spn)).collect::<BTreeSet<_>>() {
+                accounts.by_host.entry(host).or_default().push(at);
+            }
+        }
+        accounts
+    }
+
+    /// The part of the directory that can affect a chain. Lookups are linear, so a small directory keeps them fast.
+    pub(super) fn about(&self, client: &Caller, legs: &[Leg], nodes: &[String]) -> Directory {
+        let mut names = Vec::from_iter(client.user.account_on(&client.computer));
+        let mut hosts: Vec<&str> = Vec::new();
+        for Leg { call, service } in legs {
+            names.extend(service.identities.iter().filter_map(|one| one.account_on(&service.host)));
+            names.extend(stored_account(call).map(str::to_owned));
+            hosts.push(&service.host);
+            hosts.extend(call.host.iter().chain(&call.cname_of).map(String::as_str));
+            hosts.extend(nodes.iter().filter(|_| service.role.is_some()).map(String::as_str));
+        }
+        names.extend(hosts.iter().map(|host| computer_account(host)));
+        let named = names.iter().filter_map(|name| self.by_name.get(&name.to_lowercase()));
+        let owners = hosts.iter().filter_map(|host| self.by_host.get(&short_name(host).to_lowercase()));
+        let wanted: BTreeSet<&usize> = named.chain(owners.flatten()).collect();
+        Directory { accounts: wanted.into_iter().map(|at| self.list[*at].clone()).collect() }
+    }
+
+    fn add_service(&mut self, service: &CalledService, estate: &Estate) {
+        let dns_name = estate.domain.dns_name.as_deref();
+        let computer = self.entry(&computer_account(&service.host));
+        if service.role.is_none() {
+            computer.kind = AccountKind::Computer;
+        }
+        add_spns(computer, names::of_host(short_name(&service.host), dns_name));
+        add_spns(computer, names::of_host(&service.host, dns_name));
+        for identity in &service.identities {
+            let endpoint = Endpoint { service, computer: &service.host, identity, dns_name };
+            if let Some(account) = identity.account_on(&service.host) {
+                self.entry(&account);
+            }
+            // In a cluster, only one domain account can have the SPNs of the network name.
+            let registers =
+                service.role.is_none() || endpoint.has_domain_account() && !self.has(&endpoint.spn_by_name());
+            if let Some(account) = endpoint.key_account().filter(|_| registers) {
+                add_spns(self.entry(&account), endpoint.default_spns());
+            }
+        }
+    }
+
+    fn add_user(&mut self, client: &Caller) {
+        if let Some(user) = client.user.account_on(&client.computer) {
+            self.entry(&user).protected |= client.is_protected;
+        }
+    }
+
+    /// An account that lists its SPNs has exactly those, and no other account gets one of them by default.
+    fn prefer_stated_facts(&mut self, estate: &Estate) {
+        let stated = || estate.domain.stated.iter();
+        let listed: BTreeSet<String> =
+            stated().flat_map(|one| one.spns.iter().flatten()).map(|spn| spn.to_lowercase()).collect();
+        for account in &mut self.list {
+            account.spns.retain(|spn| !listed.contains(&spn.to_lowercase()));
+        }
+        for one in stated() {
+            let account = self.entry(&one.name);
+            account.kind = one.kind.unwrap_or(account.kind);
+            if let Some(spns) = &one.spns {
+                account.spns.clone_from(spns);
+            }
+        }
+    }
+
+    fn has(&self, wanted: &str) -> bool {
+        self.list.iter().flat_map(|account| &account.spns).any(|known| spn::same(known, wanted))
+    }
+
+    fn entry(&mut self, name: &str) -> &mut Account {
+        let at = *self.by_name.entry(name.to_lowercase()).or_insert_with(|| {
+            self.list.push(default_account(name));
+            self.list.len() - 1
+        });
+        &mut self.list[at]
+    }
+}
+
+/// An account about which nothing is known but its name.
+pub(super) fn default_account(name: &str) -> Account {
+    Account::new(
+        name,
+        if name.ends_with('$') { AccountKind::ManagedServiceAccount } else { AccountKind::User },
+    )
+}
+
+pub(super) fn add_spns(account: &mut Account, spns: impl IntoIterator<Item = String>) {
+    for new in spns {
+        if !account.spns.iter().any(|known| spn::same(known, &new)) {
+            account.spns.push(new);
+        }
+    }
+}
+
+/// The short host name in an SPN, in lower case.
+pub(super) fn host_of(spn: &str) -> Option<String> {
+    let (_, rest) = spn.split_once('/')?;
+    rest.split(['.', ':', '/']).next().map(str::to_lowercase)
+}
+
+fn stored_account(call: &Call) -> Option<&str> {
+    match &call.acts_as {
+        Some(ActsAs::WindowsLogin(Identity::Domain { name, .. })) => Some(name),
+        _ => None,
+    }
+}

@@ -1,0 +1,206 @@
+//! The changes that a fix is made of, and their effect on a route.
+
+use super::accounts::{add_spns, default_account};
+use super::route::Route;
+use crate::delegation::account::{Account, UserAccountControl};
+use crate::delegation::encryption::EncTypes;
+use crate::delegation::forwarded_tgt::Forwarding;
+use crate::delegation::hop::ImpersonationLevel;
+use crate::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
+use crate::delegation::spn;
+use crate::model::call::{ActsAs, Authentication, Call, CalledService, Identity};
+use crate::model::service_type::Accepts;
+
+/// One change to an account, a service, a call or a client. A change that names something outside a route leaves the
+/// route as it is, so the same change can be tried on every route of an estate.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Change {
+    /// A change to the account with this `sAMAccountName`.
+    Account(String, AccountChange),
+    /// A change to the service with this name.
+    Service(String, ServiceChange),
+    /// A change to the call with this [`Call::position`].
+    Call(usize, CallChange),
+    /// A change to the client with this name.
+    Client(String, ClientChange),
+}
+
+/// A change in the directory.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AccountChange {
+    /// Registers an SPN.
+    AddSpn(String),
+    /// Removes an SPN.
+    RemoveSpn(String),
+    /// Adds an SPN to `msDS-AllowedToDelegateTo`.
+    AllowDelegationTo(String),
+    /// Adds an account to `msDS-AllowedToActOnBehalfOfOtherIdentity`.
+    AcceptDelegationFrom(String),
+    /// Allows protocol transition.
+    AllowAnyProtocol,
+    /// Allows unconstrained delegation.
+    TrustForDelegation,
+    /// Adds the account to Windows Authorization Access Group.
+    JoinAuthorizationAccessGroup,
+    /// Clears "Account is sensitive and cannot be delegated".
+    ClearSensitive,
+    /// Removes the account from Protected Users.
+    LeaveProtectedUsers,
+    /// Enables the account.
+    Enable,
+    /// Sets the password again, which creates AES keys.
+    ResetPassword,
+    /// Sets `msDS-SupportedEncryptionTypes`.
+    SetEncryptionTypes(EncTypes),
+}
+
+/// A change in the configuration of a service.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ServiceChange {
+    /// Accepts Kerberos as well as NTLM.
+    AcceptNegotiate,
+    /// Sets `useAppPoolCredentials`.
+    UseAppPoolCredentials,
+    /// Runs the service under this account, on every node.
+    RunAs(Identity),
+}
+
+/// A change in how a call is made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum CallChange {
+    /// Connects to this name, which has an A record.
+    UseHost(String),
+    /// Includes the port in the SPN.
+    IncludePort,
+    /// Offers this protocol.
+    Authenticate(Authentication),
+    /// Connects under this account.
+    ActAs(ActsAs),
+}
+
+/// A change in the client program.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ClientChange {
+    /// Asks for forwardable tickets.
+    RequestForwardable,
+    /// Decides differently about sending the TGT along.
+    Forward(Forwarding),
+    /// Allows the service this impersonation level.
+    Allow(ImpersonationLevel),
+}
+
+impl Change {
+    /// Makes the change in a route.
+    pub fn apply(&self, route: &mut Route) {
+        match self {
+            Change::Account(name, change) => change.apply(account_mut(route, name)),
+            Change::Service(name, change) => {
+                if let ServiceChange::RunAs(Identity::Domain { name, .. }) = change {
+                    account_mut(route, name);
+                }
+                let legs = route.legs.iter_mut().filter(|leg| leg.service.name == *name);
+                legs.for_each(|leg| change.apply(&mut leg.service));
+            }
+            Change::Call(position, change) => {
+                if let CallChange::ActAs(ActsAs::WindowsLogin(Identity::Domain { name, .. })) = change {
+                    account_mut(route, name);
+                }
+                let legs = route.legs.iter_mut().filter(|leg| leg.call.position == *position);
+                legs.for_each(|leg| change.apply(&mut leg.call));
+            }
+            Change::Client(name, change) if *name == route.client.name => {
+                let client = &mut route.client.credentials;
+                match change {
+                    ClientChange::RequestForwardable => client.asks_forwardable = true,
+                    ClientChange::Forward(forwarding) => client.forwarding = *forwarding,
+                    ClientChange::Allow(level) => client.level = *level,
+                }
+            }
+            Change::Client(..) => {}
+        }
+    }
+
+    /// Whether the change can alter the result of a route.
+    pub(super) fn affects(&self, route: &Route) -> bool {
+        match self {
+            Change::Account(name, change) => {
+                let takes_over = |spn| !route.owners_of(spn).1.is_empty();
+                route.directory.account(name).is_some()
+                    || matches!(change, AccountChange::AddSpn(spn) if takes_over(spn))
+            }
+            Change::Service(name, _) => route.legs.iter().any(|leg| leg.service.name == *name),
+            Change::Call(position, _) => route.legs.iter().any(|leg| leg.call.position == *position),
+            Change::Client(name, _) => *name == route.client.name,
+        }
+    }
+}
+
+impl AccountChange {
+    /// The SPN that the change registers, removes or lists.
+    pub fn spn(&self) -> Option<&str> {
+        match self {
+            AccountChange::AddSpn(spn)
+            | AccountChange::RemoveSpn(spn)
+            | AccountChange::AllowDelegationTo(spn) => Some(spn),
+            _ => None,
+        }
+    }
+
+    fn apply(&self, account: &mut Account) {
+        let flags = account.flags;
+        match self {
+            AccountChange::AddSpn(new) => add_spns(account, [new.clone()]),
+            AccountChange::RemoveSpn(old) => account.spns.retain(|known| !spn::same(known, old)),
+            AccountChange::AllowDelegationTo(spn) => account.allowed_to_delegate_to.push(spn.clone()),
+            AccountChange::AcceptDelegationFrom(other) => account.allowed_to_act.push(other.clone()),
+            AccountChange::AllowAnyProtocol => {
+                account.flags = flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);
+            }
+            AccountChange::TrustForDelegation => {
+                account.flags = flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
+            }
+            AccountChange::JoinAuthorizationAccessGroup => {
+                account.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
+            }
+            AccountChange::ClearSensitive => account.flags = flags.without(UserAccountControl::NOT_DELEGATED),
+            AccountChange::LeaveProtectedUsers => account.protected = false,
+            AccountChange::Enable => account.flags = flags.without(UserAccountControl::ACCOUNTDISABLE),
+            AccountChange::ResetPassword => account.has_aes_keys = true,
+            AccountChange::SetEncryptionTypes(types) => account.enc_types = Some(*types),
+        }
+    }
+}
+
+impl ServiceChange {
+    fn apply(&self, service: &mut CalledService) {
+        match self {
+            ServiceChange::AcceptNegotiate => service.accepts = Some(Accepts::Negotiate),
+            ServiceChange::UseAppPoolCredentials => service.use_app_pool_credentials = Some(true),
+            ServiceChange::RunAs(identity) => {
+                (service.identities, service.identity_is_assumed) = (vec![identity.clone()], false);
+            }
+        }
+    }
+}
+
+impl CallChange {
+    fn apply(&self, call: &mut Call) {
+        match self {
+            CallChange::UseHost(host) => (call.host, call.cname_of) = (Some(host.clone()), None),
+            CallChange::IncludePort => call.include_port_in_spn = true,
+            CallChange::Authenticate(protocol) => call.authentication = Some(*protocol),
+            CallChange::ActAs(acts_as) => call.acts_as = Some(acts_as.clone()),
+        }
+    }
+}
+
+/// The account of that name, which is added to the route's directory if it is not there.
+fn account_mut<'a>(route: &'a mut Route, name: &str) -> &'a mut Account {
+    let accounts = &mut route.directory.accounts;
+    let at =
+        accounts.iter().position(|account| account.name.eq_ignore_ascii_case(name)).unwrap_or_else(|| {
+            accounts.push(default_account(name));
+            accounts.len() - 1
+        });
+    &mut accounts[at]
+}

@@ -1,0 +1,43 @@
+//! Chooses the error message that people see, from the table of service types.
+
+use super::fault::{Fault, NoKerberos, NtlmBar};
+use super::outcome::{ChainOutcome, ChainVerdict, HopProtocol};
+use super::route::Route;
+use crate::second_hop::placement::Placement;
+
+/// `chains:C-46`.
+const CREDSSP_WITHOUT_SPN: &str = "A computer policy does not allow the delegation of the user credentials to the target computer because the computer is not trusted. (0x803381A4)";
+/// `chains:C-56`.
+const UNKNOWN_SPN: &str = "Server not found in Kerberos database";
+
+pub(super) fn of(route: &Route, placement: &Placement, outcome: &ChainOutcome) -> Option<String> {
+    let (first, last) = (&outcome.causes.first()?.fault, &outcome.causes.last()?.fault);
+    let hop = outcome.ends_at.unwrap_or(route.legs.len() - 1);
+    let target = route.endpoint(hop, placement);
+    let messages = target.row().messages;
+    let has_no_spn =
+        matches!(first, Fault::NoKerberos(NoKerberos::SpnNotRegistered | NoKerberos::SpnDuplicate(_)));
+    let message = match (outcome.verdict, last) {
+        (ChainVerdict::Anonymous, _) => messages.anonymous,
+        (ChainVerdict::AsService, _) => messages.no_permission,
+        (ChainVerdict::Refused, Fault::WrongKey { .. }) => messages.wrong_key,
+        (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
+            CREDSSP_WITHOUT_SPN
+        }
+        (ChainVerdict::Refused, Fault::NtlmBarred(NtlmBar::Caller)) if has_no_spn && hop == 0 => UNKNOWN_SPN,
+        (ChainVerdict::Refused, Fault::NtlmBarred(_)) => messages.no_ntlm,
+        (ChainVerdict::Refused, _) => messages.denied,
+        _ => return None,
+    };
+    let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.row());
+    let reports = caller.filter(|row| outcome.verdict == ChainVerdict::Anonymous || !row.falls_back_to_ntlm);
+    let report = reports.and_then(|row| {
+        row.reports.iter().find(|(to, _)| to.is_none_or(|to| to == target.service.service_type))
+    });
+    let template = report.map_or_else(|| message.to_owned(), |(_, text)| text.replace("{message}", message));
+    // A template has one placeholder at most, so a name that looks like one is never replaced.
+    Some(match template.contains("{account}") {
+        true => template.replace("{account}", outcome.arrives_as().unwrap_or_default()),
+        false => template.replace("{host}", &target.typed_host(&route.legs[hop].call)),
+    })
+}

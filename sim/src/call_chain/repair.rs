@@ -1,0 +1,128 @@
+//! Searches for fixes: applies a remedy, simulates the chain again, and goes on until it works.
+//!
+//! The first fix takes the safest remedy at every step. Each further fix takes another approach at the first step that
+//! offers it, so the number of simulations grows with the length of the chain and not with the combinations.
+
+use std::collections::BTreeMap;
+
+use super::change::Change;
+use super::follow::follow;
+use super::outcome::ChainOutcome;
+use super::remedies::{Approach, remedies};
+use super::route::Route;
+use crate::delegation::mode::Mode;
+use crate::second_hop::placement::Placement;
+
+/// Changes that make a chain work.
+#[derive(Debug, Clone)]
+pub struct Fix {
+    /// The least safe principle among its changes.
+    pub approach: Approach,
+    /// The changes, in the order in which to make them.
+    pub changes: Vec<Change>,
+    /// The route after the changes.
+    pub route: Route,
+    /// The simulated result after the changes.
+    pub outcome: ChainOutcome,
+    /// The paths of other chains that work now, and would not after the changes.
+    pub breaks: Vec<Vec<String>>,
+}
+
+/// A chain of the estate that works, with the placement in which it does.
+pub(super) type WorkingChain<'a> = (&'a Route, &'a Placement);
+
+/// The fixes for a route, the safest first. Each works in all `placements`; its outcome is that of the first.
+pub(super) fn fixes(
+    route: &Route,
+    placements: &[&Placement],
+    working: &[WorkingChain<'_>],
+    mode: Mode,
+) -> Vec<Fix> {
+    let mut search = Search { placements, mode, offered: BTreeMap::new() };
+    let start = Draft { approach: Approach::Repair, changes: Vec::new(), route: route.clone() };
+    let mut drafts = Vec::from_iter(search.complete(start, None));
+    for (approach, draft) in std::mem::take(&mut search.offered) {
+        drafts.extend(search.complete(draft, Some(approach)));
+    }
+    let mut all: Vec<Fix> = Vec::new();
+    for Draft { approach, changes, route } in drafts {
+        if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
+            let (outcome, breaks) = (follow(&route, placements[0], mode), broken_by(&changes, working, mode));
+            all.push(Fix { approach, changes, route, outcome, breaks });
+        }
+    }
+    all.sort_by_key(|fix| (fix.approach.weakens_security(), !fix.breaks.is_empty(), fix.approach));
+    all
+}
+
+/// A fix under construction.
+#[derive(Clone)]
+struct Draft {
+    approach: Approach,
+    changes: Vec<Change>,
+    route: Route,
+}
+
+impl Draft {
+    /// Applies the changes that were not made yet. `None` if there are none, because the search then runs in a circle.
+    fn with(mut self, approach: Approach, changes: &[Change]) -> Option<Draft> {
+        let before = self.changes.len();
+        for change in changes {
+            if !self.changes.contains(change) {
+                change.apply(&mut self.route);
+                self.changes.push(change.clone());
+            }
+        }
+        self.approach = self.approach.max(approach);
+        (self.changes.len() > before).then_some(self)
+    }
+}
+
+struct Search<'a> {
+    placements: &'a [&'a Placement],
+    mode: Mode,
+    /// For each approach that the first fix passed over, the draft that takes it at the earliest step.
+    offered: BTreeMap<Approach, Draft>,
+}
+
+impl Search<'_> {
+    /// Adds remedies until the route works everywhere, choosing `preferred` where it is offered. Each step adds a
+    /// change that was not made before, and a route has only so many, so this ends.
+    fn complete(&mut self, mut draft: Draft, preferred: Option<Approach>) -> Option<Draft> {
+        loop {
+            let outcome = |placement: &&Placement| follow(&draft.route, placement, self.mode);
+            let mut outcomes = self.placements.iter().map(|placement| (*placement, outcome(placement)));
+            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !outcome.causes.is_empty()) else {
+                return Some(draft);
+            };
+            let mut remedies = remedies(&draft.route, placement, &outcome);
+            // A fix gives up the user or weakens security only if that is its declared approach.
+            let is_fallback = |approach: Approach| approach >= Approach::ServiceAccount;
+            let chosen = remedies.iter().position(|remedy| Some(remedy.approach) == preferred);
+            let chosen = chosen.or_else(|| remedies.iter().position(|remedy| !is_fallback(remedy.approach)));
+            let chosen = chosen.map(|at| remedies.remove(at));
+            for other in remedies.iter().filter(|_| preferred.is_none()) {
+                if !self.offered.contains_key(&other.approach) {
+                    let alternative = draft.clone().with(other.approach, &other.changes);
+                    self.offered.extend(alternative.map(|alternative| (other.approach, alternative)));
+                }
+            }
+            let chosen = chosen?;
+            draft = draft.with(chosen.approach, &chosen.changes)?;
+        }
+    }
+}
+
+fn broken_by(changes: &[Change], working: &[WorkingChain<'_>], mode: Mode) -> Vec<Vec<String>> {
+    let breaks = |(route, placement): &&WorkingChain<'_>| {
+        changes.iter().any(|change| change.affects(route)) && {
+            let mut changed = (*route).clone();
+            changes.iter().for_each(|change| change.apply(&mut changed));
+            !follow(&changed, placement, mode).verdict.works()
+        }
+    };
+    let mut paths: Vec<Vec<String>> =
+        working.iter().filter(breaks).map(|(route, _)| route.path().map(str::to_owned).collect()).collect();
+    paths.dedup();
+    paths
+}

@@ -1,0 +1,240 @@
+//! Lowers `[[service]]`: its type, where it runs, and under which account.
+
+use callboard_sim::model::call::{CalledService, Identity, short_name};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{Id, NodeId, ResourceId, ServiceId};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::{NetworkIdentity, ServiceKind};
+use callboard_sim::model::service_type::{Accepts, SERVICE_TYPES, ServiceType, TicketKey};
+
+use super::{Lowering, in_id_order};
+use crate::document::call::CalledServiceDocument;
+use crate::finding::Severity;
+use crate::reader::names::unknown_name;
+use crate::source::{Located, Place};
+use crate::survey::{ResourceType, same_name};
+use crate::words::accounts::Account;
+use crate::words::names::DEFAULT_INSTANCE;
+
+impl Lowering<'_, '_> {
+    /// `None` after an error has been reported.
+    pub(super) fn called_service(
+        &mut self,
+        service: &Located<CalledServiceDocument>,
+        estate: &Estate,
+    ) -> Option<CalledService> {
+        let document = &service.value;
+        let Some(name) = document.name.text().map(str::trim).filter(|name| !name.is_empty()) else {
+            let help = "add a `name`, by which calls refer to it";
+            self.reader.report("SYN005", "service", service.place, "a service has no `name`").help(help);
+            return None;
+        };
+        let service_type = self.service_type(document, name, service.place)?;
+        let stated_class = document.service_class.text().map(str::trim).filter(|class| !class.is_empty());
+        let Some(service_class) = stated_class.or(service_type.row().spn_class) else {
+            self.report_missing(
+                name,
+                service.place,
+                "`service-class`",
+                "set it to the part of its SPN before the slash",
+            );
+            return None;
+        };
+        let mut lowered = CalledService {
+            name: name.to_owned(),
+            service_type,
+            host: self.host_name(&document.computer).unwrap_or_default(),
+            role: None,
+            is_listener: false,
+            identities: vec![Identity::COMPUTER],
+            identity_is_assumed: true,
+            accepts: self.stated_word(&document.authentication, &Accepts::NAMED),
+            port: document.port.value().copied(),
+            instance: document.instance.text().and_then(named_instance),
+            service_class: service_class.to_owned(),
+            use_kernel_mode: document.use_kernel_mode.value().map(|flag| flag.0),
+            use_app_pool_credentials: document.use_app_pool_credentials.value().map(|flag| flag.0),
+        };
+        match (document.computer.0.is_some(), document.resource.located()) {
+            (true, None) => {}
+            (false, Some(resource)) => self.place_in_role(&mut lowered, resource, estate)?,
+            (true, Some(resource)) => {
+                let message = format!("the service `{name}` has both `computer` and `resource`");
+                self.reader.report("SYN003", name, resource.place, message).help("remove one of them");
+            }
+            (false, None) => {
+                let help = "set `computer` to where it runs, or `resource` to a resource of the cluster";
+                self.report_missing(name, service.place, "`computer`", help);
+            }
+        }
+        if let Some(account) = document.account.text() {
+            (lowered.identities, lowered.identity_is_assumed) =
+                (vec![identity(account, &lowered.host)], false);
+        }
+        Some(lowered)
+    }
+
+    fn service_type(
+        &mut self,
+        document: &CalledServiceDocument,
+        name: &str,
+        place: Place,
+    ) -> Option<ServiceType> {
+        let words: Vec<(&str, ServiceType)> =
+            SERVICE_TYPES.iter().map(|row| (row.name, row.service_type)).collect();
+        if document.kind.0.is_none() {
+            let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
+            self.report_missing(name, place, "`kind`", &format!("one of: {}", names.join(", ")));
+        }
+        let service_type = self.stated_word(&document.kind, &words)?;
+        let of_iis = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
+        if let Some(place) = of_iis.filter(|_| service_type.row().key != TicketKey::KernelMode) {
+            let message =
+                format!("this key has no effect on a service of the kind `{}`", service_type.row().name);
+            let finding = self.reader.report("SYN003", name, place, message);
+            finding.severity(Severity::Warning).help("remove it; only IIS has a kernel mode");
+        }
+        Some(service_type)
+    }
+
+    fn report_missing(&mut self, service: &str, place: Place, key: &str, help: &str) {
+        let message = format!("the service `{service}` has no {key}");
+        self.reader.report("SYN005", service, place, message).help(help.to_owned());
+    }
+
+    /// Takes the host, the accounts and the endpoint of a clustered service from its resource.
+    fn place_in_role(
+        &mut self,
+        service: &mut CalledService,
+        name: Located<&String>,
+        estate: &Estate,
+    ) -> Option<()> {
+        let survey = self.survey;
+        let Some(index) = survey.resource(name.value) else {
+            unknown_name(
+                self.reader,
+                "resource",
+                name,
+                survey.resources.iter().map(|one| one.name.value.as_str()),
+            );
+            return None;
+        };
+        let id = self.ids.resources[index];
+        let resource = &estate.resources[id];
+        let mut host = self.role_host_name(index);
+        if let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind {
+            host = Some(virtual_server_name.clone()).filter(|name| !name.is_empty()).or(host);
+            service.port = service.port.or(*tcp_port);
+            service.instance = service.instance.take().or_else(|| named_instance(instance_name));
+        }
+        let Some(host) = host else {
+            let message = format!("the role of `{}` has no network name by which to call it", name.value);
+            let help = "add its Network Name resource, or use `computer` instead of `resource`";
+            self.reader.report("SYN003", name.value, name.place, message).help(help);
+            return None;
+        };
+        service.is_listener = survey.resources[index].kind == ResourceType::AvailabilityGroup;
+        let is_sql_server = service.is_listener || matches!(resource.kind, ResourceKind::SqlServer { .. });
+        let instance = service.instance.as_deref();
+        let accounts: Vec<Option<&str>> = estate
+            .cluster
+            .nodes
+            .ids()
+            .map(|node| self.account_on(node, index, id, instance, estate))
+            .collect();
+        // The nodes of a failover cluster instance share one account; the replicas of an availability group need not.
+        let shared = accounts.iter().flatten().next().copied().filter(|_| !service.is_listener);
+        let identities =
+            accounts.iter().zip(estate.cluster.nodes.iter()).map(|(account, node)| {
+                match account.or(shared) {
+                    Some(account) => identity(account, &node.name),
+                    None if is_sql_server => Identity::NotStated(format!("account of {}", resource.name)),
+                    None => Identity::COMPUTER,
+                }
+            });
+        service.identities = identities.collect();
+        service.identity_is_assumed = !is_sql_server && shared.is_none();
+        (service.host, service.role) = (host, Some(resource.group));
+        Some(())
+    }
+
+    /// The network name that a resource is or depends on, else any of its role.
+    fn role_host_name(&self, resource: usize) -> Option<String> {
+        let survey = self.survey;
+        let is_name = |one: &usize| {
+            matches!(
+                survey.resources[*one].kind,
+                ResourceType::NetworkName | ResourceType::DistributedNetworkName
+            )
+        };
+        let names: Vec<usize> =
+            survey.resources_in(survey.resources[resource].group?).filter(is_name).collect();
+        let own = names.iter().find(|name| **name == resource || survey.requires(resource, **name));
+        let name = *own.or(names.first())?;
+        Some(survey.dns_name(name).unwrap_or_else(|| survey.resources[name].name.value.clone()))
+    }
+
+    /// The stated account of the process behind a resource on one node.
+    fn account_on<'e>(
+        &'e self,
+        node: NodeId,
+        index: usize,
+        id: ResourceId,
+        instance: Option<&str>,
+        estate: &'e Estate,
+    ) -> Option<&'e str> {
+        if let Some(group) = estate.availability_group(id) {
+            return estate.replicas[estate.replica_on(group, node)?].account.as_deref();
+        }
+        let document = &self.survey.document;
+        let is_its_engine =
+            |service: &ServiceId| match (&estate.services[*service].kind, &estate.resources[id].kind) {
+                (
+                    ServiceKind::SqlServer { instance: installed },
+                    ResourceKind::SqlServer { instance_name, .. },
+                ) => same_name(installed, instance_name),
+                (ServiceKind::SqlServer { instance: installed }, _) => {
+                    self.survey.resources[index].kind == ResourceType::AvailabilityGroup
+                        && instance.is_none_or(|wanted| same_name(wanted, installed))
+                }
+                _ => false,
+            };
+        let of_node = || {
+            let service =
+                estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_its_engine))?;
+            let node = in_id_order(&self.ids.nodes)[node.index()];
+            let position = self.ids.services[node].iter().position(|known| *known == service)?;
+            document.node[node].value.service[position].value.account.text()
+        };
+        document.resource[index].value.service_account.text().or_else(of_node)
+    }
+}
+
+fn named_instance(name: &str) -> Option<String> {
+    (!same_name(name, DEFAULT_INSTANCE)).then(|| name.trim().to_owned())
+}
+
+/// Classifies an account, as it is written for a process on `computer` (`chains:C-02`).
+pub(super) fn identity(written: &str, computer: &str) -> Identity {
+    let Account { domain, name } = Account::of(written);
+    let local_name = written.contains('\\').then(|| written.trim().to_owned());
+    if same_name(name, "ApplicationPoolIdentity") || same_name(domain, "IIS APPPOOL") {
+        return Identity::Computer { local_name };
+    }
+    let is_local_user = !domain.is_empty() && same_name(domain, short_name(computer));
+    if is_local_user || NetworkIdentity::is_outside_domain(written) {
+        let is_local_service = same_name(&name.replace(' ', ""), "LocalService");
+        return if is_local_service {
+            Identity::LocalService
+        } else {
+            Identity::Local(written.trim().to_owned())
+        };
+    }
+    match NetworkIdentity::of(written) {
+        NetworkIdentity::Machine => Identity::Computer { local_name },
+        NetworkIdentity::Account(name) => {
+            let is_netbios_name = local_name.is_some() && !domain.contains('.');
+            Identity::Domain { name, domain: is_netbios_name.then(|| domain.to_owned()) }
+        }
+    }
+}
