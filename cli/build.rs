@@ -1,4 +1,4 @@
-//! `include_dir` does not tell cargo what it has read.
+//! Rebuilds when the embedded PowerShell modules change, because `include_dir` does not report them to Cargo.
 
 fn main() {
     println!("cargo::rerun-if-changed=powershell/modules");

@@ -6,7 +6,7 @@ use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
 use callboard_validator::import::{self, ESTATE, ImportError, Imported, Options};
 
-use crate::disk::{DiskFiles, files_below, name_of, path_of, whole};
+use crate::disk::{DiskFiles, files_below, name_of, path_of, read_to_end};
 use crate::error::Error;
 use crate::io::Io;
 use crate::text::phrases::argument;
@@ -137,11 +137,11 @@ struct WithImported<'a> {
 
 impl Files for WithImported<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Typed)
+        read_to_end(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Named)
+        read_to_end(self, name, Origin::Named)
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {

@@ -1,4 +1,4 @@
-//! What keeps the program from doing its job. The author of a file gets findings instead.
+//! Errors that stop a command. Mistakes inside a user's file are reported as findings instead.
 
 use std::{fmt, io};
 
@@ -11,126 +11,127 @@ use crate::exit::Exit;
 use crate::text::phrases::argument;
 use crate::text::printable;
 
-/// An error of the operator's making, or of the machine's.
+/// An error in the command line or the environment that stops a command.
 #[derive(Debug)]
 pub enum Error {
     /// A file cannot be read.
     Unreadable {
-        /// Its name.
+        /// The name of the file.
         name: String,
-        /// Why.
+        /// The reason, as a clause.
         why: String,
     },
-    /// A word that names nothing.
+    /// A name on the command line does not match anything.
     UnknownName {
-        /// What it should have named.
+        /// The kind of object that was expected, such as `schema`.
         kind: &'static str,
-        /// The word.
+        /// The name as it was typed.
         name: String,
-        /// The nearest, or all, that would have done.
+        /// The closest valid name, or a list of all valid names.
         help: String,
     },
-    /// A verb on the command line that cannot be simulated.
+    /// An action on the command line is invalid.
     Misspoken {
-        /// What cannot be meant.
+        /// The problem with each invalid argument.
         said: Vec<InvalidArgument>,
     },
-    /// A folder without anything to do in it.
+    /// A folder or estate contains nothing for the command to work on.
     NothingFound {
-        /// The folder.
+        /// The name of the folder or file.
         name: String,
-        /// What was looked for.
+        /// The kind of item that was searched for.
         what: &'static str,
     },
-    /// A text or code that nothing known answers.
+    /// `explain` does not recognize a message or code.
     NothingKnown {
-        /// The text.
+        /// The text that was searched for.
         asked: String,
     },
-    /// An estate that cannot be simulated; its errors were shown.
+    /// An estate cannot be simulated. Its errors have already been printed.
     NothingToPlay {
-        /// The file.
+        /// The name of the estate or scenario file.
         name: String,
     },
-    /// An estate without what is to be measured.
+    /// An estate lacks something that the command measures.
     NothingToMeasure {
-        /// The file.
+        /// The name of the estate file.
         name: String,
-        /// What it has not.
+        /// A phrase for the missing part, such as "no failure rates".
         lacks: &'static str,
     },
-    /// An estate and a run, which cannot be compared.
+    /// `diff` was given one estate and one run.
     NotOfAKind {
-        /// The estate.
+        /// The name of the estate file.
         estate: String,
-        /// The run.
+        /// The name of the scenario or result file.
         run: String,
     },
-    /// Nothing that both have.
+    /// The two inputs of `diff` share nothing that can be compared.
     NothingInCommon {
-        /// The first.
+        /// The name of the first file.
         a: String,
-        /// The second.
+        /// The name of the second file.
         b: String,
     },
-    /// More than can be shown.
+    /// An input exceeds a limit.
     TooMany {
-        /// The file.
+        /// The name of the file.
         name: String,
-        /// How much there is, and how much can be shown.
+        /// A phrase with the actual count and the limit.
         found: String,
-        /// How to choose.
+        /// Advice on how to get below the limit.
         help: &'static str,
     },
-    /// No run was simulated.
+    /// A sample has no runs.
     NothingLived {
-        /// The estate's file.
+        /// The name of the estate file.
         name: String,
     },
-    /// An argument that makes no sense.
+    /// An option has an invalid value, or conflicts with another.
     Usage {
-        /// Which.
+        /// The name of the option.
         what: &'static str,
-        /// What would do.
+        /// Advice on the correct usage.
         help: String,
     },
     /// `--only` and `--ignore` leave no rule.
     NothingSelected,
-    /// A file that cannot be changed.
+    /// A file cannot be written.
     Unwritable {
-        /// Which.
+        /// The name of the file.
         name: String,
-        /// Why.
+        /// The reason, as a clause.
         why: String,
     },
-    /// Nobody reads the output any more.
+    /// The reader of the output pipe has closed it.
     ClosedPipe,
     /// The output cannot be written.
     Output(io::Error),
     /// A sample was interrupted before its first run ended.
     StoppedEarly {
-        /// The estate's file.
+        /// The name of the estate file.
         name: String,
     },
-    /// Exports that don't fit together, or not into their folder.
+    /// Exports contradict each other, or cannot be imported into the target folder.
     NotImported {
-        /// Why, and what to do.
+        /// The reason, with advice.
         why: String,
     },
     /// A change can't be planned or started.
     Refused {
-        /// Why.
+        /// The reason, as a complete message.
         why: String,
     },
     /// A command needs a cluster, and the estate has only services and accounts.
     NoCluster {
-        /// The estate's file.
+        /// The name of the estate file.
         name: String,
     },
 }
 
 impl Error {
-    /// That the file which was asked for could not be read at all; what it points at is a finding instead.
+    /// Returns an error if the report says that the file `name` itself could not be read. Unreadable files
+    /// that it refers to remain findings.
     pub fn unreadable(report: &Report, name: &str) -> Option<Error> {
         let about_it = |code| {
             report
@@ -150,8 +151,8 @@ impl Error {
         Some(Error::Unreadable { name: name.to_owned(), why })
     }
 
-    /// That a word is none of those that are known. The help proposes the nearest, or lists them.
-    pub(crate) fn none_of(kind: &'static str, name: &str, known: &[&str]) -> Error {
+    /// Creates the error for an unknown name. The help suggests the closest known name, or lists them all.
+    pub(crate) fn unknown_name(kind: &'static str, name: &str, known: &[&str]) -> Error {
         let help = match nearest(name.trim(), known.iter().copied()) {
             Some(near) => format!("did you mean {near}?"),
             None => format!("one of: {}", known.join(", ")),
@@ -159,7 +160,7 @@ impl Error {
         Error::UnknownName { kind, name: name.to_owned(), help }
     }
 
-    /// The exit code it leads to.
+    /// Returns the exit code for this error.
     pub fn exit(&self) -> Exit {
         match self {
             Error::NothingFound { .. }
@@ -193,9 +194,10 @@ impl fmt::Display for Error {
             Error::NothingFound { name, what } => write!(f, "no {what} in `{}`", printable(name)),
             Error::NothingKnown { asked } => write!(
                 f,
-                "no match for `{}`; search for a message, an event (`event 1069`), an error number (`0x80070005`, \
-                 `1060`), a Kerberos name (`KDC_ERR_BADOPTION`) or a rule's code; `callboard explain --list` lists what is known",
-                shortened(asked)
+                "no match for `{}`; search for a message, an event (`event 1069`), an error number \
+                 (`0x80070005`, `1060`), a Kerberos name (`KDC_ERR_BADOPTION`) or a rule's code; \
+                 `callboard explain --list` lists what is known",
+                truncate(asked)
             ),
             Error::NothingLived { name } => {
                 write!(f, "no runs of `{}` were simulated: set `--runs` to 1 or more", printable(name))
@@ -223,7 +225,8 @@ impl fmt::Display for Error {
             }
             Error::StoppedEarly { name } => write!(
                 f,
-                "INCOMPLETE: stopped before the first run of `{}` ended; check the units in [rates], or ask for fewer `--years`",
+                "INCOMPLETE: stopped before the first run of `{}` ended; check the units in [rates], or \
+                 ask for fewer `--years`",
                 printable(name)
             ),
             Error::NoCluster { name } => write!(
@@ -238,10 +241,10 @@ impl fmt::Display for Error {
     }
 }
 
-/// What was pasted may be long: its beginning has to do.
-fn shortened(text: &str) -> String {
-    const MOST: usize = 60;
-    let start: String = text.chars().take(MOST).collect();
+/// Truncates pasted text for use in an error message.
+fn truncate(text: &str) -> String {
+    const MAX_CHARS: usize = 60;
+    let start: String = text.chars().take(MAX_CHARS).collect();
     let rest = if start.len() < text.len() { "..." } else { "" };
     format!("{}{rest}", printable(&start))
 }

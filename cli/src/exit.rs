@@ -1,26 +1,26 @@
-//! Exit codes: scripts depend on them.
+//! The program's exit codes. Scripts depend on them, so they must not change.
 
 use std::process::ExitCode;
 
-/// How the program ends.
+/// The exit status of the program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
-    /// 0: all well.
+    /// 0: success.
     Ok,
     /// 1: findings at or above `--fail-on`, or a failed expectation.
     Failed,
-    /// 2: could not do the job: usage, unknown name, unreadable input.
+    /// 2: the command could not run, because of wrong usage, an unknown name or unreadable input.
     CouldNot,
-    /// 4: nothing matched.
+    /// 4: a search or filter matched nothing.
     NothingMatched,
     /// 3: a plan is stale, or for another cluster.
     Stale,
-    /// 3010 on Windows, and its lowest byte elsewhere: the change script waits for a person.
+    /// 3010 on Windows and 194 (its low byte) elsewhere: the change script waits for a manual step.
     YourTurn,
 }
 
 impl Exit {
-    /// The number.
+    /// Returns the numeric exit code, truncated to one byte.
     pub fn code(self) -> u8 {
         match self {
             Exit::Ok => 0,

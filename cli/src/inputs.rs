@@ -1,4 +1,4 @@
-//! What a command line names: files and folders of the disk, and those of the shipped library.
+//! Resolves command-line paths to files and folders, on disk or in the built-in scenario library.
 
 use std::path::{Path, PathBuf};
 
@@ -7,17 +7,17 @@ use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED};
 use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
-use crate::disk::write::{self, Interrupted};
-use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, whole, wildcards};
+use crate::disk::write::{self, InterruptedWrite};
+use crate::disk::{STANDARD_INPUT, files_below, name_of, path_of, read_to_end, wildcards};
 use crate::error::Error;
 use crate::io::Io;
-use crate::library::{self, Named};
+use crate::library::{self, LibraryEntry};
 use crate::text::{plural, printable};
 
-/// What files that are read end with.
-const ENDINGS: [&str; 3] = ["toml", "reg", "xml"];
+/// The extensions of the files that are read from a folder.
+const EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
 
-/// What a path of a command line stands for. Files are named as [`Io::files`] knows them.
+/// A resolved command-line path. The file names can be passed to [`Io::files`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Input {
     /// One file, or standard input.
@@ -27,7 +27,7 @@ pub(crate) enum Input {
 }
 
 impl Input {
-    /// Finds what is meant. Nothing is said of a file that is not there: whoever reads it does.
+    /// Resolves a path. A missing file is not an error here; it is reported when it is read.
     pub(crate) fn of(path: &Path, io: &mut Io<'_>) -> Result<Input, Error> {
         let name = name_of(path);
         if let Some(wanted) = name.strip_prefix(SHIPPED) {
@@ -39,12 +39,14 @@ impl Input {
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
-            return Ok(Input::Folder(files_below(path, &ENDINGS).iter().map(|path| name_of(path)).collect()));
+            return Ok(Input::Folder(
+                files_below(path, &EXTENSIONS).iter().map(|path| name_of(path)).collect(),
+            ));
         }
         if name == STANDARD_INPUT || path.exists() {
             return Ok(Input::File(name));
         }
-        match Input::of_the_project(path) {
+        match Input::find_in_library(path) {
             None => Ok(Input::File(name)),
             Some(found) => {
                 let instead = match &found {
@@ -61,16 +63,18 @@ impl Input {
         }
     }
 
-    /// What a path in the project's folder of scenarios means where that folder has it no more, or is not at hand.
-    fn of_the_project(path: &Path) -> Option<Input> {
+    /// Looks up a missing path below `scenarios/` in the built-in library, for files that have moved or are
+    /// not checked out.
+    fn find_in_library(path: &Path) -> Option<Input> {
         let typed = name_of(path);
         let whole = std::path::absolute(path).map(|path| name_of(&path)).unwrap_or_default();
-        let (folder, path) = library::in_project(&typed).or_else(|| library::in_project(&whole))?;
-        Some(Input::shipped(library::at(path)?, folder))
+        let (folder, path) =
+            library::split_at_library_folder(&typed).or_else(|| library::split_at_library_folder(&whole))?;
+        Some(Input::shipped(library::find_exact(path)?, folder))
     }
 
-    /// Files of the library; those of the disk where `folder` has them.
-    fn shipped(found: Named, folder: &str) -> Input {
+    /// Converts library entries to an input, preferring the copies on disk below `folder`.
+    fn shipped(found: LibraryEntry, folder: &str) -> Input {
         let name = |path: String| {
             let on_disk = format!("{folder}/{path}");
             if !folder.is_empty() && Path::new(&on_disk).is_file() {
@@ -80,19 +84,20 @@ impl Input {
             }
         };
         match found {
-            Named::File(path) => Input::File(name(path)),
-            Named::Folder(paths) => {
-                let read = paths.into_iter().filter(|path| ends_with(path, &ENDINGS));
+            LibraryEntry::File(path) => Input::File(name(path)),
+            LibraryEntry::Folder(paths) => {
+                let read = paths.into_iter().filter(|path| ends_with(path, &EXTENSIONS));
                 Input::Folder(read.map(name).collect())
             }
         }
     }
 }
 
-/// The files that a folder holds: nobody typed their names.
-pub(crate) struct InFolder<'a>(pub(crate) &'a dyn Files);
+/// A file reader for files found by scanning a folder, which get the restrictions of files that the user did
+/// not name.
+pub(crate) struct ScannedFiles<'a>(pub(crate) &'a dyn Files);
 
-impl Files for InFolder<'_> {
+impl Files for ScannedFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         self.0.read_named(name)
     }
@@ -102,12 +107,12 @@ impl Files for InFolder<'_> {
     }
 }
 
-/// The paths of a command line, with their wildcards and lists worked off.
+/// Expands the wildcards and comma-separated lists in command-line paths.
 pub(crate) fn expanded(paths: &[PathBuf]) -> Vec<PathBuf> {
     paths.iter().flat_map(|path| wildcards::expand(path)).collect()
 }
 
-/// The name of the estate that a path stands for: a file, an export, or a folder of exports.
+/// Resolves a path to the name of an estate. An export or a folder of exports is imported in memory first.
 pub(crate) fn estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     let imported = match wildcards::expand(path).as_slice() {
         [one] => cluster_exports::as_estate(one, io)?,
@@ -116,7 +121,7 @@ pub(crate) fn estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     imported.map_or_else(|| file(path, io), Ok)
 }
 
-/// The name of the one file that a path stands for.
+/// Resolves a path to exactly one file name. Fails for a folder, or a wildcard with several matches.
 pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     let paths = wildcards::expand(path);
     let [path] = paths.as_slice() else {
@@ -136,20 +141,20 @@ pub(crate) fn file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     }
 }
 
-/// The bytes of a file, as [`Io::files`] knows it.
+/// Reads the bytes of a file through [`Io::files`].
 pub(crate) fn read(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error> {
     io.files.read(name).map_err(|why| Error::Unreadable { name: name.to_owned(), why })
 }
 
-/// The text of a file, in whichever encoding it is stored.
+/// Reads a file as text, and detects its encoding.
 pub(crate) fn text(name: &str, origin: Origin, io: &Io<'_>) -> Result<String, Error> {
     let unreadable = |why| Error::Unreadable { name: name.to_owned(), why };
-    let bytes = whole(io.files.as_ref(), name, origin).map_err(unreadable)?;
+    let bytes = read_to_end(io.files.as_ref(), name, origin).map_err(unreadable)?;
     decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(format!("{why}; save it as UTF-8")))
 }
 
-/// The files of a folder that are read here. Of others, such as a `Cargo.toml`, the number is told.
-pub(crate) fn ours(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
+/// Keeps the files that callboard can read. Prints how many others, such as a `Cargo.toml`, were skipped.
+pub(crate) fn supported_files(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
     let is_ours = |name: &String| {
         name.starts_with(SHIPPED)
             || io.files.read_named(name).map_or(true, |bytes| check::is_ours(name, bytes))
@@ -162,22 +167,25 @@ pub(crate) fn ours(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, E
     Ok(ours)
 }
 
-/// Whether a file has one of these endings.
+/// Returns true if the name has one of these extensions, ignoring case.
 pub(crate) fn ends_with(name: &str, endings: &[&str]) -> bool {
     let ending = Path::new(name).extension().unwrap_or_default();
     endings.iter().any(|wanted| ending.eq_ignore_ascii_case(wanted))
 }
 
-/// Removes what interrupted runs left beside these files, and says what became of the files.
-pub(crate) fn clean<'a>(paths: impl Iterator<Item = &'a Path>, io: &mut Io<'_>) -> Result<(), Error> {
+/// Removes the temporary files that interrupted runs left next to these paths, and prints a note for each.
+pub(crate) fn remove_stale_temp_files<'a>(
+    paths: impl Iterator<Item = &'a Path>,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
     for path in paths {
         let name = printable(&name_of(path)).into_owned();
-        match write::clean(path) {
+        match write::remove_stale_temp_files(path) {
             None => {}
-            Some(Interrupted::Before) => {
+            Some(InterruptedWrite::Before) => {
                 writeln!(io.err, "callboard: an earlier run was interrupted before it changed `{name}`")?;
             }
-            Some(Interrupted::After) => {
+            Some(InterruptedWrite::After) => {
                 writeln!(io.err, "callboard: an earlier run was interrupted after it changed `{name}`")?;
             }
         }
@@ -185,8 +193,8 @@ pub(crate) fn clean<'a>(paths: impl Iterator<Item = &'a Path>, io: &mut Io<'_>) 
     Ok(())
 }
 
-/// The path of a file that is to be written into a folder. Only the folder was typed, so a link in it is bound by `--confine-to`.
-pub(crate) fn within(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, Error> {
+/// Joins an output folder and a file name. Fails if a link inside the folder leads out of `--confine-to`.
+pub(crate) fn output_path(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, Error> {
     let path = folder.join(name);
     let leads_out = |bounds: &PathBuf| {
         path.ancestors()
@@ -200,7 +208,7 @@ pub(crate) fn within(folder: &Path, name: &str, io: &Io<'_>) -> Result<PathBuf, 
     Ok(path)
 }
 
-/// What ships with the program is the same for everybody: nothing is written there.
+/// Fails if an output path names a built-in `shipped:` file, which is read-only.
 pub(crate) fn refuse_shipped(name: &str) -> Result<(), Error> {
     if !name.starts_with(SHIPPED) {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The two writers, the files, and what is known of the terminal.
+//! The environment of a command: output streams, file access and terminal properties.
 
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::sync::Arc;
@@ -10,25 +10,25 @@ use callboard_validator::files::Files;
 
 use crate::disk::{DiskFiles, KeptInput};
 
-/// What a command may touch.
+/// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
-    /// Results.
+    /// Standard output, for results.
     pub out: &'a mut dyn Write,
-    /// Everything else.
+    /// Standard error, for warnings, errors and prompts.
     pub err: &'a mut dyn Write,
-    /// The files.
+    /// The reader for all input files.
     pub files: Box<dyn Files + 'a>,
-    /// Whether results may be coloured; the writer drops colours where they are not wanted.
+    /// Whether results may contain ANSI colors. The writer strips them if the terminal does not want them.
     pub colour: bool,
-    /// Whether somebody watches standard error.
+    /// Whether standard error is a terminal, so that progress can be shown.
     pub watched: bool,
-    /// How many columns the terminal has; nothing in a pipe or a file.
+    /// The terminal's width in columns; `None` for a pipe or a file.
     pub width: Option<usize>,
-    /// Set when somebody interrupts what takes long.
+    /// The flag that Ctrl-C sets to stop a long computation.
     pub stop: Arc<AtomicBool>,
-    /// Whether an interruption of the process is one of what takes long.
+    /// Whether [`Io::stop_when_interrupted`] may install a signal handler. False in tests.
     pub interruptible: bool,
-    /// Somebody who reads results as they come and can be asked.
+    /// Standard input for prompts; `None` unless the session is interactive.
     pub asked: Option<Box<dyn BufRead + 'a>>,
     /// The release of Windows Server, for exports that don't name it.
     pub windows: Option<WindowsVersion>,
@@ -37,7 +37,7 @@ pub struct Io<'a> {
 }
 
 impl<'a> Io<'a> {
-    /// The process's own.
+    /// Creates the environment of the real process, and detects its terminal.
     pub fn process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let watched = io::stderr().is_terminal();
         let (input, output) = (io::stdin(), io::stdout());
@@ -61,7 +61,7 @@ impl<'a> Io<'a> {
         }
     }
 
-    /// Writers of a test, with the files of the disk.
+    /// Creates an environment for tests: the given writers, files from disk, and no terminal.
     pub fn captured(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let files = Box::new(DiskFiles);
@@ -80,33 +80,35 @@ impl<'a> Io<'a> {
         }
     }
 
-    /// From now on Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]; a later one ends the process.
+    /// Installs a handler so that Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]. A second signal ends the
+    /// process.
     pub fn stop_when_interrupted(&self) {
-        /// `timeout` and schedulers signal the process and then its group: that is one request.
-        const SAME_REQUEST: Duration = Duration::from_secs(1);
+        /// Signals within this time count as one, because `timeout` and schedulers signal both the process
+        /// and its group.
+        const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_secs(1);
         if !self.interruptible {
             return;
         }
         let stop = Arc::clone(&self.stop);
         let mut first = None;
-        // Without a handler an interruption ends the process, as ever.
+        // If the handler cannot be installed, a signal simply ends the process.
         let _ = ctrlc::set_handler(move || {
             stop.store(true, Ordering::Relaxed);
-            if first.get_or_insert_with(Instant::now).elapsed() > SAME_REQUEST {
+            if first.get_or_insert_with(Instant::now).elapsed() > DUPLICATE_SIGNAL_WINDOW {
                 std::process::exit(130);
             }
         });
     }
 
-    /// Keeps standard input once it has been read, for commands that look at a file more than once.
+    /// Caches standard input, for commands that read a file more than once.
     pub fn keep_input(&mut self) {
         let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
         self.files = Box::new(KeptInput::new(files));
     }
 }
 
-/// A writer that takes everything once nobody reads any more, as after `| head`: a command then does its whole job, and
-/// ends as it would have ended without the pipe.
+/// A writer that discards output after the pipe is closed, as with `| head`. The command then finishes its
+/// work and keeps its normal exit code.
 #[derive(Debug)]
 pub struct UntilClosed<W> {
     to: W,
@@ -114,7 +116,7 @@ pub struct UntilClosed<W> {
 }
 
 impl<W: Write> UntilClosed<W> {
-    /// Writes to this as long as it is read.
+    /// Wraps a writer whose pipe is still open.
     pub fn new(to: W) -> Self {
         UntilClosed { to, is_closed: false }
     }
@@ -148,10 +150,10 @@ mod tests {
     use super::*;
     use crate::exit::Exit;
 
-    /// Reads a few bytes, then fails as it is told to.
-    struct Reader(usize, io::ErrorKind);
+    /// A writer that accepts a number of bytes, and then fails with the given error.
+    struct FailingWriter(usize, io::ErrorKind);
 
-    impl Write for Reader {
+    impl Write for FailingWriter {
         fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
             self.0 = self.0.checked_sub(bytes.len()).ok_or(self.1)?;
             Ok(bytes.len())
@@ -163,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn how_a_command_ends_does_not_depend_on_who_reads() {
+    fn a_closed_pipe_does_not_change_the_exit_code() {
         let (mut err, estate) = (Vec::new(), "windows-server = 1\n");
         let mut check = |out: &mut dyn Write| {
             let files = move |_: &str| Ok(estate.as_bytes().to_vec());
@@ -171,7 +173,10 @@ mod tests {
             crate::run(["callboard", "validate", "e.toml"].map(Into::into), &mut io)
         };
         assert_eq!(check(&mut Vec::new()), Exit::Failed);
-        assert_eq!(check(&mut UntilClosed::new(Reader(10, io::ErrorKind::BrokenPipe))), Exit::Failed);
-        assert_eq!(check(&mut UntilClosed::new(Reader(10, io::ErrorKind::StorageFull))), Exit::CouldNot);
+        assert_eq!(check(&mut UntilClosed::new(FailingWriter(10, io::ErrorKind::BrokenPipe))), Exit::Failed);
+        assert_eq!(
+            check(&mut UntilClosed::new(FailingWriter(10, io::ErrorKind::StorageFull))),
+            Exit::CouldNot
+        );
     }
 }

@@ -1,12 +1,12 @@
-//! The human boundary: commands, formats, pictures.
+//! The `callboard` program as a library: its commands and output formats.
 //!
-//! Begin with
+//! Start with:
 //!
-//! * [`run`]: the whole program inside a test. [`io::Io::captured`] gives it writers.
-//! * [`files`]: a reader of the disk for the functions of `callboard_validator`.
-//! * [`outcome::Outcome::of`]: a scenario, simulated and judged as `callboard run` does.
+//! * [`run`]: runs the whole program, for example in a test. [`io::Io::captured`] captures its output.
+//! * [`files`]: returns a file reader for the functions of `callboard_validator`.
+//! * [`outcome::Outcome::of`]: simulates and checks a scenario, as `callboard run` does.
 //!
-//! `docs/library.md` in the project has a complete program for each use.
+//! `docs/library.md` in the repository has a complete program for each use.
 
 use std::borrow::Cow;
 use std::ffi::OsString;
@@ -15,7 +15,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 // The layers from the top down: a module uses only those below it.
 
-// Reads what a command line asks for, answers it, and chooses who writes the answer.
+// The subcommands, which parse arguments, run an analysis and choose an output format.
 pub mod commands;
 
 // The simulated cluster that answers PowerShell.
@@ -28,20 +28,20 @@ mod report;
 pub mod formats;
 pub mod render;
 
-// The short answer to each question.
+// The short answer of each command.
 mod answer;
 
 // Change plans: planner, script and check list.
 mod plan;
 
-// The data of every answer, as JSON has it.
+// The JSON output formats.
 pub mod json;
 
-// What is asked of the simulator, and what is known without it.
+// Analyses that run the simulator, and built-in reference tables.
 mod analysis;
 mod reference;
 
-// What everything may use.
+// Utilities that every layer may use.
 mod cluster_exports;
 pub mod disk;
 pub mod error;
@@ -52,7 +52,7 @@ pub mod library;
 mod progress;
 mod text;
 
-// The names under which programs know what lies in folders.
+// The public paths of modules inside private folders.
 pub use analysis::{counter_example, difference, lessons, outcome};
 pub use commands::options::selection;
 pub use json::comparison::table as comparison;
@@ -65,7 +65,7 @@ pub use formats as export;
 #[doc(hidden)]
 pub use json as output;
 
-/// Samples: many runs, and what they add up to.
+/// Monte Carlo sampling of availability, as `callboard sample` does it.
 pub mod sampling {
     pub use crate::analysis::sampling::*;
     pub use crate::json::shard as line;
@@ -80,8 +80,8 @@ use library::WithLibrary;
 
 /// Simulates a Windows failover cluster from files, without touching it
 ///
-/// It shows what fails over, for how long and with which configuration, and checks the files against Microsoft's
-/// rules. An estate is the TOML file that describes one cluster.
+/// It shows what fails over, for how long and with which configuration, and checks the files against
+/// Microsoft's rules. An estate is the TOML file that describes one cluster.
 #[derive(Debug, Parser)]
 #[command(
     name = "callboard",
@@ -123,7 +123,8 @@ enum Command {
 }
 
 impl Command {
-    /// Whether `--output` names a folder that the command fills itself.
+    /// Returns true if the command handles `--output` itself, instead of having its standard output
+    /// redirected.
     fn writes_folder(&self) -> bool {
         matches!(self, Command::Report(_))
             || matches!(self, Command::Redact(args) if args.writes_folder())
@@ -160,47 +161,47 @@ impl Command {
     }
 }
 
-/// The files of the disk, with those that ship with callboard beside them (`shipped:k2d`): what the commands read, and what
-/// [`callboard_validator::check::check`] and its neighbours can be given.
+/// Returns the file reader that the commands use: the disk, plus built-in files such as `shipped:k2d`. It can
+/// be passed to [`callboard_validator::check::check`] and related functions.
 pub fn files() -> impl Files {
     WithLibrary(Box::new(DiskFiles))
 }
 
-/// Runs the program.
+/// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let cli = match in_any_case(Cli::command())
+    let cli = match ignore_value_case(Cli::command())
         .try_get_matches_from(&arguments)
         .and_then(|found| Cli::from_arg_matches(&found))
     {
         Ok(cli) => cli,
-        Err(usage) => return tell_usage(&usage, &arguments, io),
+        Err(usage) => return print_usage(&usage, &arguments, io),
     };
     let files = if cli.command.writes_folder() { cli.files.without_output() } else { cli.files };
     files.run(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
         Error::ClosedPipe => Exit::CouldNot,
         error => {
-            // Nowhere is left to say that standard error is closed too.
+            // If standard error is closed too, there is nowhere to report that.
             let _ = writeln!(io.err, "callboard: {error}");
             error.exit()
         }
     })
 }
 
-/// Letter case doesn't matter in the values of options.
-fn in_any_case(command: clap::Command) -> clap::Command {
+/// Makes the values of all options case-insensitive, in all subcommands.
+fn ignore_value_case(command: clap::Command) -> clap::Command {
     command
         .mut_args(|option| {
             let has_value = option.get_action().takes_values();
             option.ignore_case(has_value)
         })
-        .mut_subcommands(in_any_case)
+        .mut_subcommands(ignore_value_case)
 }
 
-/// Help and version are results; everything else about usage is an error.
-fn tell_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> Exit {
+/// Prints clap's message: help and version to standard output, and usage errors to standard error.
+fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> Exit {
     let mut text = usage.render().ansi().to_string();
-    // A shell's wildcard makes arguments of the names of files.
+    // Arguments are escaped, because a shell wildcard can turn any file name into one.
     for argument in arguments.iter().map(|argument| argument.to_string_lossy()) {
         for part in argument.split(['=', ',']) {
             if let Cow::Owned(shown) = text::printable(part) {

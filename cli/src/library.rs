@@ -1,5 +1,5 @@
-//! The shipped library: estates, scenarios and lessons that are wherever the program is. `shipped:k2d` names one of
-//! them, on a command line and in a file of the user's own.
+//! The built-in library of estates, scenarios and lessons. A name such as `shipped:k2d` refers to one, on the
+//! command line or in a user's file.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -9,15 +9,15 @@ use callboard_validator::source::Sources;
 use callboard_validator::syntax::nearest::{listed, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
 
-use crate::disk::whole;
+use crate::disk::read_to_end;
 
-/// The folder of the library in the project. Its files also have the names that they have there.
+/// The library's folder in the repository. Built-in files can also be named by their path below it.
 const FOLDER: &str = "scenarios";
 
-/// Lessons have a command of their own, and names that folders have too.
+/// The folder of lessons. They are not found by short name, because some have the same name as a folder.
 const LESSONS: &str = "lessons/";
 
-/// Folders that files were in, and how the paths of these files begin today.
+/// Former folder names, each with the current path prefix of the files that it contained.
 const FORMER_FOLDERS: [(&str, &str); 6] = [
     ("", "ssis/"),
     ("conformance", "windows-clustering/"),
@@ -27,7 +27,7 @@ const FORMER_FOLDERS: [(&str, &str); 6] = [
     ("trade-off", "ssis/same-or-separate-role/row-"),
 ];
 
-/// The library's files, as `shipped:k2d` or by their names in the project: `scenarios/estates/k2d.toml`.
+/// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
 #[derive(Debug, Clone, Copy)]
 pub struct Library;
 
@@ -37,31 +37,32 @@ impl Files for Library {
     }
 }
 
-/// The files that a command was given, with the library beside them.
+/// A file reader that serves `shipped:` names from the library, and all others from the wrapped reader.
 pub(crate) struct WithLibrary<'a>(pub(crate) Box<dyn Files + 'a>);
 
 impl Files for WithLibrary<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Typed)
+        read_to_end(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Named)
+        read_to_end(self, name, Origin::Named)
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
         if name.starts_with(SHIPPED) {
             Library.open(name, origin)
         } else {
-            or_former(name, self.0.open(name, origin))
+            or_former_path(name, self.0.open(name, origin))
         }
     }
 }
 
-/// A scenario of the user's own may name an estate of the project by its former path.
-fn or_former<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
+/// Falls back to the library if a file could not be opened and its name is the former path of a built-in
+/// file.
+fn or_former_path<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
     opened.or_else(|why| {
-        let former = in_project(name).map(|(_, path)| former(path)).unwrap_or_default();
+        let former = split_at_library_folder(name).map(|(_, path)| moved_paths(path)).unwrap_or_default();
         match former.as_slice() {
             [path] => Library.read(&format!("{SHIPPED}{path}")).map(OpenFile::from),
             _ => Err(why),
@@ -69,56 +70,55 @@ fn or_former<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<Ope
     })
 }
 
-/// The text of a file of the library.
+/// Returns the text of a built-in file; `None` if it does not exist or is not UTF-8.
 pub fn text(name: &str) -> Option<&'static str> {
     std::str::from_utf8(bytes(name)?).ok()
 }
 
 fn bytes(name: &str) -> Option<&'static [u8]> {
     let path = match name.strip_prefix(SHIPPED) {
-        // A file that was asked for without its folders names others as if it lay at the top.
+        // A file opened by its short name resolves relative paths from the library's root.
         Some(path) => path.trim_start_matches("../"),
         None => name.strip_prefix(FOLDER)?.strip_prefix('/')?,
     };
     let short = || match find(path) {
-        Ok(Named::File(path)) => callboard_scenarios::bytes(&path),
+        Ok(LibraryEntry::File(path)) => callboard_scenarios::bytes(&path),
         _ => None,
     };
     callboard_scenarios::bytes(path).or_else(short)
 }
 
-/// What a name in the library means.
+/// The file or folder that a library name resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Named {
-    /// A file, by its path.
+pub(crate) enum LibraryEntry {
+    /// The path of a file.
     File(String),
-    /// A folder, by the paths of its files.
+    /// The paths of all files in a folder.
     Folder(Vec<String>),
 }
 
-/// What is meant by a name, which may leave out the folders before it and `.toml` behind it. The error says what would
-/// have done.
-pub(crate) fn find(name: &str) -> Result<Named, String> {
+/// Resolves a library name, which may omit leading folders and `.toml`. The error suggests valid names.
+pub(crate) fn find(name: &str) -> Result<LibraryEntry, String> {
     let files = paths();
     let wanted = name.trim_matches('/').to_lowercase();
     if wanted.is_empty() {
-        return Ok(Named::Folder(files.to_vec()));
+        return Ok(LibraryEntry::Folder(files.to_vec()));
     }
     let folders = folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
-    let mut ranked: Vec<(Likeness, &String)> =
-        entries.filter_map(|entry| Some((likeness(entry, &wanted)?, entry))).collect();
+    let mut ranked: Vec<(MatchQuality, &String)> =
+        entries.filter_map(|entry| Some((match_quality(entry, &wanted)?, entry))).collect();
     ranked.sort();
     ranked.retain({
         let best = ranked.first().map(|(best, _)| *best);
-        move |(likeness, _)| Some(*likeness) == best
+        move |(match_quality, _)| Some(*match_quality) == best
     });
     match ranked.as_slice() {
-        [(_, entry)] if entry.ends_with('/') => Ok(Named::Folder(below(entry, files))),
-        [(_, entry)] => Ok(Named::File((*entry).clone())),
-        [] => match former(&wanted) {
-            former if former.is_empty() => Err(instead_of(&wanted, files, &folders)),
-            former => Ok(one_or_many(former)),
+        [(_, entry)] if entry.ends_with('/') => Ok(LibraryEntry::Folder(files_in(entry, files))),
+        [(_, entry)] => Ok(LibraryEntry::File((*entry).clone())),
+        [] => match moved_paths(&wanted) {
+            former if former.is_empty() => Err(suggestion(&wanted, files, &folders)),
+            former => Ok(file_or_folder(former)),
         },
         several => {
             let several: Vec<String> = several.iter().map(|(_, entry)| format!("{SHIPPED}{entry}")).collect();
@@ -127,40 +127,40 @@ pub(crate) fn find(name: &str) -> Result<Named, String> {
     }
 }
 
-/// How well an entry fits what was asked for; the best comes first.
+/// How closely a library entry matches a name. The variants are sorted best first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Likeness {
+enum MatchQuality {
     File,
     Folder,
     EndOfFile,
     EndOfFolder,
 }
 
-/// Folders end with a slash.
-fn likeness(entry: &str, wanted: &str) -> Option<Likeness> {
+/// Matches a library entry against a name. A folder entry ends with a slash.
+fn match_quality(entry: &str, wanted: &str) -> Option<MatchQuality> {
     let entry = entry.to_lowercase();
     let is_end = |path: &str| path.strip_suffix(wanted).is_some_and(|before| before.ends_with('/'));
     if let Some(folder) = entry.strip_suffix('/') {
         return match folder == wanted {
-            true => Some(Likeness::Folder),
-            false => is_end(folder).then_some(Likeness::EndOfFolder),
+            true => Some(MatchQuality::Folder),
+            false => is_end(folder).then_some(MatchQuality::EndOfFolder),
         };
     }
     let short = entry.strip_suffix(".toml").unwrap_or(&entry);
     if entry == wanted || short == wanted {
-        return Some(Likeness::File);
+        return Some(MatchQuality::File);
     }
     let by_short_name = !entry.starts_with(LESSONS) && is_end(short);
-    (is_end(&entry) || by_short_name).then_some(Likeness::EndOfFile)
+    (is_end(&entry) || by_short_name).then_some(MatchQuality::EndOfFile)
 }
 
-/// A file as it can be stored anywhere: what an estate or scenario names beside itself is named in the library instead.
-/// The error says which name would have done.
+/// Returns a built-in file with its relative references rewritten to `shipped:` names, so that the copy works
+/// in any folder. The error suggests valid names.
 pub(crate) fn copy(name: &str) -> Result<Vec<u8>, String> {
     let path = match find(name)? {
-        Named::File(path) => path,
-        Named::Folder(files) => {
-            return Err(format!("it is a folder of {}", listed(files.iter().map(|path| short(path)))));
+        LibraryEntry::File(path) => path,
+        LibraryEntry::Folder(files) => {
+            return Err(format!("it is a folder of {}", listed(files.iter().map(|path| short_name(path)))));
         }
     };
     let bytes = callboard_scenarios::bytes(&path).expect("a name was found for it");
@@ -171,7 +171,7 @@ pub(crate) fn copy(name: &str) -> Result<Vec<u8>, String> {
         let file = resolve(&path, word);
         if callboard_scenarios::bytes(&file).is_some() { format!("{SHIPPED}{file}") } else { word.to_owned() }
     };
-    // Of the parts between quotation marks, every second one is a string.
+    // After splitting at quotation marks, every second part is the content of a string.
     let line = |line: &str| {
         let parts = line.split('"').enumerate();
         let parts = parts.map(|(at, part)| if at % 2 == 1 { referred(part) } else { part.to_owned() });
@@ -180,36 +180,38 @@ pub(crate) fn copy(name: &str) -> Result<Vec<u8>, String> {
     Ok(text.split('\n').map(line).collect::<Vec<_>>().join("\n").into_bytes())
 }
 
-/// What a path in the project's folder means today, exactly as it is written.
-pub(crate) fn at(path: &str) -> Option<Named> {
+/// Resolves an exact path below `scenarios/`, which may be a former path.
+pub(crate) fn find_exact(path: &str) -> Option<LibraryEntry> {
     let files = paths();
     if files.iter().any(|file| file == path) {
-        return Some(Named::File(path.to_owned()));
+        return Some(LibraryEntry::File(path.to_owned()));
     }
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
-    let found = match below(&folder, files) {
+    let found = match files_in(&folder, files) {
         none if none.is_empty() => {
-            return Some(former(path)).filter(|found| !found.is_empty()).map(one_or_many);
+            return Some(moved_paths(path)).filter(|found| !found.is_empty()).map(file_or_folder);
         }
         found => found,
     };
-    Some(Named::Folder(found))
+    Some(LibraryEntry::Folder(found))
 }
 
-fn one_or_many(mut paths: Vec<String>) -> Named {
-    if paths.len() == 1 { Named::File(paths.remove(0)) } else { Named::Folder(paths) }
+fn file_or_folder(mut paths: Vec<String>) -> LibraryEntry {
+    if paths.len() == 1 { LibraryEntry::File(paths.remove(0)) } else { LibraryEntry::Folder(paths) }
 }
 
-/// The files that a path meant when they lay in other folders.
-fn former(path: &str) -> Vec<String> {
+/// Returns the current paths of the files that a former file or folder path referred to.
+fn moved_paths(path: &str) -> Vec<String> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
     let mut found = Vec::new();
     for (old, today) in FORMER_FOLDERS {
         if old == path || old.starts_with(&within) {
-            found.extend(below(today, paths()));
+            found.extend(files_in(today, paths()));
         } else if old == folder {
-            found.extend(below(today, paths()).into_iter().filter(|file| short(file) == short(name)));
+            found.extend(
+                files_in(today, paths()).into_iter().filter(|file| short_name(file) == short_name(name)),
+            );
         }
     }
     found.sort();
@@ -217,8 +219,8 @@ fn former(path: &str) -> Vec<String> {
     found
 }
 
-/// A name cut into the project's folder of scenarios, with all before it, and the path in it.
-pub(crate) fn in_project(name: &str) -> Option<(&str, &str)> {
+/// Splits a path after its last `scenarios` component; `None` if it has none.
+pub(crate) fn split_at_library_folder(name: &str) -> Option<(&str, &str)> {
     let name = name.trim_end_matches('/');
     let starts = name.match_indices(FOLDER).map(|(start, _)| (start, start + FOLDER.len()));
     let is_whole = |(start, end): &(usize, usize)| {
@@ -229,18 +231,19 @@ pub(crate) fn in_project(name: &str) -> Option<(&str, &str)> {
     Some((&name[..end], name[end..].trim_start_matches('/')))
 }
 
-/// Listed once: every `shipped:` name in every file is looked up in it.
+/// Returns the paths of all built-in files. The list is cached, because every `shipped:` name is looked up in
+/// it.
 fn paths() -> &'static [String] {
     static PATHS: LazyLock<Vec<String>> =
         LazyLock::new(|| callboard_scenarios::files().into_iter().map(|file| file.path).collect());
     &PATHS
 }
 
-fn below(folder: &str, files: &[String]) -> Vec<String> {
+fn files_in(folder: &str, files: &[String]) -> Vec<String> {
     files.iter().filter(|file| file.starts_with(folder)).cloned().collect()
 }
 
-/// Every folder, with a slash at its end.
+/// Returns every folder that contains one of the files, with a trailing slash.
 fn folders(files: &[String]) -> BTreeSet<String> {
     let mut innermost: Vec<&str> = files.iter().filter_map(|file| Some(&file[..=file.rfind('/')?])).collect();
     innermost.dedup();
@@ -250,39 +253,39 @@ fn folders(files: &[String]) -> BTreeSet<String> {
     with_outer.collect()
 }
 
-fn instead_of(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
-    let names = files.iter().filter(|file| !file.starts_with(LESSONS)).map(|file| short(file));
-    let known = names.chain(folders.iter().map(|folder| short(folder)));
-    match nearest(short(wanted), known) {
+fn suggestion(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
+    let names = files.iter().filter(|file| !file.starts_with(LESSONS)).map(|file| short_name(file));
+    let known = names.chain(folders.iter().map(|folder| short_name(folder)));
+    match nearest(short_name(wanted), known) {
         Some(near) => format!("did you mean `{SHIPPED}{near}`?"),
         None => {
             let top = folders.iter().filter(|folder| folder.matches('/').count() == 1);
-            let top: Vec<String> = top.map(|folder| format!("{SHIPPED}{}", short(folder))).collect();
+            let top: Vec<String> = top.map(|folder| format!("{SHIPPED}{}", short_name(folder))).collect();
             format!("these folders ship with callboard: {}", listed(top.iter().map(String::as_str)))
         }
     }
 }
 
-/// What a user asks for to get a file of the library, which is given by its name in the project.
-pub(crate) fn asked_for(name: &str) -> String {
+/// Converts a repository path to the shortest `shipped:` name that resolves to the same file.
+pub(crate) fn shipped_name(name: &str) -> String {
     let path = name.strip_prefix(FOLDER).map_or(name, |path| path.trim_start_matches('/'));
-    let by_short_name = find(short(path)) == Ok(Named::File(path.to_owned()));
-    format!("{SHIPPED}{}", if by_short_name { short(path) } else { path })
+    let by_short_name = find(short_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
+    format!("{SHIPPED}{}", if by_short_name { short_name(path) } else { path })
 }
 
-/// The last part of a path, as it may be asked for.
-fn short(path: &str) -> &str {
+/// Returns the last component of a path, without `.toml`.
+fn short_name(path: &str) -> &str {
     let path = path.trim_end_matches('/');
     let name = path.rsplit('/').next().unwrap_or(path);
     name.strip_suffix(".toml").unwrap_or(name)
 }
 
-/// The scenarios and lessons that say which statements they carry, each with those statements.
+/// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
 pub fn sources() -> Vec<(String, Vec<String>)> {
-    callboard_scenarios::files().iter().filter_map(carried).collect()
+    callboard_scenarios::files().iter().filter_map(cited_sources).collect()
 }
 
-fn carried(file: &callboard_scenarios::File) -> Option<(String, Vec<String>)> {
+fn cited_sources(file: &callboard_scenarios::File) -> Option<(String, Vec<String>)> {
     let text = std::str::from_utf8(file.bytes).ok().filter(|text| text.contains("\nsources = ["))?;
     let (tree, _) = tree::parse(Sources::default().add("", text), text);
     let Some(Tree { node: Node::Array(sources), .. }) = tree.get("sources") else { return None };

@@ -1,10 +1,11 @@
-//! The program: arguments in, exit code out.
+//! The entry point of the `callboard` program.
 
 use std::process::ExitCode;
 
 use callboard::io::UntilClosed;
 
-/// A large estate is many small texts: a quarter of the time to check one went into the allocator of the C library.
+/// A faster allocator. With that of the C library, allocation took a quarter of the time to check a large
+/// estate.
 #[cfg(unix)]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,4 +1,4 @@
-//! One line on a terminal while work takes long.
+//! A progress line on the terminal for long computations.
 
 use std::io::Write;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
@@ -7,18 +7,18 @@ use std::time::{Duration, Instant};
 
 use crate::io::Io;
 
-const PATIENCE: Duration = Duration::from_secs(2);
-const INTERVAL: Duration = Duration::from_millis(250);
+const INITIAL_DELAY: Duration = Duration::from_secs(2);
+const REDRAW_INTERVAL: Duration = Duration::from_millis(250);
 const CLEAR_LINE: &str = "\r\x1b[2K";
 
-/// The line, which goes when this is dropped.
+/// A handle to the progress line, which is cleared on drop.
 pub(crate) struct Progress(Option<(Sender<Count>, JoinHandle<()>)>);
 
-/// How much is done, of how much.
+/// The number of finished items, and the total.
 type Count = (u64, u64);
 
 impl Progress {
-    /// Shows nothing where nobody watches.
+    /// Starts the progress line. Does nothing unless standard error is a terminal.
     pub(crate) fn start(work: &'static str, io: &Io<'_>) -> Progress {
         let (sender, counts) = mpsc::channel();
         let show = move || {
@@ -33,7 +33,7 @@ impl Progress {
         )
     }
 
-    /// So much of all the work is done.
+    /// Reports that `done` of `all` items are finished.
     pub(crate) fn at(&self, done: u64, all: u64) {
         if let Some((sender, _)) = &self.0 {
             let _ = sender.send((done, all));
@@ -50,22 +50,23 @@ impl Drop for Progress {
     }
 }
 
-/// No result depends on whether the line can be written.
+/// Redraws the progress line until the channel closes. Write errors are ignored, because no result depends on
+/// the line.
 fn show(work: &str, counts: &Receiver<Count>, elapsed: &dyn Fn() -> Duration, terminal: &mut dyn Write) {
-    let (mut count, mut next) = (String::new(), PATIENCE);
+    let (mut count, mut next) = (String::new(), INITIAL_DELAY);
     loop {
-        match counts.recv_timeout(INTERVAL) {
+        match counts.recv_timeout(REDRAW_INTERVAL) {
             Ok((done, all)) => count = format!("{done} of {all}, "),
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => break,
         }
         let now = elapsed();
         if now >= next {
-            next = now + INTERVAL;
+            next = now + REDRAW_INTERVAL;
             let _ = write!(terminal, "{CLEAR_LINE}{work}: {count}{} s", now.as_secs());
         }
     }
-    if next > PATIENCE {
+    if next > INITIAL_DELAY {
         let _ = write!(terminal, "{CLEAR_LINE}");
     }
 }
@@ -75,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_long_work_has_a_line_and_it_goes_at_the_end() {
+    fn progress_appears_after_a_delay_and_is_cleared() {
         for (ms, shown) in [(1_999, ""), (2_000, "\r\x1b[2Kruns: 1 of 9, 2 s\r\x1b[2K")] {
             let ((sender, counts), mut terminal) = (mpsc::channel(), Vec::new());
             (1..3).for_each(move |done| sender.send((done, 9)).unwrap());

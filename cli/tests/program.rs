@@ -1,4 +1,4 @@
-//! The built program as a process of its own: what nobody sees from inside.
+//! Tests that need the program as a separate process, such as signal handling.
 
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
@@ -14,8 +14,8 @@ fn start(arguments: &[&str]) -> Child {
     program.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
 }
 
-/// What the kernel says of a process that runs: hundredths of a second of CPU time, and whether SIGINT has a handler.
-fn seen(program: &Child) -> (u64, bool) {
+/// Reads from `/proc` a process's CPU time in hundredths of a second, and whether it handles SIGINT.
+fn cpu_time_and_handler(program: &Child) -> (u64, bool) {
     const SIGINT: u64 = 1 << 1;
     let read = |file: &str| std::fs::read_to_string(format!("/proc/{}/{file}", program.id())).unwrap();
     let stat = read("stat");
@@ -25,23 +25,24 @@ fn seen(program: &Child) -> (u64, bool) {
     (fields[11].parse::<u64>().unwrap() + fields[12].parse::<u64>().unwrap(), handled & SIGINT != 0)
 }
 
-/// Presses Ctrl-C once the program has worked for a while: it counts work, so that a busy machine changes nothing.
+/// Sends a signal after the program has used some CPU time. Wall time would make the test depend on machine
+/// load.
 fn interrupted(signal: &str, arguments: &[&str]) -> Output {
-    const ENOUGH: u64 = 30;
-    const FAR_TOO_MUCH: u64 = 3_000;
+    const MIN_CPU_TIME: u64 = 30;
+    const MAX_CPU_TIME: u64 = 3_000;
     let mut program = start(arguments);
     loop {
-        let (worked, listens) = seen(&program);
-        if listens && worked > ENOUGH {
+        let (worked, listens) = cpu_time_and_handler(&program);
+        if listens && worked > MIN_CPU_TIME {
             break;
         }
-        if worked > FAR_TOO_MUCH {
+        if worked > MAX_CPU_TIME {
             program.kill().unwrap();
             panic!("{arguments:?} does not listen to Ctrl-C");
         }
         thread::sleep(Duration::from_millis(5));
     }
-    // Twice, as `timeout` does.
+    // The signal is sent twice, as `timeout` does.
     let sent = Command::new("kill")
         .arg(signal)
         .args([program.id().to_string(), program.id().to_string()])
@@ -52,21 +53,21 @@ fn interrupted(signal: &str, arguments: &[&str]) -> Output {
 }
 
 #[test]
-fn whatever_takes_long_says_on_ctrl_c_what_it_has() {
+fn long_commands_print_partial_results_when_interrupted() {
     let pair = "tests/oracle/two_node_coverage.toml";
     for (signal, arguments) in ["-INT", "-TERM", "-HUP"].into_iter().zip([
         &["sample", pair, "--runs", "1000000000"][..],
         &["sample", pair, "--runs", "1000000000", "--rare"],
         &["sweep", "scenarios/estates/n3.toml", "--faults", "9", "--max-states", "1000000000"],
     ]) {
-        let said = interrupted(signal, arguments);
-        let out = String::from_utf8(said.stdout).unwrap();
-        assert!(out.contains("INCOMPLETE"), "{arguments:?}: {:?}\n{out}", said.status);
+        let output = interrupted(signal, arguments);
+        let out = String::from_utf8(output.stdout).unwrap();
+        assert!(out.contains("INCOMPLETE"), "{arguments:?}: {:?}\n{out}", output.status);
     }
 }
 
 #[test]
-fn a_run_that_would_take_hours_is_stopped_within_and_shown_only_in_part() {
+fn a_very_long_run_can_be_interrupted_and_its_trace_is_truncated() {
     let estate = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(
         &estate,
@@ -74,8 +75,8 @@ fn a_run_that_would_take_hours_is_stopped_within_and_shown_only_in_part() {
     )
     .unwrap();
     let sample = ["sample", estate.path().to_str().unwrap(), "--years", "100", "--run", "0"];
-    let said = interrupted("-TERM", &sample[..4]);
-    assert!(String::from_utf8_lossy(&said.stderr).contains("stopped before the first run"), "{said:?}");
-    let said = start(&[&sample[..], &["--format", "lines"]].concat()).wait_with_output().unwrap();
-    assert!(said.status.success() && said.stderr.starts_with(b"INCOMPLETE"));
+    let output = interrupted("-TERM", &sample[..4]);
+    assert!(String::from_utf8_lossy(&output.stderr).contains("stopped before the first run"), "{output:?}");
+    let output = start(&[&sample[..], &["--format", "lines"]].concat()).wait_with_output().unwrap();
+    assert!(output.status.success() && output.stderr.starts_with(b"INCOMPLETE"));
 }

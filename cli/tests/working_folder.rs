@@ -1,12 +1,13 @@
-//! The built program in a folder of its own, beside git and patch.
+//! Tests that run the program in a temporary folder, together with git and patch.
 
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::process::Command;
 
-/// Runs a script beside a copy of the estate K2 in which the estate and an export are wrong; each line must succeed.
-fn holds(script: &str) {
+/// Runs a bash script next to a copy of the estate K2 that has mistakes in the estate and in an export. Every
+/// line must succeed.
+fn assert_script_succeeds(script: &str) {
     const START: &str = r#"
         set -eux
         ends() { code=$1; shift; status=0; "$CALLBOARD" "$@" >out 2>err || status=$?; cat err; test $status = $code; }
@@ -32,7 +33,7 @@ fn holds(script: &str) {
 
 #[test]
 fn the_patch_does_what_write_does_from_any_folder_and_with_any_line_endings() {
-    holds(
+    assert_script_succeeds(
         r#"
         sed -i '1~3s/$/\r/' e.toml; printf '# no end' >>e.toml
         cd ..; git init -q; cp -r 'my cluster' before; cp -r before written
@@ -53,8 +54,8 @@ fn the_patch_does_what_write_does_from_any_folder_and_with_any_line_endings() {
 }
 
 #[test]
-fn a_result_goes_to_a_file_and_never_over_what_people_wrote() {
-    holds(
+fn output_file_never_overwrites_an_input_file() {
+    assert_script_succeeds(
         r#"
         ends 1 validate e.toml; mv out printed
         for again in 1 2; do ends 1 validate e.toml --output result; cmp printed result; test ! -s out; done
@@ -75,7 +76,7 @@ fn a_result_goes_to_a_file_and_never_over_what_people_wrote() {
 
 #[test]
 fn a_result_is_printed_when_its_file_changed_meanwhile() {
-    holds(
+    assert_script_succeeds(
         r#"
         mkfifo slow.toml; (echo theirs >result; cat e.toml) >slow.toml &
         ends 2 what-if slow.toml pause N1 -o result; grep -q N1 out; test $(cat result) = theirs
@@ -84,8 +85,8 @@ fn a_result_is_printed_when_its_file_changed_meanwhile() {
 }
 
 #[test]
-fn names_mean_the_files_that_people_mean() {
-    holds(
+fn file_names_resolve_as_users_expect() {
+    assert_script_succeeds(
         r#"
         mkdir a; cp e.toml a/b.toml; cp e.toml 'a\b.toml'
         ends 1 validate 'a\b.toml' --suggest --write; cmp e.toml a/b.toml; ends 0 validate 'a\b.toml'
@@ -101,8 +102,8 @@ fn names_mean_the_files_that_people_mean() {
 }
 
 #[test]
-fn a_build_reads_only_its_folder_and_names_files_from_the_top() {
-    holds(
+fn confined_builds_read_only_their_folder_and_report_repository_paths() {
+    assert_script_succeeds(
         r#"
         ends 0 what-if e.toml pause N1 --confine-to .
         mv k2/n1.reg ..; ln -s ../../n1.reg k2/n1.reg
@@ -117,7 +118,7 @@ fn a_build_reads_only_its_folder_and_names_files_from_the_top() {
 
 #[test]
 fn where_no_thread_can_be_started_the_result_is_the_same() {
-    holds(
+    assert_script_succeeds(
         r#"
         for command in 'sample shipped:k2d-rates --runs 40' 'sweep shipped:k2 --faults 3 --max-states 30'; do
             ends 0 $command --threads 1; mv out one
@@ -133,8 +134,8 @@ fn where_no_thread_can_be_started_the_result_is_the_same() {
 }
 
 #[test]
-fn exports_and_states_are_never_replaced_and_doubtful_ones_are_no_go() {
-    holds(
+fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports() {
+    assert_script_succeeds(
         r#"
         samples=$ESTATES/../../tests/tests/exports; mkdir ex; cp "$samples/alma.collected.json" ex/a.json
         ends 0 import ex -o now; sed '0,/priority = 2000/s//priority = 3000/' now/estate.toml >now/new.toml
@@ -153,8 +154,8 @@ fn exports_and_states_are_never_replaced_and_doubtful_ones_are_no_go() {
 }
 
 #[test]
-fn nothing_is_written_through_a_link_that_leaves_the_confines() {
-    holds(
+fn nothing_is_written_through_a_link_out_of_the_confined_folder() {
+    assert_script_succeeds(
         r#"
         mkdir ../outside into; ln -s ../../outside into/files; ln -s ../../outside into/FailoverClusters
         ends 2 import "$ESTATES/../../tests/tests/exports/alma.collected.json" -o into --confine-to .
@@ -166,7 +167,7 @@ fn nothing_is_written_through_a_link_that_leaves_the_confines() {
 
 #[test]
 fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
-    holds(
+    assert_script_succeeds(
         r#"
         echo '[{"Name":"PrimaryKey","Value":"planted' >cut.json
         ends 1 validate cut.json -v; test -z "$(grep planted out err)"

@@ -1,4 +1,4 @@
-//! A counter-example as a scenario file: self-contained beside its estate, and it breaks the same promise when it is run.
+//! Saves a sweep's counter-example as a scenario file, which breaks the same promise when it is run.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -9,14 +9,15 @@ use callboard_validator::finding::Severity;
 use callboard_validator::written;
 
 use crate::disk::name_of;
-use crate::disk::write::{NewContent, NotWritten, present, write};
+use crate::disk::write::{PendingWrite, WriteError, read_existing, write};
 use crate::error::Error;
 
-/// The text of a scenario file at `path`, for the estate file `estate`.
+/// Returns the text of the scenario file that will be stored at `path` and refers to the estate file
+/// `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
     let from = match estate.starts_with(SHIPPED) {
         true => estate.to_owned(),
-        false => relative(path.parent().unwrap_or(Path::new("")), Path::new(estate)),
+        false => relative_path(path.parent().unwrap_or(Path::new("")), Path::new(estate)),
     };
     let about = vec![
         "A counter-example that `callboard sweep` found: `callboard run` breaks the same promise.".to_owned(),
@@ -25,7 +26,7 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
     let of = |expected: &[String]| written::scenario(&example.scenario, &from, &about, expected);
     let name = name_of(path);
     let text = of(&[]);
-    let with_example = WithNewFile { files, name: &name, text: &text };
+    let with_example = WithMemoryFile { files, name: &name, text: &text };
     let (report, _) = check::stage(&with_example, &name);
     let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let mut codes: Vec<String> = errors.map(|finding| format!("{}:error", finding.code)).collect();
@@ -34,17 +35,17 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
     of(&codes)
 }
 
-/// Files, and one that is not there yet.
-pub(crate) struct WithNewFile<'a> {
-    /// The files.
+/// A file reader that also serves one in-memory file, which is not on disk.
+pub(crate) struct WithMemoryFile<'a> {
+    /// The reader for all other files.
     pub(crate) files: &'a dyn Files,
-    /// The name of the one.
+    /// The name of the in-memory file.
     pub(crate) name: &'a str,
-    /// Its text.
+    /// The content of the in-memory file.
     pub(crate) text: &'a str,
 }
 
-impl Files for WithNewFile<'_> {
+impl Files for WithMemoryFile<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
         if name == self.name { Ok(self.text.as_bytes().to_vec()) } else { self.files.read(name) }
     }
@@ -54,8 +55,8 @@ impl Files for WithNewFile<'_> {
     }
 }
 
-/// How a file is named from a folder; both seen from one place.
-fn relative(folder: &Path, file: &Path) -> String {
+/// Returns the path of `file` relative to `folder`, or an absolute path if that is not possible.
+fn relative_path(folder: &Path, file: &Path) -> String {
     let is_step = |part: &Component<'_>| !matches!(part, Component::CurDir);
     let here: Vec<_> = folder.components().filter(is_step).collect();
     let there: Vec<_> = file.components().filter(is_step).collect();
@@ -70,7 +71,8 @@ fn relative(folder: &Path, file: &Path) -> String {
     name_of(&path)
 }
 
-/// The file for one of several counter-examples: the first has the name that was asked for, the others a number.
+/// Returns the path for the counter-example with this index: `path` for the first, then `NAME-2.toml` and so
+/// on.
 pub fn numbered(path: &Path, number: usize) -> PathBuf {
     if number == 0 {
         return path.to_owned();
@@ -84,22 +86,22 @@ pub fn numbered(path: &Path, number: usize) -> PathBuf {
     path.with_file_name(name)
 }
 
-/// Writes a file that is not there yet; with `force` also over one that is.
+/// Writes a new file. An existing file is overwritten only with `force`.
 pub fn save(path: &Path, text: &str, force: bool) -> Result<(), Error> {
     save_all(&[path.to_owned()], &[text.to_owned()], force)
 }
 
-/// Writes each text to its file, or none; with `force` also over files that are there.
+/// Writes all files or none. Existing files are overwritten only with `force`.
 pub(crate) fn save_all(paths: &[PathBuf], texts: &[String], force: bool) -> Result<(), Error> {
     let mut files = Vec::new();
     for (path, text) in paths.iter().zip(texts) {
-        let there = if force { present(path, true) } else { Ok(None) };
-        let replaces = there.map_err(|why| NotWritten { path: path.clone(), why })?;
-        files.push(NewContent {
+        let there = if force { read_existing(path, true) } else { Ok(None) };
+        let replaces = there.map_err(|why| WriteError { path: path.clone(), why })?;
+        files.push(PendingWrite {
             path: path.clone(),
             bytes: text.clone().into_bytes(),
             replaces,
-            is_asked_for: true,
+            is_user_named: true,
         });
     }
     Ok(write(&files)?)
@@ -110,8 +112,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_estate_is_named_from_the_folder_of_the_scenario() {
-        let from = |folder: &str, file: &str| relative(Path::new(folder), Path::new(file));
+    fn estate_path_is_relative_to_the_scenario_folder() {
+        let from = |folder: &str, file: &str| relative_path(Path::new(folder), Path::new(file));
         assert_eq!(from("", "scenarios/estates/k2.toml"), "scenarios/estates/k2.toml");
         assert_eq!(from("scenarios", "scenarios/estates/k2.toml"), "estates/k2.toml");
         assert_eq!(from("out/found", "./scenarios/k2.toml"), "../../scenarios/k2.toml");

@@ -1,30 +1,35 @@
-//! The findings of an estate that bear on a simulation: its errors, and harm that no simulation shows.
+//! Selects the validation findings that affect a simulation's answer: errors, and problems that the
+//! simulation cannot show.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 
-const DISKS_STAY_BEHIND: &str = "CLU027";
+const MISSING_DISK_DEPENDENCY: &str = "CLU027";
 const SQL_SERVER_WITHOUT_DISK: &str = "CLU035";
 const REGISTRY_DIFFERS: &str = "CLU029";
 
-/// The findings about a role that comes Online on another node in the simulation, and may not work there.
-pub(crate) fn unsimulated(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+/// Returns the findings about a role that fails over successfully in the simulation but may not work on a
+/// real cluster.
+pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|one| {
-        [DISKS_STAY_BEHIND, REGISTRY_DIFFERS].contains(&one.code) && one.severity > Severity::Info
+        [MISSING_DISK_DEPENDENCY, REGISTRY_DIFFERS].contains(&one.code) && one.severity > Severity::Info
     })
 }
 
-/// Whether a change that brings this finding is refused. An estate may have its databases on a share, but an instance that loses
-/// its last disk loses its system databases.
+/// Returns true if a change that causes this finding must be refused.
+///
+/// That includes the warning about SQL Server without a disk. An estate may keep its databases on a share,
+/// but an instance that loses its last disk loses its system databases.
 pub(crate) fn forbids_change(finding: &Finding) -> bool {
     (finding.severity == Severity::Error || finding.code == SQL_SERVER_WITHOUT_DISK)
         && finding.acknowledged.is_none()
 }
 
-/// The roles of the findings that are not simulated.
+/// Returns the roles that have a finding whose harm the simulation cannot show.
 pub(crate) fn suspect_roles(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
-    let mut roles: Vec<GroupId> = unsimulated(findings).filter_map(|one| role_of(estate, one)).collect();
+    let mut roles: Vec<GroupId> =
+        unsimulated_problems(findings).filter_map(|one| role_of(estate, one)).collect();
     roles.sort_unstable();
     roles.dedup();
     roles
@@ -35,9 +40,9 @@ pub(crate) fn role_of(estate: &Estate, finding: &Finding) -> Option<GroupId> {
     of_resource.or_else(|| estate.groups.find(|one| one.name == finding.object))
 }
 
-/// Whether a finding concerns one of some roles. One about a file or a node is one of SSIS; one about the cluster
-/// concerns every role.
-pub(crate) fn concerns(estate: &Estate, finding: &Finding, is_about: &dyn Fn(GroupId) -> bool) -> bool {
+/// Returns true if a finding concerns a role that `is_about` accepts. A finding about a file or a node
+/// concerns the SSIS roles, and one about the cluster concerns every role.
+pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn Fn(GroupId) -> bool) -> bool {
     match role_of(estate, finding) {
         Some(role) => is_about(role),
         None => {
@@ -50,13 +55,14 @@ pub(crate) fn concerns(estate: &Estate, finding: &Finding, is_about: &dyn Fn(Gro
 /// The findings that only one of two estates has, and that a comparison of simulations would miss.
 #[derive(Default)]
 pub(crate) struct FindingChanges {
-    /// The first such harm that the second estate no longer has.
+    /// The first failover problem of the first estate that the second one fixes.
     pub(crate) corrected: Option<Finding>,
-    /// The first that it brings.
-    pub(crate) brought: Option<Finding>,
+    /// The first failover problem that the second estate introduces.
+    pub(crate) introduced: Option<Finding>,
     /// The errors that only the second estate has.
     pub(crate) new_errors: Vec<Finding>,
-    /// The resources that can't be compared: without its disks, an instance would seem to survive their loss.
+    /// The resources to exclude from the comparison. An instance that does not depend on its disks would
+    /// appear to survive their loss.
     pub(crate) left_out: Vec<String>,
 }
 
@@ -66,10 +72,12 @@ impl FindingChanges {
             all.iter().any(|other| (other.code, &other.object) == (one.code, &one.object))
         };
         let mut changes = FindingChanges::default();
-        for (first, (these, those)) in [(&mut changes.corrected, (a, b)), (&mut changes.brought, (b, a))] {
-            for finding in unsimulated(these.1).filter(|one| !is_in(one, those.1)) {
+        for (first, (these, those)) in [(&mut changes.corrected, (a, b)), (&mut changes.introduced, (b, a))] {
+            for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
-                if let Some(role) = role_of(those.0, finding).filter(|_| finding.code == DISKS_STAY_BEHIND) {
+                if let Some(role) =
+                    role_of(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY)
+                {
                     let resources = those.0.groups[role].resources.iter();
                     changes.left_out.extend(resources.map(|one| those.0.resources[*one].name.clone()));
                 }
@@ -77,7 +85,7 @@ impl FindingChanges {
         }
         let errors = b.1.iter().filter(|one| one.severity == Severity::Error && !is_in(one, a.1));
         changes.new_errors = errors
-            .filter(|one| Some(one.code) != changes.brought.as_ref().map(|first| first.code))
+            .filter(|one| Some(one.code) != changes.introduced.as_ref().map(|first| first.code))
             .cloned()
             .collect();
         changes

@@ -1,4 +1,4 @@
-//! What commands find out by asking the simulator: each folder and file answers one question, and returns data.
+//! Analyses that run the simulator. Each module answers one question and returns data, not text.
 
 pub mod counter_example;
 pub mod difference;

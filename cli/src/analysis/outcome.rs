@@ -1,4 +1,4 @@
-//! What became of a scenario: it was simulated, or its estate cannot exist; and whether that was expected.
+//! Reads and simulates a scenario, and checks the result against the scenario's expectations.
 
 use callboard_sim::choices::Seeded;
 use callboard_sim::choices::Stated;
@@ -11,106 +11,118 @@ use callboard_validator::check::{Refusal, Rehearsal, Stage, judge_findings, stag
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 
-/// A scenario that was read, and what came of it.
+#[deprecated(note = "renamed to `SimulationResult`")]
+#[doc(hidden)]
+pub use SimulationResult as Course;
+
+#[deprecated(note = "renamed to `SimulatedScenario`")]
+#[doc(hidden)]
+pub use SimulatedScenario as Played;
+
+#[deprecated(note = "renamed to `RunOptions`")]
+#[doc(hidden)]
+pub use RunOptions as Terms;
+
+/// The result of validating and simulating one scenario file.
 #[derive(Debug)]
 pub struct Outcome {
-    /// Its file.
+    /// The path of the scenario file.
     pub path: String,
-    /// What validation found before.
+    /// The findings of the validation that precedes the simulation.
     pub report: Report,
-    /// What came of it.
-    pub course: Course,
-    /// Whether validation found what was expected.
+    /// The simulated run, or the reason why there is none.
+    pub course: SimulationResult,
+    /// The checks of the actual findings against those that the scenario expects.
     pub on_findings: Vec<Judgement>,
 }
 
-/// What came of a scenario.
+/// Whether a scenario was simulated or rejected.
 #[derive(Debug)]
-pub enum Course {
-    /// It was simulated.
-    Played(Box<Played>),
+pub enum SimulationResult {
+    /// The scenario was simulated.
+    Played(Box<SimulatedScenario>),
     /// Windows clustering would refuse its estate, so nothing was simulated.
     Refused(Refusal),
 }
 
-/// A scenario that was simulated.
+/// A scenario together with its simulated run.
 #[derive(Debug)]
-pub struct Played {
-    /// The scenario.
+pub struct SimulatedScenario {
+    /// The parsed scenario with its expectations.
     pub rehearsal: Rehearsal,
-    /// What happened.
+    /// The trace and final state of the simulation.
     pub run: Run,
 }
 
-/// How scenarios are simulated and judged.
+/// Options for simulating a scenario and checking its result.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Terms {
-    /// The seed for random times and choices; without it they have typical values.
+pub struct RunOptions {
+    /// The seed for random times and choices; `None` uses typical values.
     pub seed: Option<u64>,
-    /// A finding of this severity or above that a scenario does not expect fails it.
+    /// The lowest severity at which an unexpected finding fails the scenario.
     pub fail_on: Severity,
 }
 
 impl Outcome {
-    /// Reads a scenario and simulates it. The report alone when it cannot be read as it was meant.
-    pub fn of(files: &dyn Files, path: &str, terms: Terms) -> Result<Outcome, Report> {
+    /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.
+    pub fn of(files: &dyn Files, path: &str, options: RunOptions) -> Result<Outcome, Report> {
         let (report, stage) = stage(files, path);
         let expected = match &stage {
             Stage::Unreadable => return Err(report),
             Stage::Ready(rehearsal) => &rehearsal.expected,
             Stage::Refused(refusal) => &refusal.expected,
         };
-        let on_findings = judge_findings(&report, expected, terms.fail_on);
+        let on_findings = judge_findings(&report, expected, options.fail_on);
         let course = match stage {
             Stage::Ready(mut rehearsal) => {
                 rehearsal.scenario.expect.findings.clone_from(&on_findings);
-                Course::Played(Box::new(play(*rehearsal, terms.seed)))
+                SimulationResult::Played(Box::new(simulate(*rehearsal, options.seed)))
             }
-            Stage::Refused(refusal) => Course::Refused(refusal),
+            Stage::Refused(refusal) => SimulationResult::Refused(refusal),
             Stage::Unreadable => unreachable!("its report was given back"),
         };
         let on_findings = on_findings.iter().map(Judgement::from).collect();
         Ok(Outcome { path: path.to_owned(), report, course, on_findings })
     }
 
-    /// The scenario's short name.
+    /// Returns the scenario's short id, if it has one.
     pub fn id(&self) -> Option<&str> {
         match &self.course {
-            Course::Played(played) => played.rehearsal.id.as_deref(),
-            Course::Refused(refusal) => refusal.id.as_deref(),
+            SimulationResult::Played(simulated) => simulated.rehearsal.id.as_deref(),
+            SimulationResult::Refused(refusal) => refusal.id.as_deref(),
         }
     }
 
-    /// Whether the scenario expects a finding of this rule.
+    /// Returns true if the scenario expects a finding with this rule code.
     pub fn expects(&self, code: &str) -> bool {
         let expected = match &self.course {
-            Course::Played(played) => &played.rehearsal.expected,
-            Course::Refused(refusal) => &refusal.expected,
+            SimulationResult::Played(simulated) => &simulated.rehearsal.expected,
+            SimulationResult::Refused(refusal) => &refusal.expected,
         };
         expected.iter().any(|expected| expected.code == code)
     }
 
-    /// The scenario's title.
+    /// Returns the title from the scenario file.
     pub fn title(&self) -> &str {
         match &self.course {
-            Course::Played(played) => &played.rehearsal.scenario.title,
-            Course::Refused(refusal) => &refusal.title,
+            SimulationResult::Played(simulated) => &simulated.rehearsal.scenario.title,
+            SimulationResult::Refused(refusal) => &refusal.title,
         }
     }
 
-    /// What there is to learn.
+    /// Returns the scenario's `lesson` text, which says what it teaches.
     pub fn lesson(&self) -> Option<&str> {
         match &self.course {
-            Course::Played(played) => played.rehearsal.lesson.as_deref(),
-            Course::Refused(refusal) => refusal.lesson.as_deref(),
+            SimulationResult::Played(simulated) => simulated.rehearsal.lesson.as_deref(),
+            SimulationResult::Refused(refusal) => refusal.lesson.as_deref(),
         }
     }
 
-    /// Every expectation.
+    /// Returns the result of checking each expectation of the scenario.
     pub fn judgements(&self) -> Vec<Judgement> {
         let refusal = match &self.course {
-            Course::Played(played) => return played.run.judgements.clone(),
-            Course::Refused(refusal) => refusal,
+            SimulationResult::Played(simulated) => return simulated.run.judgements.clone(),
+            SimulationResult::Refused(refusal) => refusal,
         };
         let wanted = refusal.wants_run.then(|| Judgement {
             text: "a rehearsal".to_owned(),
@@ -121,19 +133,23 @@ impl Outcome {
         self.on_findings.iter().cloned().chain(wanted).collect()
     }
 
-    /// The line of the file on which one of [`Outcome::judgements`] is expected.
+    /// Returns the line of the scenario file that states the expectation with this index in
+    /// [`Outcome::judgements`].
     pub(crate) fn line_of_expectation(&self, number: usize) -> Option<usize> {
-        let Course::Played(played) = &self.course else { return None };
-        let places = &played.rehearsal.places;
-        // One line stands for all promises.
+        let SimulationResult::Played(simulated) = &self.course else { return None };
+        let places = &simulated.rehearsal.places;
+        // All promises share the last recorded position.
         let place = places.get(number.checked_sub(self.on_findings.len())?).or(places.last())?;
         Some(self.report.sources.position(*place).line)
     }
 
-    /// `pass`, `fail` or `unknown`.
+    /// Returns `pass` or `fail`, or `unknown` if the simulation hit its step limit.
     pub fn verdict(&self) -> &'static str {
-        let given_up =
-            matches!(&self.course, Course::Played(played) if played.run.verdict() == Verdict::Unknown);
+        let given_up = matches!(
+            &self.course,
+            SimulationResult::Played(simulated)
+                if simulated.run.verdict() == Verdict::Unknown
+        );
         match self.judgements().iter().all(|judgement| judgement.held) {
             _ if given_up => "unknown",
             true => "pass",
@@ -141,22 +157,22 @@ impl Outcome {
         }
     }
 
-    /// Whether every expectation held.
+    /// Returns true if every expectation was met.
     pub fn passed(&self) -> bool {
         self.verdict() == "pass"
     }
 }
 
-fn play(rehearsal: Rehearsal, seed: Option<u64>) -> Played {
+fn simulate(rehearsal: Rehearsal, seed: Option<u64>) -> SimulatedScenario {
     let run = match seed {
         None => rehearsal.simulate(),
         Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
     };
-    Played { rehearsal, run }
+    SimulatedScenario { rehearsal, run }
 }
 
-impl Played {
-    /// The meaning of the run, which was simulated with this seed.
+impl SimulatedScenario {
+    /// Assesses the impact of the run. `seed` must be the one that the run was simulated with.
     pub(crate) fn assess(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
         let scenario = &self.rehearsal.scenario;
         let suspects = super::findings::suspect_roles(&scenario.estate, findings);

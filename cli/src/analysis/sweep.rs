@@ -1,4 +1,4 @@
-//! Every sequence of faults against what an estate promises.
+//! The result of a sweep, which tests the promises of an estate against every sequence of faults.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -14,42 +14,43 @@ use callboard_sim::verdict::availability::GroupSweep;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
-use super::counter_example::WithNewFile;
+use super::counter_example::WithMemoryFile;
 
-/// What was asked for, and found.
+/// The inputs and results of one sweep.
 pub struct SweepResult {
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// The classes of faults.
+    /// The classes of faults that were tried.
     pub classes: Vec<FaultClass>,
-    /// How far it went.
+    /// The search depth and limits.
     pub settings: Settings,
-    /// The faults, as lines of a script.
+    /// A scenario whose script lists every fault that can be injected.
     pub vocabulary: Scenario,
-    /// The losses of idle paths to disks that one in `vocabulary` stands for.
+    /// The number of faults on unused disk paths that were skipped, because an equivalent one is in
+    /// `vocabulary`.
     pub idle_paths: usize,
-    /// What depends on the site of the witness share, which the estate doesn't state.
+    /// The results that depend on the witness share's site, if the estate does not state it.
     pub share_site: ShareSite,
-    /// What was found.
+    /// The weak points and broken promises that the search found.
     pub found: Exploration,
-    /// The unread facts that it depends on.
+    /// The facts missing from the estate that the result depends on.
     pub evidence: SweepEvidence,
     /// The faults after which availability groups stay down.
     pub groups: GroupSweep,
     /// The counter-example of each broken promise.
     pub examples: Vec<CounterExample>,
-    /// The text of the scenario file of each.
+    /// The scenario file text of each counter-example.
     pub scenarios: Vec<String>,
-    /// The verdicts under other assumptions, when they were asked for.
+    /// The verdicts under other assumptions, if `--assumptions` was given.
     pub varied: Option<Varied>,
 }
 
-/// What would be worse if a witness share of unknown site stood in the site that is lost.
+/// The additional harm if a witness share of unknown location were in the site that is lost.
 #[derive(Debug, Clone, Default)]
 pub struct ShareSite {
-    /// Whether more would stay offline.
+    /// Whether more resources would stay offline, or more promises would be broken.
     pub decides: bool,
-    /// The promises that would be broken.
+    /// The indexes of the additional promises that would be broken.
     pub promises: BTreeSet<usize>,
 }
 
@@ -89,9 +90,9 @@ impl ShareSite {
     }
 }
 
-/// Sweeps again with every combination of values of the assumptions that decided something. `first` is the sweep with the
-/// values that the estate states: its faults, and what it found.
-pub(crate) fn under_assumptions(
+/// Repeats the sweep for every combination of values of the assumptions that influenced it. `first` has the
+/// faults and the result of the original sweep.
+pub(crate) fn sweep_with_other_assumptions(
     files: &dyn Files,
     path: &str,
     classes: &[FaultClass],
@@ -110,9 +111,9 @@ pub(crate) fn under_assumptions(
         if stop.load(Ordering::Relaxed) {
             return None;
         }
-        let text = patch(changed);
-        let files = WithNewFile { files, name: PATCH, text: &text };
-        let estate = check::check_patched(&files, path, PATCH).estate?;
+        let text = overrides_toml(changed);
+        let files = WithMemoryFile { files, name: OVERRIDES_FILE, text: &text };
+        let estate = check::check_patched(&files, path, OVERRIDES_FILE).estate?;
         let (vocabulary, _) = vocabulary::for_sequences(&estate, classes, settings.faults).ok()?;
         let found = explore(&vocabulary, settings, stop);
         let knobs = found.knobs.iter().collect();
@@ -120,14 +121,14 @@ pub(crate) fn under_assumptions(
     })
 }
 
-/// The name of a combination, which is no file.
-const PATCH: &str = "assumptions of this sweep";
+/// The name of the in-memory file that overrides the assumptions.
+const OVERRIDES_FILE: &str = "assumptions of this sweep";
 
-/// A combination as an estate states it.
-fn patch(changed: &Combination) -> String {
-    let lines = changed.iter().map(|(knob, value)| match value.parse::<u64>() {
-        Ok(number) => format!("{} = {number}\n", knob.name()),
-        Err(_) => format!("{} = \"{value}\"\n", knob.name()),
+/// Formats a combination of assumption values as an `[assumptions]` TOML table.
+fn overrides_toml(changed: &Combination) -> String {
+    let lines = changed.iter().map(|(assumption, value)| match value.parse::<u64>() {
+        Ok(number) => format!("{} = {number}\n", assumption.name()),
+        Err(_) => format!("{} = \"{value}\"\n", assumption.name()),
     });
     format!("[assumptions]\n{}", lines.collect::<String>())
 }

@@ -1,4 +1,5 @@
-//! The weak points of a sweep as a short table: like faults share a row, and nodes and sites come first.
+//! Condenses the weak points of a sweep into a short table. Similar faults share a row, and node and site
+//! faults come first.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,12 +15,12 @@ use callboard_sim::sweep::weak_points::WeakPoint;
 
 use super::sweep::SweepResult;
 
-/// From so many rows that differ only in their roles and times, they are merged.
-const MIN_MERGED: usize = 3;
+/// Minimum number of rows, differing only in roles and outage times, that are merged into one.
+const MIN_ROWS_TO_MERGE: usize = 3;
 
-/// What fails, in the order of the table.
+/// The kind of component that fails. The table is sorted in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Layer {
+enum FaultLayer {
     /// Nodes and sites.
     Machines,
     /// Networks, the witness, disks and the directory.
@@ -27,96 +28,102 @@ enum Layer {
     Programs,
 }
 
-/// What a fault does to some roles, the worst first.
+/// The effect of a fault on a role. The variants are sorted worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Harm {
+pub(crate) enum FaultEffect {
     WrongConfiguration,
     UntilRepaired,
-    /// The cluster gives up, and succeeds when it tries again later.
+    /// The role stays offline until the cluster retries later.
     UntilRetry,
     Outage,
 }
 
-/// Faults that do the same.
+/// A table row: a group of faults with the same effect.
 #[derive(Debug, Clone)]
-pub(crate) struct Row<'a> {
-    /// The worst of them.
+pub(crate) struct FaultRow<'a> {
+    /// The worst fault of the group, which names the row.
     pub(crate) fault: &'a Action,
     pub(crate) faults: usize,
-    pub(crate) harm: Harm,
-    /// The longest interruption that ends.
+    pub(crate) harm: FaultEffect,
+    /// The longest outage that ends without a repair.
     pub(crate) longest: Millis,
-    /// The roles that any of them hits.
+    /// The roles that at least one of the faults interrupts.
     pub(crate) roles: BTreeSet<GroupId>,
-    /// If they hit different roles: the most that one of them hits.
+    /// The most roles that a single fault interrupts; `None` if all faults interrupt the same roles.
     pub(crate) roles_at_once: Option<usize>,
-    /// The one service that is hit, where the database of its role goes on.
+    /// The only interrupted service, if the database in its role stays online.
     pub(crate) only: Option<ResourceId>,
-    /// Whether only helpers of a database are hit, such as its telemetry service.
+    /// Whether only auxiliary services of a database are interrupted, such as its telemetry service.
     pub(crate) only_helpers: bool,
 }
 
 /// The results of all single faults.
 pub(crate) struct SingleFaults<'a> {
-    pub(crate) rows: Vec<Row<'a>>,
+    pub(crate) rows: Vec<FaultRow<'a>>,
 }
 
 impl<'a> SingleFaults<'a> {
-    pub(crate) fn of(swept: &'a SweepResult) -> Self {
-        let estate = &swept.vocabulary.estate;
-        let mut rows = each_fault(swept);
-        // A cluster is there to survive the loss of a node, so that names its row.
+    pub(crate) fn of(sweep: &'a SweepResult) -> Self {
+        let estate = &sweep.vocabulary.estate;
+        let mut rows = rows_per_fault(sweep);
+        // The loss of a node is the fault that readers expect, so it sorts first and names its row.
         rows.sort_by_key(|row| {
             let is_loss = matches!(row.fault, Action::NodePowerOff(_) | Action::SiteLoss(_));
             (
                 row.only_helpers,
-                layer(row.fault),
+                fault_layer(row.fault),
                 row.harm,
                 Reverse(row.longest),
                 !is_loss,
                 Reverse(row.roles.len()),
             )
         });
-        let kind = |row: &Row<'_>| {
+        let kind = |row: &FaultRow<'_>| {
             let is_site = matches!(row.fault, Action::SiteLoss(_));
-            (row.only_helpers, layer(row.fault), row.harm, is_site, hits_a_bystander(estate, row))
+            (
+                row.only_helpers,
+                fault_layer(row.fault),
+                row.harm,
+                is_site,
+                affects_only_other_nodes(estate, row),
+            )
         };
-        let rows = merged(rows, 2, |row| (kind(row), row.longest, row.roles.clone(), row.only));
-        let rows = merged(rows, MIN_MERGED, |row| (kind(row), shape(row.fault)));
+        let rows = merge_rows(rows, 2, |row| (kind(row), row.longest, row.roles.clone(), row.only));
+        let rows = merge_rows(rows, MIN_ROWS_TO_MERGE, |row| (kind(row), fault_shape(row.fault)));
         SingleFaults { rows }
     }
 
-    /// The number of faults that do this to a role.
-    pub(crate) fn count(&self, harm: Harm) -> usize {
-        self.of_roles().filter(|row| row.harm == harm).map(|row| row.faults).sum()
+    /// Counts the faults that have this effect on a role.
+    pub(crate) fn count(&self, harm: FaultEffect) -> usize {
+        self.role_rows().filter(|row| row.harm == harm).map(|row| row.faults).sum()
     }
 
-    /// The longest interruption of a role that ends without a person.
+    /// Returns the longest outage of a role that ends without manual action.
     pub(crate) fn longest_outage(&self) -> Option<Millis> {
-        self.of_roles().filter(|row| row.harm >= Harm::UntilRetry).map(|row| row.longest).max()
+        self.role_rows().filter(|row| row.harm >= FaultEffect::UntilRetry).map(|row| row.longest).max()
     }
 
-    /// The first fault after which a role needs a person.
-    pub(crate) fn first_lasting(&self) -> Option<&'a Action> {
-        self.of_roles().find(|row| row.harm <= Harm::UntilRepaired).map(|row| row.fault)
+    /// Returns the first fault after which a role needs manual action.
+    pub(crate) fn first_needing_repair(&self) -> Option<&'a Action> {
+        self.role_rows().find(|row| row.harm <= FaultEffect::UntilRepaired).map(|row| row.fault)
     }
 
-    fn of_roles(&self) -> impl Iterator<Item = &Row<'a>> {
+    fn role_rows(&self) -> impl Iterator<Item = &FaultRow<'a>> {
         self.rows.iter().filter(|row| !row.only_helpers)
     }
 }
 
-/// One row for each fault and kind of harm.
-fn each_fault(swept: &SweepResult) -> Vec<Row<'_>> {
-    let estate = &swept.vocabulary.estate;
-    let mut rows: BTreeMap<(u16, Harm), Row<'_>> = BTreeMap::new();
-    for point in swept.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
-        let only = Some(point.resource).filter(|one| is_beside_a_database(estate, *one));
+/// Builds one row for each fault and kind of effect.
+fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultRow<'_>> {
+    let estate = &sweep.vocabulary.estate;
+    let mut rows: BTreeMap<(u16, FaultEffect), FaultRow<'_>> = BTreeMap::new();
+    for point in sweep.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
+        let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
         let is_helper =
             only.is_some_and(|one| !estate.resources[one].is_database() && estate.intended(one).is_none());
-        for (harm, longest) in harms(point) {
-            let row = rows.entry((point.fault, harm)).or_insert_with(|| Row {
-                fault: &swept.vocabulary.script[usize::from(point.fault)].action,
+        for (harm, longest) in effects_of(point) {
+            let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultRow {
+                fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
                 faults: point.alike,
                 harm,
                 longest,
@@ -134,24 +141,28 @@ fn each_fault(swept: &SweepResult) -> Vec<Row<'_>> {
     rows.into_values().collect()
 }
 
-fn harms(point: &WeakPoint) -> impl Iterator<Item = (Harm, Millis)> {
+fn effects_of(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
     let interruption = match (point.outage, point.until_retry) {
-        (Some(outage), _) => (Harm::Outage, outage),
-        (None, Some(outage)) => (Harm::UntilRetry, outage),
-        (None, None) => (Harm::UntilRepaired, Millis::ZERO),
+        (Some(outage), _) => (FaultEffect::Outage, outage),
+        (None, Some(outage)) => (FaultEffect::UntilRetry, outage),
+        (None, None) => (FaultEffect::UntilRepaired, Millis::ZERO),
     };
-    point.wrong.map(|_| (Harm::WrongConfiguration, Millis::ZERO)).into_iter().chain([interruption])
+    point.wrong.map(|_| (FaultEffect::WrongConfiguration, Millis::ZERO)).into_iter().chain([interruption])
 }
 
-/// Merges the rows that have the same key into the first of them, where there are at least so many.
-fn merged<'a, K: Ord>(rows: Vec<Row<'a>>, least: usize, key: impl Fn(&Row<'a>) -> K) -> Vec<Row<'a>> {
+/// Merges rows with equal keys into the first of them, if at least `least` rows have that key.
+fn merge_rows<'a, K: Ord>(
+    rows: Vec<FaultRow<'a>>,
+    least: usize,
+    key: impl Fn(&FaultRow<'a>) -> K,
+) -> Vec<FaultRow<'a>> {
     let mut counts: BTreeMap<K, usize> = BTreeMap::new();
     rows.iter().for_each(|row| *counts.entry(key(row)).or_default() += 1);
-    let (mut firsts, mut kept): (BTreeMap<K, usize>, Vec<Row<'a>>) = (BTreeMap::new(), Vec::new());
+    let (mut firsts, mut kept): (BTreeMap<K, usize>, Vec<FaultRow<'a>>) = (BTreeMap::new(), Vec::new());
     for row in rows {
         let key = key(&row);
         match firsts.get(&key) {
-            Some(first) => kept[*first].absorb(row),
+            Some(first) => kept[*first].merge(row),
             None => {
                 if counts[&key] >= least {
                     firsts.insert(key, kept.len());
@@ -163,8 +174,8 @@ fn merged<'a, K: Ord>(rows: Vec<Row<'a>>, least: usize, key: impl Fn(&Row<'a>) -
     kept
 }
 
-impl Row<'_> {
-    fn absorb(&mut self, other: Row<'_>) {
+impl FaultRow<'_> {
+    fn merge(&mut self, other: FaultRow<'_>) {
         if self.roles_at_once.is_some() || self.roles != other.roles {
             self.roles_at_once = Some(self.roles_at_once.unwrap_or(self.roles.len()).max(other.roles.len()));
         }
@@ -175,7 +186,7 @@ impl Row<'_> {
     }
 }
 
-fn layer(fault: &Action) -> Layer {
+fn fault_layer(fault: &Action) -> FaultLayer {
     match (FaultClass::of(fault), fault.target().0) {
         (
             Some(
@@ -186,14 +197,15 @@ fn layer(fault: &Action) -> Layer {
                 | FaultClass::Directory,
             ),
             _,
-        ) => Layer::Infrastructure,
-        (Some(FaultClass::Sites), _) | (_, Object::Node(_)) => Layer::Machines,
-        _ => Layer::Programs,
+        ) => FaultLayer::Infrastructure,
+        (Some(FaultClass::Sites), _) | (_, Object::Node(_)) => FaultLayer::Machines,
+        _ => FaultLayer::Programs,
     }
 }
 
-/// A fault without the name of its target: the verb, whether it is short, and whether it is about a node or happens on one.
-fn shape(fault: &Action) -> (Verb, bool, bool) {
+/// Classifies a fault without naming its target: its verb, whether it is temporary, and whether it involves a
+/// node.
+fn fault_shape(fault: &Action) -> (Verb, bool, bool) {
     let (target, node) = fault.target();
     (
         fault.verb(),
@@ -202,12 +214,17 @@ fn shape(fault: &Action) -> (Verb, bool, bool) {
     )
 }
 
-fn is_beside_a_database(estate: &Estate, service: ResourceId) -> bool {
+fn shares_role_with_database(estate: &Estate, service: ResourceId) -> bool {
     let services = impact::services(estate, estate.resources[service].group);
     services.iter().any(|other| *other != service && estate.resources[*other].is_database())
 }
 
-/// Nobody expects an outage from a short interruption of a node that runs none of the roles: it gets a row of its own.
-fn hits_a_bystander(estate: &Estate, row: &Row<'_>) -> bool {
-    matches!((row.fault, row.fault.target().0), (Action::Interruption { .. }, Object::Node(node)) if row.roles.iter().all(|role| estate.groups[*role].owner_node != node))
+/// Returns true if a short interruption of a node affects only roles on other nodes. That is surprising, so
+/// it gets its own row.
+fn affects_only_other_nodes(estate: &Estate, row: &FaultRow<'_>) -> bool {
+    matches!(
+        (row.fault, row.fault.target().0),
+        (Action::Interruption { .. }, Object::Node(node))
+            if row.roles.iter().all(|role| estate.groups[*role].owner_node != node)
+    )
 }

@@ -1,4 +1,4 @@
-//! Faults and orders as they follow an "if": "N2 loses power", "you drain N2".
+//! Describes faults and administrator actions as clauses that follow "if": "N2 loses power", "you drain N2".
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::network::Reach;
@@ -10,8 +10,8 @@ use callboard_sim::model::verb::{
 use super::wording::{self, nodes};
 use crate::text::phrases::{host, list, name};
 
-/// One action.
-pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
+/// Describes one action as a clause, such as "you drain N2".
+pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
     let node = |node: &_| wording::node(estate, *node);
     let role = |role: &_| wording::role(estate, *role);
     let resource = |resource: &_| wording::resource(estate, *resource);
@@ -33,11 +33,13 @@ pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
         }
         Action::NodeStart { node: of, .. } => format!("you start {}", node(of)),
         Action::NodeReboot(of) => format!("you restart {}", node(of)),
-        Action::NetworkCut(cut) => format!("{} fails", connection(estate, cut)),
-        Action::NetworkHeal(cut) => format!("{} is back", connection(estate, cut)),
-        Action::OneWayCut(cut) => format!("{} fails in one direction", connection(estate, cut)),
+        Action::NetworkCut(cut) => format!("{} fails", describe_connection(estate, cut)),
+        Action::NetworkHeal(cut) => format!("{} is back", describe_connection(estate, cut)),
+        Action::OneWayCut(cut) => format!("{} fails in one direction", describe_connection(estate, cut)),
         Action::ClusterServiceKill(of) => format!("the Cluster service crashes on {}", node(of)),
-        Action::Interruption { fault, lasts } => format!("{} for {}", phrase(estate, fault), lasts.spoken()),
+        Action::Interruption { fault, lasts } => {
+            format!("{} for {}", describe_action(estate, fault), lasts.spoken())
+        }
         Action::Pause(of) => format!("you pause {}", node(of)),
         Action::Resume { node: of, .. } => format!("you resume {}", node(of)),
         Action::Drain { node: of, .. } => format!("you drain {}", node(of)),
@@ -46,8 +48,8 @@ pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
         }
         Action::WitnessLoss => "the witness fails".to_owned(),
         Action::WitnessReturn => "the witness is back".to_owned(),
-        Action::ServiceKill(of) => format!("{} crashes", service(estate, *of)),
-        Action::Fault(of) => fault(estate, *of),
+        Action::ServiceKill(of) => format!("{} crashes", service_name(estate, *of)),
+        Action::Fault(of) => describe_fault(estate, *of),
         Action::FaultEnds(_) => "the fault ends".to_owned(),
         Action::OnlineResource(of) => format!("you bring {} online", resource(of)),
         Action::OnlineGroup(of) => format!("you bring role {} online", role(of)),
@@ -66,7 +68,11 @@ pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
 
         Action::PackageRun { package, .. } => format!("package {} runs", name(&estate.packages[*package])),
         Action::Client { client, request: asked } => {
-            format!("client {} tries to {}", host(&estate.clients[*client].name), request(estate, *asked))
+            format!(
+                "client {} tries to {}",
+                host(&estate.clients[*client].name),
+                describe_request(estate, *asked)
+            )
         }
         Action::Set(setting) => {
             let of = match &setting.of {
@@ -96,13 +102,13 @@ pub(crate) fn phrase(estate: &Estate, action: &Action) -> String {
                 change.key_and_value().1
             )
         }
-        Action::ServiceStart(of) => format!("you start {}", service(estate, *of)),
+        Action::ServiceStart(of) => format!("you start {}", service_name(estate, *of)),
         _ => format!("you run `{}`", action.verb().info().name),
     }
 }
 
-/// The steps, where a fault and its end make one interruption.
-pub(super) fn paired(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
+/// Returns the actions, with each fault that is directly followed by its repair merged into one interruption.
+pub(super) fn merge_interruptions(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
     let mut actions = Vec::new();
     while let [(from, first), rest @ ..] = steps {
         steps = rest;
@@ -117,7 +123,7 @@ pub(super) fn paired(mut steps: &[(SimTime, &Action)]) -> Vec<Action> {
     actions
 }
 
-/// Whether several nodes lose power together or in turn, as the end of a condition. Quorum can depend on it.
+/// Returns a suffix that says whether several nodes lose power at once or in turn. Quorum can depend on that.
 pub(super) fn timing_of_losses(steps: &[(SimTime, &Action)]) -> &'static str {
     let are_losses =
         steps.len() > 1 && steps.iter().all(|(_, action)| matches!(action, Action::NodePowerOff(_)));
@@ -128,9 +134,10 @@ pub(super) fn timing_of_losses(steps: &[(SimTime, &Action)]) -> &'static str {
     }
 }
 
-/// Several in a row. A drain, a restart and a resume of one node are a patch.
-pub(super) fn sequence(estate: &Estate, mut actions: &[&Action]) -> String {
-    const MOST: usize = 4;
+/// Describes consecutive actions. The drain, restart and resume of one node are shortened to "you patch
+/// NODE".
+pub(super) fn describe_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
+    const MAX_PHRASES: usize = 4;
     let mut phrases = Vec::new();
     while let [first, rest @ ..] = actions {
         let mut patched = Vec::new();
@@ -148,21 +155,21 @@ pub(super) fn sequence(estate: &Estate, mut actions: &[&Action]) -> String {
         phrases.push(match patched.len() {
             0 => {
                 actions = rest;
-                phrase(estate, first)
+                describe_action(estate, first)
             }
             1 => format!("you patch {}", patched[0]),
             _ => format!("you patch {} in turn", list(patched, "and")),
         });
     }
-    if phrases.len() > MOST {
-        let more = phrases.split_off(MOST - 1).len();
+    if phrases.len() > MAX_PHRASES {
+        let more = phrases.split_off(MAX_PHRASES - 1).len();
         phrases.push(format!("{more} more steps follow"));
     }
     if phrases.is_empty() { "nothing happens".to_owned() } else { list(phrases, "and") }
 }
 
-/// "list packages in msdb".
-pub(super) fn request(estate: &Estate, request: Request) -> String {
+/// Describes a client request, such as "list packages in msdb".
+pub(super) fn describe_request(estate: &Estate, request: Request) -> String {
     let verb = match request.action {
         RequestAction::List => "list",
         RequestAction::Load => "open",
@@ -174,7 +181,7 @@ pub(super) fn request(estate: &Estate, request: Request) -> String {
     format!("{verb} {what} in {}", wording::store(request.store))
 }
 
-pub(super) fn connection(estate: &Estate, reach: &Reach) -> String {
+pub(super) fn describe_connection(estate: &Estate, reach: &Reach) -> String {
     let network = |network| format!("network {}", name(&estate.cluster.networks[network].name));
     let on = |on: Option<_>| on.map_or("the network".to_owned(), network);
     match *reach {
@@ -187,7 +194,7 @@ pub(super) fn connection(estate: &Estate, reach: &Reach) -> String {
     }
 }
 
-fn service(estate: &Estate, service: ServiceTarget) -> String {
+fn service_name(estate: &Estate, service: ServiceTarget) -> String {
     match service {
         ServiceTarget::Resource(resource) => wording::resource(estate, resource),
         ServiceTarget::Service(of) => format!(
@@ -198,10 +205,10 @@ fn service(estate: &Estate, service: ServiceTarget) -> String {
     }
 }
 
-fn fault(estate: &Estate, fault: Fault) -> String {
+fn describe_fault(estate: &Estate, fault: Fault) -> String {
     let resource = |resource| wording::resource(estate, resource);
     match fault {
-        Fault::ServiceHang(of) => format!("{} hangs", service(estate, of)),
+        Fault::ServiceHang(of) => format!("{} hangs", service_name(estate, of)),
         Fault::ClusterServiceHang(node) => {
             format!("the Cluster service hangs on {}", wording::node(estate, node))
         }

@@ -1,4 +1,4 @@
-//! The answer of `compare`: what speaks for each place of SSIS.
+//! The answer of `compare`: the advantages of each placement of SSIS.
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::Measured;
@@ -9,7 +9,8 @@ use crate::json::comparison::table::Column;
 use crate::json::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
 use crate::text::phrases::{duration, list, name};
 
-/// For each row of the result, and the one that is added here: its heading, and what it means to be best at it.
+/// The heading of each table row, and the phrase for the layout that does best in it. The last row exists
+/// only in the answer.
 const ROWS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
@@ -22,12 +23,12 @@ const ROWS: [(&str, &str); 6] = [
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
 
-/// A cell in words, with its rank where it has one: less is better.
-type Ranked = (String, Option<u64>);
+/// The text of a table cell, and its score if it can be ranked. A lower score is better.
+type RankedCell = (String, Option<u64>);
 
 pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1 {
-    let mut rows: Vec<Vec<Ranked>> =
-        result.rows.iter().map(|row| row.cells.named().map(|(_, one)| cell(one)).collect()).collect();
+    let mut rows: Vec<Vec<RankedCell>> =
+        result.rows.iter().map(|row| row.cells.named().map(|(_, one)| ranked_cell(one)).collect()).collect();
     rows.push(columns.named().map(|(_, column)| sql_outage(&column.measured)).collect());
     let mut answer = AnswerV1::new(String::new());
     answer.table = TableV1::of(
@@ -47,7 +48,7 @@ pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1
             "different-group" => ("OWN ROLE", "in a role of its own"),
             _ => ("NOT CLUSTERED", "outside the cluster"),
         };
-        let is_best = |cells: &[Ranked]| {
+        let is_best = |cells: &[RankedCell]| {
             let ranks = || cells.iter().filter_map(|(_, rank)| *rank);
             cells[at].1 == ranks().min() && ranks().min() != ranks().max()
         };
@@ -66,7 +67,11 @@ pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1
         answer.table.columns.push(heading.to_owned());
     }
     answer.sentences.extend(result.notes.iter().map(|note| format!("Note: {note}")));
-    answer.to_do.push("Choose by the row that matters to you. Microsoft recommends running SSIS on each node, outside the cluster.".to_owned());
+    answer.to_do.push(
+        "Choose by the row that matters to you. Microsoft recommends running SSIS on each node, \
+             outside the cluster."
+            .to_owned(),
+    );
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs
         .filter(|input| input.assumed)
@@ -79,7 +84,7 @@ pub(crate) fn of(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1
     answer
 }
 
-fn cell(cell: &CellV1) -> Ranked {
+fn ranked_cell(cell: &CellV1) -> RankedCell {
     let (text, rank) = match (&cell.value, cell.unit) {
         (ValueV1::Word(verdict), "verdict") => (yes_or_no(verdict), Some(u64::from(verdict != "allowed"))),
         (ValueV1::Word(word), _) => (word.replace('-', " "), None),
@@ -94,11 +99,11 @@ fn cell(cell: &CellV1) -> Ranked {
             Some(*number),
         ),
     };
-    // A figure that nobody stated speaks for neither side.
+    // An assumed figure is not ranked, because it says nothing about this cluster.
     if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
 }
 
-fn sql_outage(measured: &Measured) -> Ranked {
+fn sql_outage(measured: &Measured) -> RankedCell {
     let moves = measured.moves.iter().flatten().filter(|one| one.refused.is_none());
     moves
         .map(|one| one.sql_down)

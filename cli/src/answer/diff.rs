@@ -1,18 +1,18 @@
-//! The answer of `diff`: what got better, and what got worse.
+//! The answer of `diff`: which results improve and which get worse.
 
 use callboard_sim::model::time::Millis;
 
 use super::availability::data_loss;
-use super::wording::{simulated_from, states, yes_or_no};
+use super::wording::{simulated_from, spell_out_states, yes_or_no};
 use crate::analysis::difference::comparison::Item;
-use crate::analysis::difference::summary::{ChangeRow, Condition, Direction, Summary};
+use crate::analysis::difference::summary::{ChangeRow, Direction, ObjectResult, Summary};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingV1};
 use crate::text::phrases::{agree, cut, duration, list, name};
 use crate::text::plural;
 
-const MOST_ROWS: usize = 14;
-const MOST_SETTINGS: usize = 5;
+const MAX_ROWS: usize = 14;
+const MAX_SETTINGS: usize = 5;
 
 pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
     let all = plural(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
@@ -30,7 +30,8 @@ pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
         (0, worse) => format!("{b} is worse than {a} in {worse} of {all}, and better in none."),
         (better, worse) => {
             format!(
-                "{b} is partly better and partly worse than {a}: of {all}, {better} show a gain and {worse} a loss."
+                "{b} is partly better and partly worse than {a}: of {all}, {better} show a gain and \
+                 {worse} a loss."
             )
         }
     });
@@ -48,11 +49,11 @@ pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
             list(named.chain((!faults.is_empty()).then(|| plural(faults.len(), "fault"))), "and")
         ));
     }
-    answer.sentences.extend(settings(&diff.settings));
+    answer.sentences.extend(describe_settings(&diff.settings));
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
-        summary.rows.iter().map(row).collect(),
-        MOST_ROWS,
+        summary.rows.iter().map(table_row).collect(),
+        MAX_ROWS,
     );
     if summary.worse > 0 {
         answer.to_do.push("Check the rows marked worse before you make this change.".to_owned());
@@ -61,20 +62,20 @@ pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
     answer
 }
 
-/// How many settings differ, and the first of them.
-fn settings(changed: &[SettingV1]) -> Vec<String> {
+/// Returns a heading with the number of changed settings, followed by the first few of them.
+fn describe_settings(changed: &[SettingV1]) -> Vec<String> {
     let count = changed.len();
     let heading = match count {
         0 => return Vec::new(),
-        1..=MOST_SETTINGS => format!("{} {}:", plural(count, "setting"), agree(count, "differs", "differ")),
+        1..=MAX_SETTINGS => format!("{} {}:", plural(count, "setting"), agree(count, "differs", "differ")),
         _ => format!("{count} settings differ (--show settings), such as:"),
     };
-    let lines = changed.iter().take(MOST_SETTINGS).map(|one| format!("- {}", setting(one, 60)));
+    let lines = changed.iter().take(MAX_SETTINGS).map(|one| format!("- {}", describe_setting(one, 60)));
     std::iter::once(heading).chain(lines).collect()
 }
 
-/// One setting on one line, with names and values cut to `most` characters.
-pub(crate) fn setting(SettingV1 { object, key, a, b }: &SettingV1, most: usize) -> String {
+/// Formats a changed setting on one line, with names and values truncated to `most` characters.
+pub(crate) fn describe_setting(SettingV1 { object, key, a, b }: &SettingV1, most: usize) -> String {
     let object = cut(object, most);
     let value = |value: &Option<String>| cut(value.as_deref().unwrap_or("not stated"), most);
     match key {
@@ -84,22 +85,22 @@ pub(crate) fn setting(SettingV1 { object, key, a, b }: &SettingV1, most: usize) 
     }
 }
 
-fn row(row: &ChangeRow) -> Vec<String> {
+fn table_row(row: &ChangeRow) -> Vec<String> {
     let direction = match row.direction() {
         Direction::Worse => "worse",
         Direction::Better => "better",
         Direction::Neither => "differs",
     };
     let [a, b] = row.conditions.each_ref().map(|condition| match condition {
-        Condition::State(text) => states(text),
-        Condition::WrongConfiguration => "wrong configuration".to_owned(),
-        Condition::Outage(None) => "stays offline".to_owned(),
-        Condition::Outage(Some(Millis::ZERO)) => "no outage".to_owned(),
-        Condition::Outage(Some(length)) => format!("offline {}", duration(*length)),
-        Condition::Data(loss) => data_loss::in_short(*loss),
-        Condition::Access(verdict) => yes_or_no(verdict),
+        ObjectResult::State(text) => spell_out_states(text),
+        ObjectResult::WrongConfiguration => "wrong configuration".to_owned(),
+        ObjectResult::Outage(None) => "stays offline".to_owned(),
+        ObjectResult::Outage(Some(Millis::ZERO)) => "no outage".to_owned(),
+        ObjectResult::Outage(Some(length)) => format!("offline {}", duration(*length)),
+        ObjectResult::Data(loss) => data_loss::short_label(*loss),
+        ObjectResult::Access(verdict) => yes_or_no(verdict),
     });
-    let a = if matches!(row.conditions[0], Condition::Access(_)) { format!("access: {a}") } else { a };
+    let a = if matches!(row.conditions[0], ObjectResult::Access(_)) { format!("access: {a}") } else { a };
     let more = if row.cases > 1 { format!(", and {} more", row.cases - 1) } else { String::new() };
     vec![direction.to_owned(), name(&row.object), a, b, cut(&row.when, 60) + &more]
 }

@@ -7,15 +7,15 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::{Assessment, Effects, Influence, OrderCause, Takeover, Unread, unread_state};
 
-use super::wording::{self, simulated_from, states};
-use super::{doubts, obstacles, unknown};
+use super::wording::{self, simulated_from, spell_out_states};
+use super::{failure_causes, uncertainty, unknown};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::placement::{ConsideredV1, PlacementV1};
 use crate::json::reasons::ReasonV1;
 use crate::json::state::StatesV1;
 use crate::text::phrases::{duration, host, name};
 
-const MOST_ROWS: usize = 16;
+const MAX_ROWS: usize = 16;
 
 /// Also adds to each candidate of the result what a simulated move to it shows.
 pub(crate) fn of_placement(
@@ -56,7 +56,7 @@ pub(crate) fn of_placement(
         "If {}, role {} {goes}. Until then it is {}.",
         result.cause,
         name(&result.group),
-        states(&result.state)
+        spell_out_states(&result.state)
     ));
     let row = |node: &ConsideredV1| {
         vec![
@@ -65,7 +65,7 @@ pub(crate) fn of_placement(
             node.why.join("; "),
         ]
     };
-    answer.table = TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MOST_ROWS);
+    answer.table = TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_ROWS);
     if let Some((assessment, _)) = &takeover.result {
         unknown::add(&mut answer, estate, &unread_of(estate, assessment, Some(role)));
         answer.reasons = ReasonV1::all(estate, assessment);
@@ -79,8 +79,8 @@ fn problem(estate: &Estate, own: &Effects) -> Option<String> {
         Some(OrderCause::Failure(failure)) => Some(failure),
         _ => None,
     });
-    let failure = failure.or(own.failed_attempts.first()).map(|one| obstacles::failure(estate, one));
-    failure.or_else(|| doubts::first_harm(estate, own)).or_else(|| {
+    let failure = failure.or(own.failed_attempts.first()).map(|one| failure_causes::failure(estate, one));
+    failure.or_else(|| uncertainty::first_harm(estate, own)).or_else(|| {
         own.missing_evidence.first().map(|_| "it is unknown whether the role works there".to_owned())
     })
 }
@@ -97,7 +97,7 @@ fn doubt(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) -> Opt
     let chance = assessment.chance.as_ref().filter(|chance| {
         chance.site == Site::TieBreakerVote || role.is_some_and(|role| chance.roles.contains(&role))
     });
-    chance.map(|chance| doubts::decides(estate, chance)).or_else(|| {
+    chance.map(|chance| uncertainty::describe_random_choice(estate, chance)).or_else(|| {
         let unread =
             unread_of(estate, assessment, role).into_iter().filter(|one| one.influence == Influence::Verdict);
         unknown::summary(estate, unread.map(|one| one.fact)).map(|facts| format!("that depends on {facts}"))
@@ -138,7 +138,7 @@ pub(crate) fn of_states(
             "At {}, {kind} {} would be {}{why}.",
             time(result.at_ms),
             name(&state.name),
-            states(&state.state)
+            spell_out_states(&state.state)
         ));
         answer
             .sentences
@@ -149,6 +149,6 @@ pub(crate) fn of_states(
     }
     let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
     answer.table =
-        TableV1::of(&[], facts.map(|(fact, told)| vec![time(fact.t_ms), told.clone()]).collect(), MOST_ROWS);
+        TableV1::of(&[], facts.map(|(fact, told)| vec![time(fact.t_ms), told.clone()]).collect(), MAX_ROWS);
     answer
 }

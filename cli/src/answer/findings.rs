@@ -10,13 +10,14 @@ use crate::text::phrases::agree;
 use crate::text::phrases::list;
 use crate::text::plural;
 
-const MOST_ROWS: usize = 12;
-/// More warnings or notes of one rule are grouped in the text.
+const MAX_ROWS: usize = 12;
+/// Maximum number of warnings or notes per rule that are listed individually.
 const MAX_LISTED: usize = 3;
 const MAX_LISTED_ERRORS: usize = 10;
 
-/// Every finding with its file and line: errors, then warnings, then notes; and first what keeps a file from being read.
-pub(crate) fn in_order(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
+/// Returns every finding with its `file:line`, sorted by severity. Within a severity, syntax problems come
+/// first.
+pub(crate) fn sorted_findings(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
     let place = |finding: &Finding, report: &Report| {
         finding.place.map_or_else(
             || finding.object.clone(),
@@ -35,17 +36,18 @@ pub(crate) fn in_order(reports: &[Report]) -> Vec<(String, &Finding, &Report)> {
     all
 }
 
-/// A finding that the text lists.
-pub(crate) struct Listed<'a> {
+/// A finding that is shown in the text output.
+pub(crate) struct ListedFinding<'a> {
     pub(crate) place: String,
     pub(crate) finding: &'a Finding,
-    /// The summary of the findings of its rule that are not listed.
+    /// A summary of the same rule's findings that are not shown.
     pub(crate) more: Option<String>,
 }
 
-/// The findings for people. Of a rule with many, those of the first object for each fix are listed, and the rest is counted.
-pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
-    let all = in_order(reports);
+/// Selects the findings for the text output. If a rule has many, only those of the first object per distinct
+/// fix are shown, and the rest are counted.
+pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
+    let all = sorted_findings(reports);
     let mut by_rule: BTreeMap<(Severity, &str), Vec<usize>> = BTreeMap::new();
     for (position, (_, finding, _)) in all.iter().enumerate() {
         by_rule.entry((finding.severity, finding.code)).or_default().push(position);
@@ -53,7 +55,7 @@ pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
     let mut listed: BTreeMap<usize, Option<String>> = BTreeMap::new();
     for ((severity, code), positions) in by_rule {
         let most = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED };
-        // Each mistake in a file needs a correction of its own.
+        // Syntax errors are all listed, because each needs its own correction.
         let lists_all = positions.len() <= most || code.starts_with("SYN");
         let (mut fixes, mut objects) = (BTreeSet::new(), BTreeSet::new());
         let (shown, rest): (Vec<usize>, Vec<usize>) = positions.into_iter().partition(|at| {
@@ -78,17 +80,17 @@ pub(crate) fn grouped(reports: &[Report]) -> Vec<Listed<'_>> {
     }
     listed
         .into_iter()
-        .map(|(at, more)| Listed { place: all[at].0.clone(), finding: all[at].1, more })
+        .map(|(at, more)| ListedFinding { place: all[at].0.clone(), finding: all[at].1, more })
         .collect()
 }
 
-/// A severity, for people.
+/// Returns the label of a severity in text output, where `info` is called "note".
 pub(crate) fn label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
 pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
-    let all = in_order(reports);
+    let all = sorted_findings(reports);
     let count = |severity| plural(reports.iter().map(|report| report.count(severity)).sum(), label(severity));
     let errors = if all.first().is_some_and(|(_, worst, _)| worst.severity == Severity::Error) {
         count(Severity::Error) + ","
@@ -112,7 +114,7 @@ pub(crate) fn of(names: &[String], reports: &[Report]) -> AnswerV1 {
     let rows = all.iter().map(|(place, finding, _)| {
         vec![format!("{} {}", label(finding.severity), finding.code), place.clone(), finding.message.clone()]
     });
-    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MOST_ROWS);
+    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_ROWS);
     if let fixes @ 1.. = all.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
         answer.to_do.push(format!(
             "{} {} an automatic fix: add --suggest to see it.",

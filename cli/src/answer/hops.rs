@@ -10,7 +10,7 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::hops::{HopV1, HopsV1};
 use crate::text::phrases::{cut, host, list, sentence};
 
-const MOST_ROWS: usize = 10;
+const MAX_ROWS: usize = 10;
 const MOST_TOLD: usize = 3;
 
 /// One client and one store: first with the roles where the estate has them, then on other nodes.
@@ -78,7 +78,7 @@ pub(crate) fn of(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
     };
     let row =
         |row: &&[Pair<'_>]| [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| cell(pair))).collect();
-    answer.table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MOST_ROWS);
+    answer.table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_ROWS);
     answer
         .table
         .columns

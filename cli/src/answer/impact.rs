@@ -1,4 +1,5 @@
-//! Words for the assessment of a run: which roles are offline, for how long, whether they come back, and who must act.
+//! Turns the assessment of a run into an answer: which roles go offline, for how long, and whether somebody
+//! must act.
 
 use std::collections::BTreeSet;
 
@@ -19,21 +20,21 @@ use callboard_validator::finding::Finding;
 
 use super::availability::{data_loss, notes, upgrade};
 use super::wording::{self, node, resource, role};
-use super::{actions, doubts, membership, obstacles, risks, standing, timeline};
+use super::{actions, existing_problems, failure_causes, membership, risks, timeline, uncertainty};
 use crate::json::answer::{AnswerV1, RoleV1, TableV1};
 use crate::json::reasons::ReasonV1;
 use crate::text::phrases::{agree, argument, duration, host, list, name, sentence};
 use crate::text::plural;
 
-const MOST_ROWS: usize = 10;
+const MAX_ROWS: usize = 10;
 /// Maximum reasons, orders, requests or overloads that are listed.
 const MAX_LISTED: usize = 2;
 
-/// A run with its assessment.
-pub(super) struct Simulated<'a> {
+/// A simulated run with everything that is needed to describe it.
+pub(super) struct AssessedRun<'a> {
     pub(super) path: &'a str,
     pub(super) scenario: &'a Scenario,
-    /// The steps, in order.
+    /// The injected faults and actions, each with its start time.
     pub(super) steps: Vec<(SimTime, &'a Action)>,
     pub(super) before: &'a World,
     pub(super) run: &'a Run,
@@ -41,7 +42,7 @@ pub(super) struct Simulated<'a> {
     pub(super) findings: &'a [Finding],
 }
 
-impl Simulated<'_> {
+impl AssessedRun<'_> {
     pub(super) fn estate(&self) -> &Estate {
         self.scenario.in_force(self.run.last.estate)
     }
@@ -50,7 +51,8 @@ impl Simulated<'_> {
         self.before.working_members().difference(self.run.last.working_members())
     }
 
-    /// The nodes, if the steps are only their loss at one moment. With replicas that ends unlike their loss in turn.
+    /// Returns the lost nodes if all steps are simultaneous node losses in a cluster with replicas, where
+    /// timing changes the result.
     fn lost_at_once(&self) -> Option<NodeSet> {
         let lost = self.steps.iter().map(|(at, action)| match action {
             Action::NodePowerOff(node) if *at == self.steps[0].0 => Some(*node),
@@ -60,8 +62,8 @@ impl Simulated<'_> {
             .filter(|nodes| nodes.len() > 1 && !self.estate().replicas.is_empty())
     }
 
-    /// Whether somebody brings something online after the first step.
-    pub(super) fn is_helped(&self) -> bool {
+    /// Returns true if a step after the first brings a role or resource online manually.
+    pub(super) fn has_manual_recovery(&self) -> bool {
         self.steps
             .iter()
             .skip(1)
@@ -71,31 +73,31 @@ impl Simulated<'_> {
     pub(super) fn answer(&self) -> AnswerV1 {
         let (estate, assessment) = (self.estate(), self.assessment);
         let run = &assessment.effects;
-        let mut draft = Draft {
+        let mut draft = AnswerBuilder {
             of: self,
             run,
             roles: &run.roles,
             answer: AnswerV1::new(String::new()),
             effects: Vec::new(),
         };
-        // The worst comes first: the first effect completes the first sentence.
+        // The order is worst first, because the first effect becomes part of the headline.
         draft.add_temporary_stop();
-        let lead = doubts::lead(estate, assessment);
+        let lead = uncertainty::opening_caveat(estate, assessment);
         let before_effects = draft.effects.len() + usize::from(lead.is_some());
         draft.effects.extend(lead);
-        doubts::add_chance(&mut draft.answer, estate, assessment);
+        uncertainty::add_chance(&mut draft.answer, estate, assessment);
         draft.effects.extend(data_loss::losses(estate, &self.run.last, run));
         draft.add_lost_roles();
-        draft.effects.extend(data_loss::awaited(estate, &self.run.last, run));
+        draft.effects.extend(data_loss::pending_failovers(estate, &self.run.last, run));
         draft.add_wrong_configurations();
         draft.add_failed_orders();
         draft.add_lost_access();
-        draft.effects.extend(doubts::add_missing_evidence(self, &mut draft.answer));
+        draft.effects.extend(uncertainty::add_missing_evidence(self, &mut draft.answer));
         draft.add_interruptions();
         if draft.effects.len() == before_effects && run.cluster_stop.is_none() && run.requests.is_empty() {
             draft.effects.push("no role is interrupted".to_owned());
         }
-        draft.add_data_kept();
+        draft.add_no_data_loss();
         draft.add_cluster_name();
         draft.add_failed_attempts();
         draft.add_overloads();
@@ -109,24 +111,25 @@ impl Simulated<'_> {
         draft.add_failbacks();
         draft.add_promises_and_packages();
         draft.add_table();
-        doubts::add_unread(&mut draft.answer, estate, assessment);
+        uncertainty::add_unread(&mut draft.answer, estate, assessment);
         draft.add_limits();
         draft.finish()
     }
 }
 
-struct Draft<'a> {
-    of: &'a Simulated<'a>,
+/// An answer under construction, with the effects that will become its first sentences.
+struct AnswerBuilder<'a> {
+    of: &'a AssessedRun<'a>,
     run: &'a Effects,
     roles: &'a [RoleImpact],
     answer: AnswerV1,
-    /// The consequences, as clauses.
+    /// The consequences of the run, as clauses.
     effects: Vec<String>,
 }
 
-impl Draft<'_> {
-    /// A role by its name; with the resources that are hit, where others go on.
-    fn label(&self, hit: &RoleImpact) -> String {
+impl AnswerBuilder<'_> {
+    /// Names a role. If only some of its resources are interrupted, names those too.
+    fn role_label(&self, hit: &RoleImpact) -> String {
         let estate = self.of.estate();
         let role = role(estate, hit.role);
         if hit.is_whole {
@@ -136,9 +139,9 @@ impl Draft<'_> {
         }
     }
 
-    /// The subject of a sentence, and how many things it names.
-    fn subject(&self, hits: &[&RoleImpact]) -> (String, usize) {
-        let names = list(hits.iter().map(|hit| self.label(hit)), "and");
+    /// Returns the grammatical subject for these roles, and a count for choosing singular or plural.
+    fn sentence_subject(&self, hits: &[&RoleImpact]) -> (String, usize) {
+        let names = list(hits.iter().map(|hit| self.role_label(hit)), "and");
         match hits {
             [one] if !one.is_whole => (names, one.resources.len()),
             [RoleImpact { role, resources, .. }]
@@ -161,13 +164,14 @@ impl Draft<'_> {
         }
     }
 
-    /// The time at which the cluster itself brings back a role that is offline at the end.
+    /// Returns the time at which the cluster's own retry restores a role that is offline at the end of the
+    /// run.
     fn back_at(&self, hit: &RoleImpact) -> Option<Millis> {
         let lost = self.run.lost.iter().find(|lost| lost.impact.role == hit.role)?;
         lost.back_at.map(|at| Millis(at.0))
     }
 
-    fn owner(&self, hit: &RoleImpact) -> String {
+    fn owner_name(&self, hit: &RoleImpact) -> String {
         node(self.of.estate(), self.of.run.last.groups[hit.role].owner)
     }
 
@@ -197,7 +201,7 @@ impl Draft<'_> {
             self.effects.push("the cluster keeps changing state and never becomes stable".to_owned());
         }
         if !for_good.is_empty() {
-            let (subject, count) = self.subject(&for_good);
+            let (subject, count) = self.sentence_subject(&for_good);
             let cluster = if stops { "the whole cluster stops: " } else { "" };
             self.effects.push(format!(
                 "{cluster}{subject} {} offline until somebody acts",
@@ -207,7 +211,7 @@ impl Draft<'_> {
             self.effects.push("the whole cluster stops".to_owned());
         }
         if let Some(latest) = later.iter().filter_map(|hit| self.back_at(hit)).max() {
-            let (subject, count) = self.subject(&later);
+            let (subject, count) = self.sentence_subject(&later);
             self.effects.push(format!(
                 "{subject} {} offline until the cluster brings {} back, {} after the start",
                 agree(count, "stays", "stay"),
@@ -218,11 +222,15 @@ impl Draft<'_> {
         let (estate, gone) = (self.of.estate(), self.of.lost_nodes());
         for lost in self.run.lost.iter().take(MAX_LISTED) {
             let Some(cause) = &lost.cause else { continue };
-            let (why, to_do) = obstacles::of_role(estate, lost.impact.role, cause, gone);
+            let (why, to_do) = failure_causes::explain_offline_role(estate, lost.impact.role, cause, gone);
             let reason = format!("reason: {why}");
-            // The advice for an availability group names the quorum.
-            let is_told = matches!(cause, OfflineCause::AvailabilityGroup(outage) if outage.cause == GroupCause::NoQuorum);
-            if !is_told && self.effects.last() != Some(&reason) {
+            // The advice for an availability group already mentions the lost quorum.
+            let is_reported = matches!(
+                cause,
+                OfflineCause::AvailabilityGroup(outage)
+                    if outage.cause == GroupCause::NoQuorum
+            );
+            if !is_reported && self.effects.last() != Some(&reason) {
                 self.effects.push(reason);
             }
             self.answer.to_do.push(to_do);
@@ -236,7 +244,8 @@ impl Draft<'_> {
         }
         if self.run.is_wrong() {
             self.answer.to_do.push(format!(
-                "Correct the configuration first; the cluster will show no error. Start with: callboard validate {}",
+                "Correct the configuration first; the cluster will show no error. Start with: callboard \
+                 validate {}",
                 argument(self.of.path)
             ));
         }
@@ -250,8 +259,12 @@ impl Draft<'_> {
     }
 
     fn add_failed_orders(&mut self) {
-        let mut orders: Vec<_> =
-            self.run.failed_orders.iter().map(|one| obstacles::of_order(self.of.estate(), one)).collect();
+        let mut orders: Vec<_> = self
+            .run
+            .failed_orders
+            .iter()
+            .map(|one| failure_causes::explain_failed_action(self.of.estate(), one))
+            .collect();
         orders.dedup();
         for (clause, to_do) in orders.into_iter().take(MAX_LISTED) {
             self.effects.push(clause);
@@ -259,21 +272,21 @@ impl Draft<'_> {
         }
     }
 
-    fn client(&self, told: &ClientAnswer) -> String {
+    fn describe_reply(&self, reply: &ClientAnswer) -> String {
         let estate = self.of.estate();
         let (client, request) =
-            (host(&estate.clients[told.client].name), actions::request(estate, told.request));
-        match told.verdict {
+            (host(&estate.clients[reply.client].name), actions::describe_request(estate, reply.request));
+        match reply.verdict {
             clients::Verdict::Allowed => format!("client {client} can {request}"),
             clients::Verdict::Unknown => format!("it is unknown whether client {client} can {request}"),
             verdict => format!("client {client} can't {request} ({})", wording::refusal(verdict.name())),
         }
     }
 
-    /// Clients who are refused although everything is online.
+    /// Reports the clients that lose access although every resource is online.
     fn add_lost_access(&mut self) {
         if !self.run.lost_access.is_empty() {
-            let clients = list(self.run.lost_access.iter().map(|told| self.client(told)), "and");
+            let clients = list(self.run.lost_access.iter().map(|reply| self.describe_reply(reply)), "and");
             self.effects.push(format!("afterwards {clients}"));
             self.answer
                 .to_do
@@ -285,17 +298,17 @@ impl Draft<'_> {
         let back: Vec<&RoleImpact> = self.roles.iter().filter(|hit| hit.offline.is_some()).collect();
         let Some(longest) = back.first().and_then(|hit| hit.offline).map(duration) else { return };
         let other = if back.len() < self.roles.len() { " other" } else { "" };
-        let mut effect = match (back.as_slice(), self.subject(&back)) {
+        let mut effect = match (back.as_slice(), self.sentence_subject(&back)) {
             ([one], (subject, count)) => format!(
                 "{subject} {} offline for {longest} and then {} on {}",
                 agree(count, "is", "are"),
                 agree(count, "runs", "run"),
-                self.owner(one)
+                self.owner_name(one)
             ),
             _ => format!(
                 "{}{other} roles are offline for up to {longest} and come back{}",
                 back.len(),
-                if self.of.is_helped() { "" } else { " by themselves" }
+                if self.of.has_manual_recovery() { "" } else { " by themselves" }
             ),
         };
         let estate = self.of.estate();
@@ -311,15 +324,15 @@ impl Draft<'_> {
         self.effects.push(effect);
     }
 
-    fn add_data_kept(&mut self) {
-        let Some(kept) = data_loss::none(self.of.estate(), self.run) else { return };
+    fn add_no_data_loss(&mut self) {
+        let Some(kept) = data_loss::no_loss_sentence(self.of.estate(), self.run) else { return };
         match self.effects.last_mut().filter(|_| self.run.availability.upgrade.is_some()) {
             Some(last) => *last += &format!(". {kept}"),
             None => self.effects.push(kept),
         }
     }
 
-    /// The steps of an upgrade that fails are no advice.
+    /// Adds the manual steps of a rolling upgrade, unless the simulated upgrade failed.
     fn add_upgrade(&mut self) {
         if let Some(upgrade) =
             self.run.availability.upgrade.as_ref().filter(|_| self.run.failed_orders.is_empty())
@@ -341,12 +354,12 @@ impl Draft<'_> {
     }
 
     fn add_failed_attempts(&mut self) {
-        // A failed order names the same failure.
+        // If an action failed, its sentence already reports the same failure.
         let attempts = self.run.failed_attempts.iter().filter(|_| self.run.failed_orders.is_empty());
         for failure in attempts.take(MAX_LISTED) {
             self.answer
                 .sentences
-                .push(format!("On the way, {}.", obstacles::failure(self.of.estate(), failure)));
+                .push(format!("On the way, {}.", failure_causes::failure(self.of.estate(), failure)));
         }
     }
 
@@ -372,7 +385,7 @@ impl Draft<'_> {
 
     fn add_requests(&mut self) {
         let clauses: Vec<String> =
-            self.run.requests.iter().take(MAX_LISTED).map(|told| self.client(told)).collect();
+            self.run.requests.iter().take(MAX_LISTED).map(|reply| self.describe_reply(reply)).collect();
         self.effects.extend(clauses);
     }
 
@@ -383,8 +396,8 @@ impl Draft<'_> {
         };
         let until =
             if self.of.steps.iter().any(needs_repair) { "Until that is repaired" } else { "Afterwards" };
-        self.answer.risks = found.iter().map(|risk| risks::data(estate, risk)).collect();
-        // The unlucky case of a random choice belongs to the effects before it.
+        self.answer.risks = found.iter().map(|risk| risks::to_json(estate, risk)).collect();
+        // Risks go after the sentence about the unlucky random outcome, which belongs with the effects.
         let at = 1 + usize::from(self.of.assessment.chance.as_ref().is_some_and(|one| one.worse.is_some()));
         let at = at.min(self.answer.sentences.len());
         let of_upgrade =
@@ -394,6 +407,8 @@ impl Draft<'_> {
             .splice(at..at, risks::sentences(estate, of_upgrade.as_ref().unwrap_or(found), until));
     }
 
+    /// Warns that clients may be slow to find a network name whose address changed.
+    ///
     /// Source: Microsoft, "Configure a listener for an Always On availability group".
     fn add_new_addresses(&mut self) {
         let is_listener =
@@ -403,7 +418,8 @@ impl Draft<'_> {
             self.run.missing_evidence.iter().any(|one| matches!(one, MissingEvidence::Registration(_)));
         if !moved.is_empty() && !is_unregistered {
             self.answer.sentences.push(format!(
-                "{} {} another address. Clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True.",
+                "{} {} another address. Clients find it at once only with RegisterAllProvidersIP 1 and \
+                 MultiSubnetFailover=True.",
                 list(moved.iter().map(|one| resource(self.of.estate(), *one)), "and"),
                 agree(moved.len(), "gets", "each get")
             ));
@@ -442,7 +458,7 @@ impl Draft<'_> {
         }
         let ended: BTreeSet<_> =
             run.outages.iter().filter(|outage| outage.to.is_none()).map(|outage| outage.resource).collect();
-        standing::add_problems(&mut self.answer, estate, &run.last, &|one| {
+        existing_problems::add_problems(&mut self.answer, estate, &run.last, &|one| {
             !ended.contains(&one) && !self.run.aftermath.wrong_starts.contains_key(&one)
         });
     }
@@ -460,23 +476,23 @@ impl Draft<'_> {
             let from = node(estate, self.of.before.groups[hit.role].owner);
             let (offline, afterwards) = match (hit.offline, self.back_at(hit)) {
                 (Some(time), _) if hit.outages > 1 => {
-                    (format!("{} in {}", duration(time), plural(hit.outages, "outage")), self.owner(hit))
+                    (format!("{} in {}", duration(time), plural(hit.outages, "outage")), self.owner_name(hit))
                 }
-                (Some(time), _) => (duration(time), self.owner(hit)),
+                (Some(time), _) => (duration(time), self.owner_name(hit)),
                 (None, Some(at)) => (format!("until {}", duration(at)), "offline".to_owned()),
                 (None, None) => ("until somebody acts".to_owned(), "offline".to_owned()),
             };
-            vec![self.label(hit), offline, from, afterwards]
+            vec![self.role_label(hit), offline, from, afterwards]
         };
         let timeline = (self.roles.len() <= 1)
             .then(|| timeline::rows(self.of, self.roles))
-            .filter(|rows| (2..=MOST_ROWS).contains(&rows.len()));
+            .filter(|rows| (2..=MAX_ROWS).contains(&rows.len()));
         let table = match timeline {
-            Some(rows) => TableV1::of(&[], rows, MOST_ROWS),
+            Some(rows) => TableV1::of(&[], rows, MAX_ROWS),
             None => TableV1::of(
                 &["ROLE", "OFFLINE", "BEFORE", "AFTER"],
                 self.roles.iter().map(row).collect(),
-                MOST_ROWS,
+                MAX_ROWS,
             ),
         };
         (self.answer.roles, self.answer.table) = (self.roles.iter().map(data).collect(), table);
@@ -501,14 +517,16 @@ impl Draft<'_> {
     }
 
     fn finish(self) -> AnswerV1 {
-        let Draft { of, mut answer, effects, .. } = self;
-        // A request changes nothing, and its answer says what was asked.
+        let AnswerBuilder { of, mut answer, effects, .. } = self;
+        // The "if" clause omits the steps that callboard added for an upgrade, and client requests, which
+        // change nothing.
         let supporting =
             of.assessment.effects.availability.upgrade.iter().flat_map(|one| &one.supporting_steps);
         let is_asked = |(at, action): &(SimTime, &Action)| {
             supporting.clone().all(|step| (step.at, &step.action) != (*at, *action))
         };
-        let steps = actions::paired(&of.steps.iter().copied().filter(is_asked).collect::<Vec<_>>());
+        let steps =
+            actions::merge_interruptions(&of.steps.iter().copied().filter(is_asked).collect::<Vec<_>>());
         let causes: Vec<&Action> =
             steps.iter().filter(|action| !matches!(action, Action::Client { .. })).collect();
         let condition = if causes.is_empty() {
@@ -516,7 +534,11 @@ impl Draft<'_> {
         } else if let Some(lost) = of.lost_at_once() {
             format!("If {} lose power", wording::nodes(of.estate(), lost))
         } else {
-            format!("If {}{}", actions::sequence(of.estate(), &causes), actions::timing_of_losses(&of.steps))
+            format!(
+                "If {}{}",
+                actions::describe_sequence(of.estate(), &causes),
+                actions::timing_of_losses(&of.steps)
+            )
         };
         let first =
             format!("{condition}, {}.", effects.first().map_or("no role is interrupted", String::as_str));

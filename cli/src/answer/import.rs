@@ -8,7 +8,7 @@ use crate::text::phrases::{agree, argument, cut, host, list, sentence};
 use crate::text::plural;
 
 const MOST_TOLD: usize = 4;
-const MOST_ROWS: usize = 8;
+const MAX_ROWS: usize = 8;
 const COLLECT: &str = "callboard import --collector -o collect.ps1";
 
 pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
@@ -55,7 +55,7 @@ pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
     answer.table = TableV1::of(
         &["FILE", "READ AS"],
         result.files.iter().map(|file| vec![file.place.clone(), file.text.clone()]).collect(),
-        MOST_ROWS,
+        MAX_ROWS,
     );
     "Only files were read; your cluster was not touched.".clone_into(&mut answer.basis);
     answer

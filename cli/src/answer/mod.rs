@@ -1,4 +1,4 @@
-//! Makes the short answer of each command from its result: a few sentences, one table, and what to do.
+//! Builds the short answer of each command from its result: a few sentences, one table, and what to do.
 
 pub(crate) mod actions;
 pub(crate) mod availability;
@@ -6,27 +6,27 @@ pub(crate) mod availability;
 pub(crate) mod chains;
 pub(crate) mod compare;
 pub(crate) mod diff;
-pub(crate) mod doubts;
+mod existing_problems;
 pub(crate) mod explain;
+mod failure_causes;
 pub(crate) mod findings;
-pub(crate) mod flaws;
 pub(crate) mod hops;
 mod impact;
 pub(crate) mod import;
 mod membership;
-mod obstacles;
 pub(crate) mod plan;
 pub(crate) mod redact;
 mod risks;
 pub(crate) mod runs;
 pub(crate) mod sample;
-mod standing;
 pub(crate) mod sweep;
 pub(crate) mod timeline;
+pub(crate) mod uncertainty;
 pub(crate) mod unknown;
+pub(crate) mod validation;
 pub(crate) mod what_if;
 pub(crate) mod wording;
 
-pub(crate) use standing::{
+pub(crate) use existing_problems::{
     add_errors_of_estate, add_problems_of_estate, add_problems_with, caveats, existing_problems,
 };

@@ -1,4 +1,4 @@
-//! The answer of `plan`: may it be handed over, what does it interrupt, and is there a way back?
+//! The answer of `plan`: whether the plan is ready, what it interrupts, and whether it can be undone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,94 +8,79 @@ use callboard_validator::change::Setting;
 use super::{risks, unknown};
 use crate::json::answer::{AnswerV1, RoleV1, TableV1};
 use crate::json::availability::DataLossV1;
-use crate::json::plan::{PlanV1, StepV1};
+use crate::json::plan::{PlanV1, RehearsedStepV1};
 use crate::json::reasons::{ReasonKind, ReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{COMMAND_TIME, SERVICE_TIME};
 use crate::text::phrases::{agree, argument, cut, duration, list, name};
 use crate::text::plural;
 
-/// More reasons or warnings than these are counted.
-const MOST_LINES: usize = 3;
-const MOST_STEPS: usize = 50;
+/// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
+const MAX_LINES: usize = 3;
+const MAX_STEPS: usize = 50;
 
-/// `next` is what to do with a plan whose gate is open.
-pub(crate) fn of(plan: &Plan, made: &PlanV1, next: &str) -> AnswerV1 {
-    let steps = plural(made.steps.len(), "step");
-    let mut answer = AnswerV1::new(match (made.gate.open, made.steps.len()) {
+/// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
+pub(crate) fn of(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
+    let steps = plural(document.steps.len(), "step");
+    let mut answer = AnswerV1::new(match (document.gate.open, document.steps.len()) {
         (false, _) => {
-            format!("Not ready: the gate is closed, for {}.", plural(made.gate.texts().count(), "reason"))
+            format!("Not ready: the gate is closed, for {}.", plural(document.gate.texts().count(), "reason"))
         }
-        (true, 0) if !made.not_included.is_empty() => {
+        (true, 0) if !document.not_included.is_empty() => {
             "Nothing to change by script; the rest is for a person.".to_owned()
         }
         (true, 0) => "Nothing to change: the cluster is as desired.".to_owned(),
-        (true, _) => format!("Ready: {steps}. {}. {}", cut(&made.title, 120), interruptions(plan, made)),
+        (true, _) => {
+            format!(
+                "Ready: {steps}. {}. {}",
+                cut(&document.title, 120),
+                describe_interruptions(plan, document)
+            )
+        }
     });
     answer.data_loss = data_loss(plan);
-    answer.sentences.extend(made.override_line());
-    answer.sentences.extend(first_of(made.gate.texts().cloned().collect()));
-    if made.gate.open && !made.phases.is_empty() {
-        answer.sentences.extend(made.other_orders.iter().take(1).cloned());
+    answer.sentences.extend(document.override_line());
+    answer.sentences.extend(truncate_lines(document.gate.texts().cloned().collect()));
+    if document.gate.open && !document.phases.is_empty() {
+        answer.sentences.extend(document.other_orders.iter().take(1).cloned());
     }
-    answer.sentences.extend(
-        numbers(made, |step| step.no_way_back.is_some())
-            .map(|steps| format!("There is no way back from {steps}.")),
-    );
-    answer.sentences.extend(
-        numbers(made, |step| {
-            plan.steps[step.id - 1]
-                .checks
-                .broken_promises
-                .iter()
-                .any(|promise| !made.gate.objections.concat().contains(promise))
-        })
-        .map(|steps| format!("After {steps} a promise is not kept for a while.")),
-    );
-    answer.sentences.extend(first_of(
-        made.warnings
-            .iter()
-            .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.line()))
-            .collect(),
-    ));
-    if !made.older_errors.is_empty() {
-        let codes: BTreeSet<String> =
-            made.older_errors.iter().flat_map(|one| one.rule).map(str::to_owned).collect();
-        answer
-            .sentences
-            .push(format!("Older errors stay, and do not close the gate: {}.", list(codes, "and")));
-    }
-    if !made.gate.open {
-        let may_be_accepted = made.gate.unread.is_empty() && made.gate.obstacles.is_empty();
+    add_warnings(&mut answer, plan, document);
+    if !document.gate.open {
+        let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
         answer.to_do.push(format!(
             "Correct the estates and plan again{}",
             if may_be_accepted { ", or accept this: --override REASON" } else { "." }
         ));
     } else {
-        answer.to_do.extend(first_of(made.preparations.clone()));
-        answer.to_do.extend((!made.steps.is_empty()).then(|| next.to_owned()));
-        answer.to_do.extend(first_of(made.not_included.clone()));
+        answer.to_do.extend(truncate_lines(document.preparations.clone()));
+        answer.to_do.extend((!document.steps.is_empty()).then(|| next.to_owned()));
+        answer.to_do.extend(truncate_lines(document.not_included.clone()));
     }
-    answer.table =
-        TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], made.steps.iter().map(row).collect(), MOST_STEPS);
-    answer.roles = roles(plan, made);
+    answer.table = TableV1::of(
+        &["STEP", "WHO", "INTERRUPTS", "UNDO"],
+        document.steps.iter().map(table_row).collect(),
+        MAX_STEPS,
+    );
+    answer.roles = interrupted_roles(plan, document);
     add_limits(&mut answer, plan);
     add_moves(&mut answer, plan);
-    for step in made.steps.iter().filter(|step| !step.simulated) {
+    for step in document.steps.iter().filter(|step| !step.simulated) {
         let reason = ReasonV1::new(ReasonKind::NotSimulated, "step");
         answer.reasons.push(ReasonV1 { object: Some(step.title.clone()), ..reason });
     }
-    let has_manual_steps = made.steps.iter().any(StepV1::needs_person);
-    answer.verdict = Some(plan.verdict(made.gate.overridden.is_some(), has_manual_steps).into());
-    if made.gate.open && !made.steps.is_empty() {
-        answer.sentences.push(format!("Hash to approve: {}", made.hash));
+    let has_manual_steps = document.steps.iter().any(RehearsedStepV1::needs_person);
+    answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
+    if document.gate.open && !document.steps.is_empty() {
+        answer.sentences.push(format!("Hash to approve: {}", document.hash));
     }
     let promises = if plan.gate.kept_promises > 0 {
         format!(" {} kept.", plural(plan.gate.kept_promises, "promise"))
     } else {
         String::new()
     };
-    let but = numbers(made, |step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
+    let but = step_numbers(document, |step| !step.simulated)
+        .map(|steps| format!(" but {steps}"))
+        .unwrap_or_default();
     answer.basis = format!(
         "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
     );
@@ -117,31 +102,63 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
     of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
 }
 
-fn first_of(mut lines: Vec<String>) -> Vec<String> {
-    if lines.len() > MOST_LINES {
-        let more = lines.split_off(MOST_LINES - 1).len();
+/// Adds the irreversible steps, the temporarily broken promises, the warnings and the remaining errors.
+fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
+    answer.sentences.extend(
+        step_numbers(document, |step| step.no_way_back.is_some())
+            .map(|steps| format!("There is no way back from {steps}.")),
+    );
+    answer.sentences.extend(
+        step_numbers(document, |step| {
+            plan.steps[step.id - 1]
+                .checks
+                .broken_promises
+                .iter()
+                .any(|promise| !document.gate.objections.concat().contains(promise))
+        })
+        .map(|steps| format!("After {steps} a promise is not kept for a while.")),
+    );
+    answer.sentences.extend(truncate_lines(
+        document
+            .warnings
+            .iter()
+            .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.line()))
+            .collect(),
+    ));
+    if !document.older_errors.is_empty() {
+        let codes: BTreeSet<String> =
+            document.older_errors.iter().flat_map(|one| one.rule).map(str::to_owned).collect();
+        answer
+            .sentences
+            .push(format!("Older errors stay, and do not close the gate: {}.", list(codes, "and")));
+    }
+}
+
+fn truncate_lines(mut lines: Vec<String>) -> Vec<String> {
+    if lines.len() > MAX_LINES {
+        let more = lines.split_off(MAX_LINES - 1).len();
         lines.push(format!("... and {more} more (--show gate)."));
     }
     lines
 }
 
-fn numbers(made: &PlanV1, fits: impl Fn(&StepV1) -> bool) -> Option<String> {
+fn step_numbers(document: &PlanV1, fits: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
     let all: Vec<String> =
-        made.steps.iter().filter(|step| fits(step)).map(|step| step.id.to_string()).collect();
+        document.steps.iter().filter(|step| fits(step)).map(|step| step.id.to_string()).collect();
     (!all.is_empty()).then(|| format!("{} {}", agree(all.len(), "step", "steps"), list(all, "and")))
 }
 
-fn interruptions(plan: &Plan, made: &PlanV1) -> String {
-    let shown: Vec<String> = made
+fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
+    let shown: Vec<String> = document
         .interruptions
         .iter()
-        .take(MOST_LINES)
+        .take(MAX_LINES)
         .map(|one| format!("{} is {}", name(&one.of), one.length()))
         .collect();
-    let not_simulated = made.not_simulated_line();
+    let not_simulated = document.not_simulated_line();
     let others_stay =
-        plan.workloads.names().iter().any(|name| made.interruptions.iter().all(|one| one.of != **name));
-    let known = match made.interruptions.len() - shown.len() {
+        plan.workloads.names().iter().any(|name| document.interruptions.iter().all(|one| one.of != **name));
+    let known = match document.interruptions.len() - shown.len() {
         _ if shown.is_empty() => {
             return not_simulated.unwrap_or_else(|| "Nothing is interrupted.".to_owned());
         }
@@ -154,7 +171,7 @@ fn interruptions(plan: &Plan, made: &PlanV1) -> String {
     [known].into_iter().chain(not_simulated).collect::<Vec<_>>().join(" ")
 }
 
-fn row(step: &StepV1) -> Vec<String> {
+fn table_row(step: &RehearsedStepV1) -> Vec<String> {
     let interrupts = match &step.interrupts[..] {
         _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),
@@ -169,9 +186,9 @@ fn row(step: &StepV1) -> Vec<String> {
     ]
 }
 
-fn roles(plan: &Plan, made: &PlanV1) -> Vec<RoleV1> {
+fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
     let mut roles: Vec<RoleV1> = Vec::new();
-    for one in &made.interruptions {
+    for one in &document.interruptions {
         let Some(role) = [&plan.end, &plan.start]
             .into_iter()
             .map(|cluster| cluster.description().role_of(&one.of))
@@ -179,7 +196,7 @@ fn roles(plan: &Plan, made: &PlanV1) -> Vec<RoleV1> {
         else {
             continue;
         };
-        // The longest interruption comes first.
+        // Interruptions are sorted longest first, so the first one of a role supplies its outage time.
         match roles.iter_mut().find(|known| known.role == role) {
             Some(known) => known.resources.push(one.of.clone()),
             None => roles.push(RoleV1 {
@@ -228,16 +245,21 @@ fn add_limits(answer: &mut AnswerV1, plan: &Plan) {
                 )
             }),
     );
-    answer.unknown.extend(plan.gate.open_promises.iter().map(|promise| format!("whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired estate")));
+    answer.unknown.extend(plan.gate.open_promises.iter().map(|promise| {
+        format!(
+            "whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired \
+         estate"
+        )
+    }));
     unknown::add(answer, start.estate(), &plan.unread_facts());
 }
 
-/// Adds the risks and the unread facts that `what-if` has for the same moves.
+/// Adds the risks and missing facts that `what-if` would report for the plan's role moves.
 fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
     for one in &plan.moves {
-        answer
-            .risks
-            .extend(one.assessment.effects.aftermath.risks.iter().map(|risk| risks::data(&one.estate, risk)));
+        answer.risks.extend(
+            one.assessment.effects.aftermath.risks.iter().map(|risk| risks::to_json(&one.estate, risk)),
+        );
         let reasons = ReasonV1::all(&one.estate, &one.assessment).into_iter();
         answer.reasons.extend(reasons.filter(|reason| reason.kind != ReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
@@ -249,7 +271,7 @@ fn add_moves(answer: &mut AnswerV1, plan: &Plan) {
     answer.unknown.retain(|line| seen.insert(line.clone()));
 }
 
-/// For each availability group that the plan fails over, the failover with the worst loss, or else the last.
+/// Returns one failover per availability group: the one with the worst data loss, or the last one on a tie.
 fn data_loss(plan: &Plan) -> Vec<DataLossV1> {
     let mut all = Vec::new();
     for one in &plan.moves {

@@ -1,4 +1,4 @@
-//! The answer of `redact`: what can be handed on, and what must not.
+//! The answer of `redact`: which files are safe to share, and which must stay private.
 
 use crate::json::answer::AnswerV1;
 use crate::json::redact::RedactV1;

@@ -1,4 +1,4 @@
-//! What must not fail meanwhile, in words.
+//! Describes the further failures that the cluster would not survive during or after a run.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +8,15 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_validator::written;
 
-use super::actions::connection;
+use super::actions::describe_connection;
 use super::wording::{node, nodes, resource, role};
 use crate::json::answer::RiskV1;
 use crate::text::phrases::{agree, list};
 
-/// A sentence for each stretch of the run that has risks. `until` says what ends those that last, where no node is missing.
+/// Returns one sentence per set of unavailable nodes. `until` opens the sentence for lasting risks that exist
+/// with all nodes up.
 pub(super) fn sentences(estate: &Estate, risks: &[Risk], until: &str) -> Vec<String> {
-    const MOST: usize = 3;
+    const MAX_SENTENCES: usize = 3;
     let mut stretches: Vec<NodeSet> = Vec::new();
     for risk in risks.iter().rev() {
         if !stretches.contains(&risk.away) {
@@ -27,7 +28,7 @@ pub(super) fn sentences(estate: &Estate, risks: &[Risk], until: &str) -> Vec<Str
         let when = match away.len() as usize {
             0 if risks.iter().any(|risk| risk.lasts) => until.to_owned(),
             0 => "Meanwhile".to_owned(),
-            // A node that is only paused still has its vote to lose.
+            // A paused node keeps its quorum vote, so its failure is still a risk.
             count
                 if away
                     .iter()
@@ -41,28 +42,31 @@ pub(super) fn sentences(estate: &Estate, risks: &[Risk], until: &str) -> Vec<Str
             if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
         format!(
             "{when}, {} must not fail{again}: {}.",
-            list(risks.iter().map(|risk| part(estate, &risk.fault)).collect::<BTreeSet<_>>(), "and"),
-            cost(estate, &risks)
+            list(
+                risks.iter().map(|risk| failing_component(estate, &risk.fault)).collect::<BTreeSet<_>>(),
+                "and"
+            ),
+            describe_cost(estate, &risks)
         )
     };
-    let mut sentences: Vec<String> = stretches.iter().take(MOST).map(sentence).collect();
-    if let more @ 1.. = stretches.len().saturating_sub(MOST) {
+    let mut sentences: Vec<String> = stretches.iter().take(MAX_SENTENCES).map(sentence).collect();
+    if let more @ 1.. = stretches.len().saturating_sub(MAX_SENTENCES) {
         sentences.push(format!("There are such risks at {more} more of the steps (--show risks)."));
     }
     sentences
 }
 
-/// What it is that fails.
-fn part(estate: &Estate, fault: &Action) -> String {
+/// Names the component that fails in a fault.
+fn failing_component(estate: &Estate, fault: &Action) -> String {
     match fault {
         Action::NodePowerOff(of) => node(estate, *of),
         Action::Fail(of) => resource(estate, *of),
-        Action::NetworkCut(of) => connection(estate, of),
+        Action::NetworkCut(of) => describe_connection(estate, of),
         _ => "the witness".to_owned(),
     }
 }
 
-fn cost(estate: &Estate, risks: &[&Risk]) -> String {
+fn describe_cost(estate: &Estate, risks: &[&Risk]) -> String {
     let would = if risks.iter().all(|risk| risk.offline == risks[0].offline) { "would" } else { "could" };
     if risks.iter().any(|risk| risk.stops_cluster) {
         return format!("the whole cluster {would} stop");
@@ -81,8 +85,8 @@ fn cost(estate: &Estate, risks: &[&Risk]) -> String {
     list(costs, "and")
 }
 
-/// One risk, for programs.
-pub(super) fn data(estate: &Estate, risk: &Risk) -> RiskV1 {
+/// Converts a risk to its JSON form.
+pub(super) fn to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
     RiskV1 {
         fault: written::line(estate, &risk.fault),
         while_away: risk.away.iter().map(|node| estate.cluster.nodes[node].name.clone()).collect(),

@@ -1,4 +1,4 @@
-//! The answer of `run`: whether it goes as the files expect, and what happens.
+//! The answer of `run`: whether the scenarios meet their expectations, and what happens in them.
 
 use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Assessment;
@@ -6,33 +6,35 @@ use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 use callboard_validator::finding::{Report, Severity};
 
-use super::impact::Simulated;
-use super::wording::{simulated_from, states};
-use crate::analysis::outcome::{Course, Outcome, Played};
+use super::impact::AssessedRun;
+use super::wording::{simulated_from, spell_out_states};
+use crate::analysis::outcome::{Outcome, SimulatedScenario, SimulationResult};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::phrases::{agree, cut};
 use crate::text::plural;
 
-const MOST_FAILURES: usize = 5;
-const MOST_SCENARIOS: usize = 18;
+const MAX_FAILURES: usize = 5;
+const MAX_SCENARIOS: usize = 18;
 
-/// Of one scenario or of a suite.
+/// Builds the answer for a single scenario or for a suite.
 pub(crate) fn of(outcomes: &[Outcome], unreadable: &[(String, Report)], seed: Option<u64>) -> AnswerV1 {
     match (outcomes, unreadable) {
-        ([one], []) => of_one(one, seed),
-        _ => of_suite(outcomes, unreadable),
+        ([one], []) => scenario_answer(one, seed),
+        _ => suite_answer(outcomes, unreadable),
     }
 }
 
-fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
+fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     let mut answer = match &outcome.course {
-        Course::Played(played) => {
+        SimulationResult::Played(simulated) => {
             let findings = &outcome.report.findings;
-            what_happens(&outcome.path, played, &played.assess(seed, findings), findings)
+            describe_run(&outcome.path, simulated, &simulated.assess(seed, findings), findings)
         }
-        Course::Refused(_) => AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned()),
+        SimulationResult::Refused(_) => {
+            AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned())
+        }
     };
-    let (all, failures) = (outcome.judgements().len(), failures(outcome));
+    let (all, failures) = (outcome.judgements().len(), failed_expectations(outcome));
     let count = match failures.len() {
         0 if all == 0 => "the file expects nothing".to_owned(),
         0 => format!("{all} of {} met", plural(all, "expectation")),
@@ -40,8 +42,8 @@ fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     };
     let mut first =
         vec![format!("{}  {}: {count}", outcome.verdict().to_uppercase(), cut(outcome.title(), 160))];
-    first.extend(failures.iter().take(MOST_FAILURES).cloned());
-    if let more @ 1.. = failures.len().saturating_sub(MOST_FAILURES) {
+    first.extend(failures.iter().take(MAX_FAILURES).cloned());
+    if let more @ 1.. = failures.len().saturating_sub(MAX_FAILURES) {
         first.push(format!("{more} more (--show expectations)"));
     }
     answer.sentences.splice(..0, first);
@@ -68,18 +70,23 @@ fn of_one(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
     answer
 }
 
-fn what_happens(path: &str, played: &Played, assessment: &Assessment, findings: &[Finding]) -> AnswerV1 {
-    let (scenario, run) = (&played.rehearsal.scenario, &played.run);
+fn describe_run(
+    path: &str,
+    simulated: &SimulatedScenario,
+    assessment: &Assessment,
+    findings: &[Finding],
+) -> AnswerV1 {
+    let (scenario, run) = (&simulated.rehearsal.scenario, &simulated.run);
     let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
     let answer =
-        Simulated { path, scenario, steps, before: &World::new(scenario), run, assessment, findings }
+        AssessedRun { path, scenario, steps, before: &World::new(scenario), run, assessment, findings }
             .answer();
     let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
     AnswerV1 { verdict: None, reasons: Vec::new(), table, ..answer }
 }
 
-/// Each expectation that is not met, with the place where it is written.
-fn failures(outcome: &Outcome) -> Vec<String> {
+/// Describes each failed expectation, with its file and line.
+fn failed_expectations(outcome: &Outcome) -> Vec<String> {
     let failure = |(number, judgement): (usize, &Judgement)| {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
         let expected = match judgement.key_and_expectation() {
@@ -91,12 +98,16 @@ fn failures(outcome: &Outcome) -> Vec<String> {
             }
             _ => format!("`{}`", judgement.text),
         };
-        states(&format!("{}{line} expects {expected}. Found: {}", outcome.path, judgement.observed()))
+        spell_out_states(&format!(
+            "{}{line} expects {expected}. Found: {}",
+            outcome.path,
+            judgement.observed()
+        ))
     };
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }
 
-fn of_suite(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
+fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let all = outcomes.len() + unreadable.len();
     let verdict = if passed.len() == all { "PASS" } else { "FAIL" };
@@ -113,17 +124,17 @@ fn of_suite(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
     let wrong = failed.iter().map(|one| {
         (
             one.verdict(),
-            failures(one)
+            failed_expectations(one)
                 .into_iter()
                 .next()
                 .unwrap_or_else(|| format!("{}: the cluster keeps changing state", one.path)),
         )
     });
-    let fine = passed.iter().filter(|_| all <= MOST_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
+    let fine = passed.iter().filter(|_| all <= MAX_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
     answer.table = TableV1::of(
         &["RESULT", "SCENARIO"],
         broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
-        MOST_SCENARIOS,
+        MAX_SCENARIOS,
     );
     if !failed.is_empty() {
         answer.to_do.push(format!(

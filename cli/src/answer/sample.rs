@@ -4,37 +4,37 @@ use callboard_sim::model::time::Millis;
 
 use crate::analysis::sampling::subject::StoredSubject;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::sample::{CauseV1, IntervalV1, LifeV1, RareV1, SampleV1};
+use crate::json::sample::{CauseV1, IntervalV1, RareV1, SampleV1, SingleRunV1};
 use crate::text::phrases::{duration, list, name};
 use crate::text::plural;
 
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
-const MOST_ROWS: usize = 8;
+const MAX_ROWS: usize = 8;
 
 pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
-    let mut answer = estimate(&sample.of, &sample.unavailability, sample.complete, &sample.path);
+    let mut answer = headline_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
     answer.sentences.push(match &sample.outage_ms {
         Some(outage) => format!(
             "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
-            figure(sample.outages_per_year),
+            format_number(sample.outages_per_year),
             duration(Millis(outage.p50)),
-            figure(years),
+            format_number(years),
             duration(Millis(outage.max))
         ),
         None => format!(
             "There was no outage in {} simulated years. For rarer ones, raise --runs or use --rare.",
-            figure(years)
+            format_number(years)
         ),
     });
     if sample.looks_well > 0.0 {
         answer.sentences.push(format!(
             "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
-            a_year(sample.looks_well)
+            downtime_per_year(sample.looks_well)
         ));
     }
     let packages = sample.packages.iter().map(|one| {
-        format!("{} of {}", figure(one.lost_per_year.mean + one.refused_per_year), name(&one.package))
+        format!("{} of {}", format_number(one.lost_per_year.mean + one.refused_per_year), name(&one.package))
     });
     if packages.len() > 0 {
         answer.sentences.push(format!(
@@ -44,16 +44,16 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
     }
     let row = |cause: &CauseV1| {
         vec![
-            failure(cause.failure.as_deref()),
+            failure_name(cause.failure.as_deref()),
             format!("{:.0} %", cause.share * 100.0),
-            figure(cause.outages as f64 / years),
+            format_number(cause.outages as f64 / years),
             duration(Millis(cause.mean_ms)),
         ]
     };
     answer.table = TableV1::of(
         &["WHAT FAILS", "SHARE OF DOWNTIME", "OUTAGES A YEAR", "AVERAGE LENGTH"],
         sample.causes.iter().map(row).collect(),
-        MOST_ROWS,
+        MAX_ROWS,
     );
     if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
         answer.to_do.push(format!(
@@ -65,7 +65,7 @@ pub(crate) fn of(sample: &SampleV1) -> AnswerV1 {
 }
 
 pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
-    let mut answer = estimate(&rare.of, &rare.unavailability, rare.complete, &rare.path);
+    let mut answer = headline_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.sentences.push(match rare.hits {
         0 => format!(
             "There was no outage in {} cycles, so there is no upper bound. Raise --runs.",
@@ -74,8 +74,8 @@ pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
         _ => format!(
             "With {} % confidence it is between {} and {}.",
             rare.unavailability.confidence * 100.0,
-            a_year(rare.unavailability.low),
-            a_year(rare.unavailability.high)
+            downtime_per_year(rare.unavailability.low),
+            downtime_per_year(rare.unavailability.high)
         ),
     });
     if rare.given_up > 0 {
@@ -87,7 +87,7 @@ pub(crate) fn of_rare(rare: &RareV1) -> AnswerV1 {
     answer
 }
 
-pub(crate) fn of_run(run: &LifeV1, parts: u16) -> AnswerV1 {
+pub(crate) fn of_run(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
     let mut answer = AnswerV1::new(format!(
         "{mark}Simulated run {} has {} of downtime in {}, over {}.",
@@ -102,15 +102,15 @@ pub(crate) fn of_run(run: &LifeV1, parts: u16) -> AnswerV1 {
         &["CAUSE", "OUTAGE"],
         outages
             .iter()
-            .map(|one| vec![failure(one.failure.as_deref()), duration(Millis(one.length_ms))])
+            .map(|one| vec![failure_name(one.failure.as_deref()), duration(Millis(one.length_ms))])
             .collect(),
-        MOST_ROWS,
+        MAX_ROWS,
     );
-    answer.basis = basis(&run.path);
+    answer.basis = closing_line(&run.path);
     answer
 }
 
-fn estimate(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
+fn headline_answer(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> AnswerV1 {
     let what = match StoredSubject::parse(of) {
         StoredSubject::Quorum => "for the cluster".to_owned(),
         StoredSubject::Nodes => "for a node".to_owned(),
@@ -118,36 +118,37 @@ fn estimate(of: &str, unavailability: &IntervalV1, complete: bool, path: &str) -
         StoredSubject::All(names) if names.len() > 3 => "in which at least one role is offline".to_owned(),
         StoredSubject::All(names) => format!("for {}", list(names.into_iter().map(name), "or")),
     };
-    // Two digits beyond the nines.
+    // Show two more digits after the leading nines.
     let digits =
         if unavailability.mean > 0.0 { (-unavailability.mean.log10()).clamp(1.0, 12.0) as usize } else { 0 };
     let mut answer = AnswerV1::new(format!(
         "Estimated {} of downtime a year {what}: {:.digits$} % available.",
-        a_year(unavailability.mean),
+        downtime_per_year(unavailability.mean),
         (1.0 - unavailability.mean) * 100.0
     ));
     if !complete {
         answer.sentences.push("INCOMPLETE: the figures cover only the runs that were finished.".to_owned());
     }
-    AnswerV1 { basis: basis(path), ..answer }
+    AnswerV1 { basis: closing_line(path), ..answer }
 }
 
-fn basis(path: &str) -> String {
+fn closing_line(path: &str) -> String {
     format!(
-        "Simulated from the failure rates in {path}, not measured. Planned work, and faults without a rate, are not included."
+        "Simulated from the failure rates in {path}, not measured. Planned work, and faults without a \
+         rate, are not included."
     )
 }
 
-fn failure(failure: Option<&str>) -> String {
+fn failure_name(failure: Option<&str>) -> String {
     failure.map_or("not working from the start".to_owned(), name)
 }
 
-fn a_year(share: f64) -> String {
+fn downtime_per_year(share: f64) -> String {
     duration(Millis((share * YEAR_MS).round() as u64))
 }
 
-/// With the digits that matter.
-fn figure(number: f64) -> String {
+/// Formats a number with at least two significant digits.
+fn format_number(number: f64) -> String {
     let digits = if number > 0.0 { (1.0 - number.log10().floor()).max(0.0) as usize } else { 0 };
     format!("{number:.digits$}")
 }

@@ -7,22 +7,22 @@ use callboard_sim::promise;
 
 use callboard_validator::written;
 
-use super::actions::{phrase, sequence};
+use super::actions::{describe_action, describe_sequence};
 use super::wording::{self, role};
 use crate::analysis::sweep::SweepResult;
-use crate::analysis::sweep_rows::{Harm, Row, SingleFaults};
+use crate::analysis::sweep_rows::{FaultEffect, FaultRow, SingleFaults};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::{agree, argument, duration, list};
 use crate::text::plural;
 
-const MOST_ROWS: usize = 12;
+const MAX_ROWS: usize = 12;
 
-pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
-    let estate = &swept.vocabulary.estate;
-    let hits = SingleFaults::of(swept);
-    let mut answer = AnswerV1::new(headline(swept, &hits));
-    if let count @ 1.. = hits.count(Harm::WrongConfiguration) {
+pub(crate) fn of(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
+    let estate = &sweep.vocabulary.estate;
+    let hits = SingleFaults::of(sweep);
+    let mut answer = AnswerV1::new(headline(sweep, &hits));
+    if let count @ 1.. = hits.count(FaultEffect::WrongConfiguration) {
         answer
             .sentences
             .push(format!("After {} SSIS is online with the wrong configuration.", plural(count, "fault")));
@@ -30,14 +30,21 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
     if !result.complete {
         answer.sentences[0].insert_str(0, "INCOMPLETE: so far, ");
         answer.sentences.push(format!("Not tried: {}.", result.not_visited.join("; ")));
-        if !swept.found.coupled.is_empty() {
-            let roles = list(swept.found.coupled.iter().map(|one| role(estate, *one)), "and");
-            answer.sentences.push(format!("The roles {roles} depend on each other, and their random outcomes have too many combinations."));
+        if !sweep.found.coupled.is_empty() {
+            let roles = list(sweep.found.coupled.iter().map(|one| role(estate, *one)), "and");
+            answer.sentences.push(format!(
+                "The roles {roles} depend on each other, and their random outcomes have too many \
+                 combinations."
+            ));
         }
-        answer.to_do.push("To try everything, raise --max-states, or narrow the question with --only, --typical or --mode settled.".to_owned());
+        answer.to_do.push(
+            "To try everything, raise --max-states, or narrow the question with --only, --typical or \
+                 --mode settled."
+                .to_owned(),
+        );
     }
-    add_promises(&mut answer, swept, result);
-    super::availability::sweep::add(&mut answer, estate, &swept.groups);
+    add_promises(&mut answer, sweep, result);
+    super::availability::sweep::add(&mut answer, estate, &sweep.groups);
     if let Some(names) = &result.assumptions_that_matter {
         answer.sentences.push(match names.is_empty() {
             true => "No other value of an assumption changes whether a promise is kept.".to_owned(),
@@ -46,34 +53,34 @@ pub(crate) fn of(swept: &SweepResult, result: &SweepV1) -> AnswerV1 {
             }
         });
     }
-    answer.unknown.extend(swept.share_site.decides.then(|| super::unknown::SHARE_SITE.to_owned()));
+    answer.unknown.extend(sweep.share_site.decides.then(|| super::unknown::SHARE_SITE.to_owned()));
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     answer.table = TableV1::of(
         &["IF", "ROLES", "RESULT"],
-        hits.rows.iter().map(|one| row(estate, one, all_roles)).collect(),
-        MOST_ROWS,
+        hits.rows.iter().map(|one| table_row(estate, one, all_roles)).collect(),
+        MAX_ROWS,
     );
-    if let Some(worst) = hits.first_lasting() {
-        let command = what_if_command(swept, worst);
+    if let Some(worst) = hits.first_needing_repair() {
+        let command = what_if_command(sweep, worst);
         answer.to_do.push(format!("Start with the first fault that needs a person: {command}"));
     }
-    answer.assumed = swept.found.knobs.iter().map(|one| wording::assumption(estate, one)).collect();
-    answer.basis = wording::simulated_from(&swept.path);
+    answer.assumed = sweep.found.knobs.iter().map(|one| wording::assumption(estate, one)).collect();
+    answer.basis = wording::simulated_from(&sweep.path);
     answer
 }
 
 /// The command line that simulates one fault of a sweep.
-pub(crate) fn what_if_command(swept: &SweepResult, fault: &Action) -> String {
+pub(crate) fn what_if_command(sweep: &SweepResult, fault: &Action) -> String {
     let word = |(key, value): (&str, String)| {
         argument(&if ["do", "target"].contains(&key) { value } else { format!("{key}={value}") })
     };
-    let words: Vec<String> = written::words(&swept.vocabulary.estate, fault).into_iter().map(word).collect();
-    format!("callboard what-if {} {}", argument(&swept.path), words.join(" "))
+    let words: Vec<String> = written::words(&sweep.vocabulary.estate, fault).into_iter().map(word).collect();
+    format!("callboard what-if {} {}", argument(&sweep.path), words.join(" "))
 }
 
-fn headline(swept: &SweepResult, hits: &SingleFaults<'_>) -> String {
-    let faults = plural(swept.vocabulary.script.len() + swept.idle_paths, "single fault");
-    let offline = hits.count(Harm::UntilRepaired);
+fn headline(sweep: &SweepResult, hits: &SingleFaults<'_>) -> String {
+    let faults = plural(sweep.vocabulary.script.len() + sweep.idle_paths, "single fault");
+    let offline = hits.count(FaultEffect::UntilRepaired);
     let longest = hits.longest_outage().map(duration);
     match (offline, longest) {
         (0, None) => format!("0 of {faults} would interrupt a role."),
@@ -82,12 +89,13 @@ fn headline(swept: &SweepResult, hits: &SingleFaults<'_>) -> String {
         }
         (_, None) => format!("{offline} of {faults} would leave a role offline."),
         (_, Some(longest)) => format!(
-            "{offline} of {faults} would leave a role offline. Other outages end by themselves within {longest}."
+            "{offline} of {faults} would leave a role offline. Other outages end by themselves within \
+             {longest}."
         ),
     }
 }
 
-fn row(estate: &Estate, row: &Row<'_>, all_roles: usize) -> Vec<String> {
+fn table_row(estate: &Estate, row: &FaultRow<'_>, all_roles: usize) -> Vec<String> {
     let others = match row.faults - 1 {
         0 => String::new(),
         more => format!(", or {}", plural(more, "other fault")),
@@ -105,18 +113,20 @@ fn row(estate: &Estate, row: &Row<'_>, all_roles: usize) -> Vec<String> {
     let up_to = if row.roles.len() > 1 || row.roles_at_once.is_some() { "up to " } else { "" };
     let length = format!("{up_to}{}", duration(row.longest));
     let result = match row.harm {
-        Harm::WrongConfiguration => "online, wrong configuration".to_owned(),
-        Harm::UntilRepaired if row.only_helpers => "database online; helper down until repaired".to_owned(),
+        FaultEffect::WrongConfiguration => "online, wrong configuration".to_owned(),
+        FaultEffect::UntilRepaired if row.only_helpers => {
+            "database online; helper down until repaired".to_owned()
+        }
         _ if row.only_helpers => format!("database online; helper down for {length}"),
-        Harm::UntilRepaired => "offline until repaired".to_owned(),
-        Harm::UntilRetry => format!("offline for {length}, until a retry"),
-        Harm::Outage => format!("offline for {length}"),
+        FaultEffect::UntilRepaired => "offline until repaired".to_owned(),
+        FaultEffect::UntilRetry => format!("offline for {length}, until a retry"),
+        FaultEffect::Outage => format!("offline for {length}"),
     };
-    vec![phrase(estate, row.fault) + &others, roles, result]
+    vec![describe_action(estate, row.fault) + &others, roles, result]
 }
 
-fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {
-    let estate = &swept.vocabulary.estate;
+fn add_promises(answer: &mut AnswerV1, sweep: &SweepResult, result: &SweepV1) {
+    let estate = &sweep.vocabulary.estate;
     let count = |held| result.promises.iter().filter(|promise| promise.held == held).count();
     let all = plural(result.promises.len(), "promise");
     let open = match count(None) {
@@ -135,19 +145,19 @@ fn add_promises(answer: &mut AnswerV1, swept: &SweepResult, result: &SweepV1) {
         ),
         broken => format!("{broken} of {all} {} broken{open}:", agree(broken, "is", "are")),
     });
-    for (promise, when) in breaches(swept) {
+    for (promise, when) in breaches(sweep) {
         answer.sentences.push(format!("- {}: {when}.", wording::promise(estate, &estate.promises[promise])));
     }
 }
 
 /// The position of each broken promise in the estate, and a clause with the faults that break it.
-pub(crate) fn breaches(swept: &SweepResult) -> impl Iterator<Item = (usize, String)> {
-    let estate = &swept.vocabulary.estate;
-    swept.found.broken.iter().zip(&swept.examples).map(move |(broken, example)| {
-        let start = &swept.found.starts[usize::from(broken.path.start)].world;
+pub(crate) fn breaches(sweep: &SweepResult) -> impl Iterator<Item = (usize, String)> {
+    let estate = &sweep.vocabulary.estate;
+    sweep.found.broken.iter().zip(&sweep.examples).map(move |(broken, example)| {
+        let start = &sweep.found.starts[usize::from(broken.path.start)].world;
         let faults: Vec<&Action> = example.scenario.script.iter().map(|step| &step.action).collect();
         let when = match promise::holds(estate, start, &estate.promises[broken.breach.promise]) {
-            true => format!("not if {}", sequence(estate, &faults)),
+            true => format!("not if {}", describe_sequence(estate, &faults)),
             false => "not even without a fault".to_owned(),
         };
         (broken.breach.promise, when)

@@ -1,4 +1,4 @@
-//! The few moments of a run that people ask about.
+//! Builds the short timeline of a run for the answer.
 
 use callboard_sim::impact::RoleImpact;
 use callboard_sim::model::estate::Estate;
@@ -7,14 +7,14 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::world::{NodeState, ResourceState};
 
-use super::actions::phrase;
-use super::impact::Simulated;
+use super::actions::describe_action;
+use super::impact::AssessedRun;
 use super::wording::{node, resource, role};
 use crate::text::phrases::duration;
 
-/// What was done, who noticed, and what became of these roles.
-pub(super) fn rows(of: &Simulated<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
-    let done = of.steps.iter().map(|(at, action)| (*at, phrase(of.estate(), action)));
+/// Returns the timeline rows: the injected steps, the cluster's reactions, and the state changes of `roles`.
+pub(super) fn rows(of: &AssessedRun<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
+    let done = of.steps.iter().map(|(at, action)| (*at, describe_action(of.estate(), action)));
     let mut moments: Vec<(SimTime, String)> = done
         .chain(of.run.trace.iter().filter_map(|record| Some((record.at, event(of.estate(), roles, record)?))))
         .collect();

@@ -1,4 +1,4 @@
-//! The facts that an answer needs and the estate doesn't state, each with the way to find it out.
+//! Lists the facts that an answer depends on but the estate does not state, each with the way to find it out.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,8 +17,8 @@ use super::wording::{node, resource};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{list, name};
 
-pub(super) const SHARE_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster loses its vote too; \
-state `share-path` of the witness, and `site` in a `[[share]]` with that `path`";
+pub(super) const SHARE_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
+     loses its vote too; state `share-path` of the witness, and `site` in a `[[share]]` with that `path`";
 
 pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> String {
     let to_do = match gap {
@@ -31,14 +31,14 @@ pub(super) fn configuration(estate: &Estate, service: ResourceId, gap: Gap) -> S
     format!("which configuration {} reads; {to_do}", resource(estate, service))
 }
 
-/// Adds one line for each key, the strongest influence first.
+/// Adds one line per missing key, the most influential first.
 pub(crate) fn add(answer: &mut AnswerV1, estate: &Estate, facts: &[Unread]) {
     let mut by_key: BTreeMap<(Influence, &str, Option<&str>), Vec<String>> = BTreeMap::new();
     for Unread { fact, influence } in facts {
         by_key
             .entry((*influence, fact.key, reading_command(estate, fact)))
             .or_default()
-            .push(owner(estate, fact));
+            .push(object_label(estate, fact));
     }
     answer.unknown.extend(by_key.into_iter().map(|((_, key, command), of)| {
         let to_do = match command {
@@ -50,7 +50,7 @@ pub(crate) fn add(answer: &mut AnswerV1, estate: &Estate, facts: &[Unread]) {
     }));
 }
 
-/// Some facts as a short noun phrase; `None` if there are none.
+/// Summarizes missing facts as a short noun phrase; `None` if there are none.
 pub(crate) fn summary(estate: &Estate, facts: impl Iterator<Item = UnknownFact>) -> Option<String> {
     let facts: Vec<UnknownFact> = facts.collect();
     let keys: BTreeSet<&str> = facts.iter().map(|fact| fact.key).collect();
@@ -59,11 +59,11 @@ pub(crate) fn summary(estate: &Estate, facts: impl Iterator<Item = UnknownFact>)
         [UnknownFact { of: Object::Cluster, key: key @ ("node" | "group" | "resource" | "network") }] => {
             format!("a list that was not read (`[[{key}]]`)")
         }
-        [fact] => format!("a fact that was not read (`{}` of {})", fact.key, owner(estate, &fact)),
+        [fact] => format!("a fact that was not read (`{}` of {})", fact.key, object_label(estate, &fact)),
         _ => format!("facts that were not read ({})", list(keys.iter().map(|key| format!("`{key}`")), "and")),
     })
 }
 
-fn owner(estate: &Estate, fact: &UnknownFact) -> String {
+fn object_label(estate: &Estate, fact: &UnknownFact) -> String {
     if fact.of == Object::Cluster { "the cluster".to_owned() } else { name(&object_name(estate, fact.of)) }
 }

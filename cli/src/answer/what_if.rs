@@ -10,8 +10,8 @@ use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
-use super::flaws;
-use super::impact::Simulated;
+use super::impact::AssessedRun;
+use super::validation;
 use super::wording::nodes;
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{argument, name};
@@ -19,16 +19,23 @@ use crate::text::phrases::{argument, name};
 pub(crate) fn of(
     path: &str,
     chain: &Chain,
-    played: &ChainOutcome,
+    outcome: &ChainOutcome,
     assessment: &Assessment,
     report: &Report,
     new_findings: &[Finding],
 ) -> AnswerV1 {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
-    let script = chain.script(&played.starts);
+    let script = chain.script(&outcome.starts);
     let steps = script.iter().map(|step| (step.at, &step.action)).collect();
-    let simulated =
-        Simulated { path, scenario, steps, before: &played.before, run: &played.run, assessment, findings };
+    let simulated = AssessedRun {
+        path,
+        scenario,
+        steps,
+        before: &outcome.before,
+        run: &outcome.run,
+        assessment,
+        findings,
+    };
     let mut answer = simulated.answer();
     let (estate, effects, gone) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
@@ -38,26 +45,26 @@ pub(crate) fn of(
         );
     }
     if answer.to_do.is_empty() && !gone.is_empty() {
-        let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.is_helped();
+        let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
         let more = if needs_no_help { " The roles need no help." } else { "" };
         answer.to_do.push(format!("Bring {} back.{more}", nodes(estate, gone)));
     }
     let hit: BTreeSet<_> =
-        played.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
+        outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
     let older: Vec<Finding> = findings.iter().filter(|one| !new_findings.contains(one)).cloned().collect();
-    flaws::add_new(&mut answer, new_findings);
-    answer.sentences.extend(script.iter().find_map(|step| stored_value(estate, &step.action)));
-    flaws::add_first_error(&mut answer, estate, &older, &|role| hit.contains(&role));
-    // The advice for a wrong configuration leads to `validate` already.
+    validation::add_new(&mut answer, new_findings);
+    answer.sentences.extend(script.iter().find_map(|step| next_start_note(estate, &step.action)));
+    validation::add_first_error(&mut answer, estate, &older, &|role| hit.contains(&role));
+    // The advice for a wrong configuration already points to `validate`.
     if !effects.is_wrong() {
-        flaws::advise_validate(&mut answer, path, &older);
+        validation::advise_validate(&mut answer, path, &older);
     }
-    answer.sentences.extend(script.iter().find_map(|step| which_is_meant(estate, &step.action)));
+    answer.sentences.extend(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
     answer
 }
 
-/// Explains a `set` whose value counts only from the next start.
-fn stored_value(estate: &Estate, action: &Action) -> Option<String> {
+/// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.
+fn next_start_note(estate: &Estate, action: &Action) -> Option<String> {
     let Action::Set(setting) = action else { return None };
     let (Settable::Resource(of), Effect::NextStart) = (setting.of, setting.consequence.effect) else {
         return None;
@@ -66,8 +73,8 @@ fn stored_value(estate: &Estate, action: &Action) -> Option<String> {
     Some(format!("A new value of `{key}` takes effect only when {of} restarts or fails over."))
 }
 
-/// Of an order that fits both a role and the resource of the same name.
-fn which_is_meant(estate: &Estate, action: &Action) -> Option<String> {
+/// Returns a note if the action's target names both a role and a resource.
+fn ambiguous_name_note(estate: &Estate, action: &Action) -> Option<String> {
     let role = match action {
         Action::OnlineGroup(role) | Action::OfflineGroup(role) => *role,
         Action::Set(setting) => match setting.of {

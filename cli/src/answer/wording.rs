@@ -1,4 +1,4 @@
-//! Words for people, for the things of an estate and for the fixed words that programs read.
+//! Turns cluster objects and machine-readable keywords into words for people.
 
 use std::collections::BTreeSet;
 
@@ -37,22 +37,22 @@ pub(super) fn store(store: StoreName) -> &'static str {
     }
 }
 
-/// A text with states such as `Online@N1`.
-pub(crate) fn states(text: &str) -> String {
-    let mut said = String::with_capacity(text.len() + " on ".len());
+/// Rewrites states such as `Online@N1` in a text to `Online on N1`.
+pub(crate) fn spell_out_states(text: &str) -> String {
+    let mut result = String::with_capacity(text.len() + " on ".len());
     for part in text.split_inclusive('@') {
         let is_state = |before: &&str| {
             ["Online", "Offline", "Failed", "Pending"].iter().any(|state| before.ends_with(state))
         };
         match part.strip_suffix('@').filter(is_state) {
-            Some(before) => said.extend([before, " on "]),
-            None => said.push_str(part),
+            Some(before) => result.extend([before, " on "]),
+            None => result.push_str(part),
         }
     }
-    said
+    result
 }
 
-/// Why a client is refused, from its verdict.
+/// Translates the verdict of a refused client request into a short reason.
 pub(super) fn refusal(verdict: &str) -> &str {
     match verdict {
         "denied-double-hop" => "double hop",
@@ -65,7 +65,7 @@ pub(super) fn refusal(verdict: &str) -> &str {
     }
 }
 
-/// A client's verdict as yes, or no with the reason.
+/// Formats a client's verdict as "yes", "unknown", or "no" with the reason.
 pub(crate) fn yes_or_no(verdict: &str) -> String {
     match verdict {
         "allowed" => "yes".to_owned(),
@@ -74,7 +74,7 @@ pub(crate) fn yes_or_no(verdict: &str) -> String {
     }
 }
 
-/// What is wrong with a configuration, from its word in `effective`.
+/// Translates a keyword such as `wrong-file` into a description of the SSIS configuration problem.
 pub(super) fn configuration(effective: &str) -> &str {
     match effective {
         "wrong-file" => "it reads another configuration file",
@@ -85,7 +85,7 @@ pub(super) fn configuration(effective: &str) -> &str {
     }
 }
 
-/// The start of a service with a wrong configuration, as a clause.
+/// Describes a service that comes online with a wrong configuration, as a clause.
 pub(super) fn wrong_start(estate: &Estate, service: ResourceId, on: NodeId, effective: Effective) -> String {
     format!(
         "{} comes online on {} with the wrong configuration: {}",
@@ -95,11 +95,15 @@ pub(super) fn wrong_start(estate: &Estate, service: ResourceId, on: NodeId, effe
     )
 }
 
-/// A promise in plain words.
+/// Describes a `[[promise]]` of the estate in plain words.
 pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
     let condition = |condition: &Condition| match condition {
         Condition::Can { client, request } => {
-            format!("{} can {}", estate.clients[*client].name, super::actions::request(estate, *request))
+            format!(
+                "{} can {}",
+                estate.clients[*client].name,
+                super::actions::describe_request(estate, *request)
+            )
         }
         Condition::Is(expected) => match expected.subject {
             Subject::Resource(service)
@@ -110,7 +114,7 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
             {
                 format!("{} is online as intended", estate.resources[service].name)
             }
-            _ => states(&expected.text),
+            _ => spell_out_states(&expected.text),
         },
     };
     let after = match (promise.after.only_losses, promise.after.most) {
@@ -130,7 +134,7 @@ pub(crate) fn promise(estate: &Estate, promise: &Promise) -> String {
     )
 }
 
-/// `disk-challenge-wait = 6 s`.
+/// Formats an assumption with its value, such as `disk-challenge-wait = 6 s`.
 pub(crate) fn assumption(estate: &Estate, assumption: Assumption) -> String {
     let value = match assumption.info().domain {
         AllowedValues::Time(_) => duration(estate.assumptions.time(assumption)),
@@ -139,12 +143,12 @@ pub(crate) fn assumption(estate: &Estate, assumption: Assumption) -> String {
     format!("{} = {value}", assumption.name())
 }
 
-/// The last line: nobody may take an answer for live status.
+/// Returns the last line of an answer, which keeps readers from taking it for live status.
 pub(crate) fn simulated_from(files: &str) -> String {
     format!("Simulated from {files}; your cluster was not touched.")
 }
 
-/// The types of resources that start in a run, in times that the estate doesn't state.
+/// Lists the resource types that restart during a run and whose start and stop times are assumed.
 pub(crate) fn assumed_times(estate: &Estate, run: &Run) -> Vec<String> {
     let started = run
         .outages

@@ -1,11 +1,11 @@
-//! `compare`.
+//! The `compare` command: measures the trade-offs between placements of SSIS.
 
 use std::path::{Path, PathBuf};
 
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::subject::Lacks;
 
-use super::playable;
+use super::read_estate;
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::error::Error;
@@ -19,8 +19,8 @@ use crate::render;
 
 /// Compare SSIS in the SQL Server role with SSIS in a separate role
 ///
-/// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server, and while
-/// SSIS moves.
+/// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
+/// and while SSIS moves.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", sections(render::comparison::SECTIONS)))]
 pub struct Args {
@@ -37,12 +37,13 @@ pub struct Args {
     view: View,
 }
 
-/// Reads, simulates, renders.
+/// Runs `callboard compare`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut problems = AnswerV1::default();
-    let same = column(&args.same, &mut problems, io)?;
-    let different = column(&args.different, &mut problems, io)?;
-    let standalone = args.standalone.as_ref().map(|path| column(path, &mut problems, io)).transpose()?;
+    let same = measure_estate(&args.same, &mut problems, io)?;
+    let different = measure_estate(&args.different, &mut problems, io)?;
+    let standalone =
+        args.standalone.as_ref().map(|path| measure_estate(path, &mut problems, io)).transpose()?;
     let columns = ColumnsV1 { same, different, standalone };
     let table = table(&columns);
     let mut answer = answer::compare::of(&columns, &table);
@@ -59,18 +60,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-/// An estate, measured.
-fn column(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
+/// Reads and measures one estate, and adds its existing problems to `problems`.
+fn measure_estate(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
     let path = inputs::estate(path, io)?;
-    let (estate, report) = playable(&path, io)?;
+    let (estate, report) = read_estate(&path, io)?;
     answer::add_problems_of_estate(problems, &path, &estate, &report);
     match Measured::of(&estate) {
         Ok(measured) => Ok(Column { path, measured }),
-        Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: in_words(lacks) }),
+        Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing(lacks) }),
     }
 }
 
-fn in_words(lacks: Lacks) -> &'static str {
+fn describe_missing(lacks: Lacks) -> &'static str {
     match lacks {
         Lacks::Ssis => "no SSIS service: no resource runs one, and no node has one by itself",
         Lacks::SqlServer => "no resource of type `SQL Server`",

@@ -1,11 +1,11 @@
-//! `diff`.
+//! The `diff` command: compares two estates or two sets of runs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use crate::analysis::findings::FindingChanges;
-use crate::analysis::outcome::Course;
-use crate::analysis::outcome::{Outcome, Terms};
+use crate::analysis::outcome::SimulationResult;
+use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::progress::Progress;
@@ -33,8 +33,9 @@ const SECTIONS: &[&str] = &["settings", "differences"];
 
 /// Show what gets better or worse between two estates, or two runs
 ///
-/// Estates are compared by their settings, in normal operation and after each single fault. Runs are scenarios, or the JSON
-/// output of `run` or `what-if`; they are paired by title or file name. The exit code is 0 whatever differs.
+/// Estates are compared by their settings, in normal operation and after each single fault. Runs are
+/// scenarios, or the JSON output of `run` or `what-if`; they are paired by title or file name. The exit code
+/// is 0 whatever differs.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", sections(SECTIONS)))]
 pub struct Args {
@@ -49,13 +50,13 @@ pub struct Args {
     view: View,
 }
 
-/// What a file is.
-enum Compared {
+/// The parsed content of one input file of `diff`.
+enum DiffInput {
     Estate(Box<Estate>, Vec<Finding>),
     Runs(BTreeMap<String, EndState>),
 }
 
-/// Reads both, simulates what is no result yet, compares, shows.
+/// Runs `callboard diff`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     let (a, b) = (inputs::estate(&args.a, io)?, inputs::estate(&args.b, io)?);
@@ -64,7 +65,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut unseen = FindingChanges::default();
     let mut with_unread = Vec::new();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
-        (Compared::Estate(of_a, in_a), Compared::Estate(of_b, in_b)) => {
+        (DiffInput::Estate(of_a, in_a), DiffInput::Estate(of_b, in_b)) => {
             unseen = FindingChanges::between((&of_a, &in_a), (&of_b, &in_b));
             let both =
                 [(&a, &of_a), (&b, &of_b)].into_iter().filter(|(_, estate)| !estate.unknown.is_empty());
@@ -77,11 +78,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             );
             changed = settings::differences(io.files.as_ref(), &a, &b);
             let _progress = Progress::start("trying each fault", io);
-            estates::compare_without(*of_a, *of_b, &unseen.left_out).map_err(|count| too_many(&a, count))?
+            estates::compare_without(*of_a, *of_b, &unseen.left_out)
+                .map_err(|count| too_many_faults(&a, count))?
         }
-        (Compared::Runs(of_a), Compared::Runs(of_b)) => runs::compare(of_a, of_b),
-        (Compared::Estate(..), Compared::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (Compared::Runs(_), Compared::Estate(..)) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (DiffInput::Runs(of_a), DiffInput::Runs(of_b)) => runs::compare(of_a, of_b),
+        (DiffInput::Estate(..), DiffInput::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (DiffInput::Runs(_), DiffInput::Estate(..)) => return Err(Error::NotOfAKind { estate: b, run: a }),
     };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
@@ -91,9 +93,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
     let mut answer = answer::diff::of(&result, &summary);
     for (path, estate) in with_unread.iter().rev() {
-        answer::doubts::qualify_comparison(&mut answer, path, estate);
+        answer::uncertainty::qualify_comparison(&mut answer, path, estate);
     }
-    answer::flaws::add_changes(&mut answer, &unseen, &result);
+    answer::validation::add_changes(&mut answer, &unseen, &result);
     args.view.write(
         args.format,
         &answer,
@@ -110,27 +112,27 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn read(name: &str, io: &mut Io<'_>) -> Result<Compared, Error> {
+fn read(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
     let text = inputs::text(name, Origin::Typed, io)?;
     if FileFormat::of(name, &text) == FileFormat::Json {
         return runs::end_states(&text)
-            .map(Compared::Runs)
+            .map(DiffInput::Runs)
             .map_err(|why| Error::Unreadable { name: name.to_owned(), why });
     }
     if check::is_scenario_text(&text) {
-        return scenario(name, io).map(Compared::Runs);
+        return simulate_scenario(name, io).map(DiffInput::Runs);
     }
     let question = what_if::question(name, &[], None, io)?;
-    Ok(Compared::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
+    Ok(DiffInput::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
 }
 
-/// A scenario is simulated, and its result read as `run` would write it.
-fn scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, Error> {
-    match Outcome::of(io.files.as_ref(), name, Terms::default()) {
+/// Simulates a scenario, and reads its end state from the JSON that `run` would write.
+fn simulate_scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, Error> {
+    match Outcome::of(io.files.as_ref(), name, RunOptions::default()) {
         Ok(mut outcome) => {
-            // Of a trace, which can be far larger than the rest, only the answers to clients are compared.
-            if let Course::Played(played) = &mut outcome.course {
-                played.run.trace.retain(|record| matches!(record.what, RecordKind::ClientAnswered { .. }));
+            // The trace can be very large, and only its answers to clients are compared.
+            if let SimulationResult::Played(simulated) = &mut outcome.course {
+                simulated.run.trace.retain(|record| matches!(record.what, RecordKind::ClientAnswered { .. }));
             }
             let json = serde_json::to_string(&RunsV1::of(&[outcome])).expect("outputs are JSON");
             Ok(runs::end_states(&json).expect("what was just written is runs/1"))
@@ -139,7 +141,7 @@ fn scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, E
     }
 }
 
-fn too_many(path: &str, TooMany(count): TooMany) -> Error {
+fn too_many_faults(path: &str, TooMany(count): TooMany) -> Error {
     Error::TooMany {
         name: path.to_owned(),
         found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),

@@ -9,7 +9,7 @@ use callboard_validator::files::Origin;
 use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, QUERY, import};
 
 use super::options::view::{AnswerFormat, View, sections};
-use crate::disk::write::{self, NewContent};
+use crate::disk::write::{self, PendingWrite};
 use crate::disk::{name_of, path_of};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -76,7 +76,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let folder = path_of(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
     inputs::refuse_shipped(&name_of(&folder))?;
     for name in [ESTATE, LAST_IMPORT] {
-        inputs::within(&folder, name, io)?;
+        inputs::output_path(&folder, name, io)?;
     }
     let names = files(&args.paths, &folder)?;
     // A file is replaced only if it is still as it was read.
@@ -85,7 +85,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         read.borrow_mut()
             .entry(name.to_owned())
             .or_insert_with(|| {
-                write::present(&folder.join(name), false)
+                write::read_existing(&folder.join(name), false)
                     .map_err(|why| format!("`{}`: {why}", name_of(&folder.join(name))))
             })
             .clone()
@@ -101,11 +101,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let unwritable = |why: String| Error::Unwritable { name: name_of(&folder), why };
     let mut changed = Vec::new();
     for (name, bytes) in &imported.files.0 {
-        let (path, replaces) = (inputs::within(&folder, name, io)?, present(name).map_err(unwritable)?);
+        let (path, replaces) = (inputs::output_path(&folder, name, io)?, present(name).map_err(unwritable)?);
         fs::create_dir_all(path.parent().unwrap_or(&folder)).map_err(|why| unwritable(why.to_string()))?;
-        inputs::clean([path.as_path()].into_iter(), io)?;
+        inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;
         if replaces.as_ref() != Some(bytes) {
-            changed.push(NewContent { path, bytes: bytes.clone(), replaces, is_asked_for: false });
+            changed.push(PendingWrite { path, bytes: bytes.clone(), replaces, is_user_named: false });
         }
     }
     write::write(&changed)?;

@@ -63,7 +63,7 @@ fn list(format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn lesson(name: &str) -> Result<Lesson, Error> {
     match lessons::named(name) {
         Some(read) => read.map_err(|unreadable| defect(name, &unreadable.to_string())),
-        None => Err(Error::none_of("lesson", name, &lessons::names().collect::<Vec<_>>())),
+        None => Err(Error::unknown_name("lesson", name, &lessons::names().collect::<Vec<_>>())),
     }
 }
 

@@ -1,4 +1,4 @@
-//! `completions` and `man`.
+//! The `completions` and `man` commands.
 
 use clap::Command;
 use clap_complete::Shell;
@@ -10,7 +10,7 @@ use crate::io::Io;
 /// Print the script for tab completion in a shell
 #[derive(Debug, clap::Args)]
 pub(crate) struct Completions {
-    /// The shell
+    /// The shell to generate the script for
     shell: Shell,
 }
 
@@ -22,7 +22,7 @@ pub(crate) struct Man {
 }
 
 pub(crate) fn completions(args: &Completions, mut program: Command, io: &mut Io<'_>) -> Result<Exit, Error> {
-    // The generator panics when it can't write.
+    // The generator panics on a write error, so it writes to memory first.
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut program, "callboard", &mut script);
     io.out.write_all(&script)?;
@@ -34,7 +34,7 @@ pub(crate) fn man(args: &Man, mut program: Command, io: &mut Io<'_>) -> Result<E
     let page = match &args.command {
         None => &program,
         Some(name) => program.find_subcommand(name).ok_or_else(|| {
-            Error::none_of(
+            Error::unknown_name(
                 "command",
                 name,
                 &program.get_subcommands().map(Command::get_name).collect::<Vec<_>>(),

@@ -1,4 +1,4 @@
-//! `merge`.
+//! The `merge` command: adds up the shards of a sample.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, Read};
@@ -34,7 +34,7 @@ pub struct Args {
     view: View,
 }
 
-/// Reads, adds up, renders.
+/// Runs `callboard merge`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
     for path in &inputs::expanded(&args.shards) {
@@ -48,7 +48,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let wrong = |why: String| Error::Unreadable { name: name_of(&args.shards[0]), why };
     let confidence =
         study.confidence().ok_or_else(|| wrong("its confidence level is not supported".to_owned()))?;
-    let (tally, complete) = add_up(&shards).map_err(wrong)?;
+    let (tally, complete) = sum_shards(&shards).map_err(wrong)?;
     let Some(sample) = SampleV1::of(&study, confidence, &tally, complete) else {
         return Err(Error::NothingLived { name: study.path });
     };
@@ -62,7 +62,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-/// The shards of a file: one after the other, on a line each or as an editor has formatted them.
+/// Reads all shards in a file. They may be JSON lines or pretty-printed JSON values.
 fn read(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
     let wrong = |why: String| Error::Unreadable { name: name.to_owned(), why };
     let text = input::pieces(io.files.as_ref(), name, Origin::Typed).map_err(|why| wrong(why.to_string()))?;
@@ -91,7 +91,8 @@ fn read(name: &str, io: &Io<'_>) -> Result<Vec<(ShardV1, Tally)>, Error> {
     if text.limit() == 0 { Err(wrong(ReadError::TooLarge(FileFormat::Json).to_string())) } else { Ok(shards) }
 }
 
-/// Skips blanks, the marks of files that were joined, and the punctuation of a list. Tells whether anything follows.
+/// Skips whitespace, byte order marks, end-of-file marks and JSON array punctuation. Returns true if more
+/// input follows.
 fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
     while let Some(byte) = text.fill_buf()?.first() {
         if !" \t\r\n[,]\u{feff}\u{1a}".as_bytes().contains(byte) {
@@ -102,14 +103,15 @@ fn skip_separators(text: &mut impl BufRead) -> std::io::Result<bool> {
     Ok(false)
 }
 
-/// The sums, and whether nothing is missing. The error is what does not fit together.
-fn add_up(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
+/// Adds up the shards. Returns the totals and whether they are complete, or an error if the shards do not
+/// belong together.
+fn sum_shards(shards: &[(ShardV1, Tally)]) -> Result<(Tally, bool), String> {
     let (first, _) = &shards[0];
     let mut tally = Tally::of_nothing(first.study.failures.len(), first.study.packages.len());
     let mut seen = BTreeSet::new();
     for (shard, part) in shards {
         let [number, of] = shard.shard;
-        // Each computer may know the estate under another path.
+        // The path of the estate may differ between computers, so it is not compared.
         let study = StudyV1 { path: first.study.path.clone(), ..shard.study.clone() };
         if study != first.study || of != first.shard[1] {
             return Err(format!(

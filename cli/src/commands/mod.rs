@@ -1,4 +1,4 @@
-//! The commands: each reads, calls the library, renders, and ends with an exit code.
+//! The subcommands. Each reads its input, calls the library, renders the result, and returns an exit code.
 
 pub(crate) mod change;
 pub mod compare;
@@ -31,18 +31,21 @@ use callboard_validator::finding::{Report, Severity};
 use callboard_validator::survey::ResourceType;
 
 use crate::disk::name_of;
-use crate::disk::write::{self, NewContent};
+use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::render;
 use crate::text::printable;
 
-pub use options::{FailOn, Format, verbs as asked};
+#[deprecated(note = "moved to `options::verbs`")]
+#[doc(hidden)]
+pub use options::verbs as asked;
+pub use options::{FailOn, Format};
 pub use validate::{show_harm, suggest};
 
-/// Reads an estate that is to be simulated, with what its validation found.
-fn playable(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
+/// Reads and validates an estate for simulation. Returns it with the validation report.
+fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     take_estate(check::estate(io.files.as_ref(), name), name, io)
 }
 
@@ -56,14 +59,15 @@ fn with_or_without_cluster(name: &str, io: &mut Io<'_>) -> Result<(Estate, Repor
 fn take_estate(mut report: Report, name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     match report.estate.take() {
         Some(estate) if Error::unreadable(&report, name).is_none() => {
-            warn_of_misreadings(&report, &estate, io)?;
+            warn_about_doubtful_input(&report, &estate, io)?;
             Ok((*estate, report))
         }
         _ => Err(cannot_simulate(&report, name, io)),
     }
 }
 
-/// Shows what is wrong with an estate or scenario that cannot be simulated, and says so.
+/// Prints the errors that prevent an estate or scenario from being simulated, and returns the command's
+/// error.
 fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
     if let Some(error) = Error::unreadable(report, name) {
         return error;
@@ -77,9 +81,10 @@ fn cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error {
     }
 }
 
-/// Warns of what was read although it may not be what was meant: the answer rests on it.
-fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
-    const MOST: usize = 5;
+/// Warns about input that may have been misread, such as unknown keys or resource types, because the answer
+/// depends on it.
+fn warn_about_doubtful_input(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
+    const MAX_WARNINGS: usize = 5;
     let types: BTreeSet<&str> = estate.resources.iter().map(|resource| resource.type_name.as_str()).collect();
     let unknown =
         types.into_iter().filter(|name| !name.is_empty() && ResourceType::named(name) == ResourceType::Other);
@@ -96,7 +101,7 @@ fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Res
         format!("{}{}{}", place.unwrap_or_default(), finding.message, help.unwrap_or_default())
     });
     let mut warnings = doubtful.chain(unknown);
-    for warning in warnings.by_ref().take(MOST) {
+    for warning in warnings.by_ref().take(MAX_WARNINGS) {
         writeln!(io.err, "warning: {}", printable(&warning))?;
     }
     if let more @ 1.. = warnings.count() {
@@ -105,14 +110,15 @@ fn warn_of_misreadings(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Res
     Ok(())
 }
 
-/// An estate, or the exports of a cluster, in the form that can be changed.
-fn described(path: &Path, io: &mut Io<'_>) -> Result<Description, Error> {
+/// Reads an estate, or the exports of a cluster, as an editable description.
+fn read_description(path: &Path, io: &mut Io<'_>) -> Result<Description, Error> {
     let name = inputs::estate(path, io)?;
-    playable(&name, io)?;
+    read_estate(&name, io)?;
     Description::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
 }
 
-/// Writes files into a folder, all or none. `replaces` says what becomes of one that is there with other content.
+/// Writes all files into a folder, or none. `replaces` decides whether to overwrite an existing file that has
+/// different content.
 fn write_folder(
     folder: &Path,
     files: Vec<(String, Vec<u8>)>,
@@ -122,18 +128,18 @@ fn write_folder(
     inputs::refuse_shipped(&name_of(folder))?;
     let mut changed = Vec::new();
     for (name, bytes) in files {
-        let path = inputs::within(folder, &name, io)?;
+        let path = inputs::output_path(folder, &name, io)?;
         let unwritable = |why: String| Error::Unwritable { name: name_of(&path), why };
         std::fs::create_dir_all(path.parent().unwrap_or(folder))
             .map_err(|why| unwritable(why.to_string()))?;
-        inputs::clean([path.as_path()].into_iter(), io)?;
-        let present = write::present(&path, false).map_err(unwritable)?;
+        inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;
+        let present = write::read_existing(&path, false).map_err(unwritable)?;
         if present
             .as_ref()
             .map_or(Ok(true), |old| if *old == bytes { Ok(false) } else { replaces(old, &bytes) })
             .map_err(|why| unwritable(why.to_owned()))?
         {
-            changed.push(NewContent { path, bytes, replaces: present, is_asked_for: false });
+            changed.push(PendingWrite { path, bytes, replaces: present, is_user_named: false });
         }
     }
     Ok(write::write(&changed)?)

@@ -7,10 +7,10 @@ use callboard_validator::check;
 use callboard_validator::files::{Origin, SHIPPED};
 use clap::ValueEnum;
 
-use super::change::stored::Stored;
-use super::options::files::reserve;
-use super::{playable, sweep};
-use crate::disk::write::{self, NewContent};
+use super::change::stored::LoadedPlan;
+use super::options::files::prepare_output_file;
+use super::{read_estate, sweep};
+use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -99,7 +99,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     };
     let name = name_of(&file.path);
-    write::write(&[NewContent { bytes, ..file }])?;
+    write::write(&[PendingWrite { bytes, ..file }])?;
     render::answer::text(&answer, &[], &mut Layout::of(io))?;
     let hint = if args.format() == Format::Html { "; open it in a browser" } else { "" };
     writeln!(io.out, "Wrote {}{hint}.", printable(&name))?;
@@ -117,8 +117,8 @@ fn default_file(input: &Path) -> PathBuf {
 }
 
 /// Makes sure, before any work, that the result replaces only an earlier report, or a page that the user named.
-fn reserve_page(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<NewContent, Error> {
-    let (file, name) = (reserve(path, io)?, name_of(path));
+fn reserve_page(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
+    let (file, name) = (prepare_output_file(path, io)?, name_of(path));
     let is_report = |old: &[u8]| {
         html::is_own_page(old)
             || serde_json::from_slice::<serde_json::Value>(old).is_ok_and(|json| json["schema"] == "report/1")
@@ -143,22 +143,22 @@ fn is_plan(path: &Path, io: &Io<'_>) -> bool {
 
 fn estate_report(path: &Path, io: &mut Io<'_>) -> Result<EstateReportV1, Error> {
     let name = inputs::estate(path, io)?;
-    let (estate, report) = playable(&name, io)?;
+    let (estate, report) = read_estate(&name, io)?;
     let examined = sweep::examine(name, &estate, report, None, io)?;
     let _progress = Progress::start("simulating the replays", io);
     Ok(EstateReportV1::of(&examined, &io.stop))
 }
 
 fn plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
-    let stored = Stored::read(path, io)?;
+    let stored = LoadedPlan::read(path, io)?;
     stored.refuse_if_outdated()?;
-    let Stored { name, plan, made, .. } = &stored;
+    let LoadedPlan { name, plan, document, .. } = &stored;
     let mut estates = [None, None];
-    if made.origin.desired.is_some() && !made.steps.is_empty() {
+    if document.origin.desired.is_some() && !document.steps.is_empty() {
         estates =
             [carried_report(plan.start.description(), io)?, carried_report(plan.end.description(), io)?];
     }
-    Ok(PlanReportV1::of(name, plan, made, estates))
+    Ok(PlanReportV1::of(name, plan, document, estates))
 }
 
 /// Reports on the single faults of an estate that a plan carries.

@@ -1,4 +1,4 @@
-//! `rules`.
+//! The `rules` command: lists the validation rules.
 
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
@@ -31,33 +31,33 @@ pub struct Args {
     about: bool,
 }
 
-/// `rules/1`.
+/// The JSON output of `rules`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RulesV1 {
-    /// `rules/1`.
+    /// Always `rules/1`.
     schema: &'static str,
     /// Every rule, by family and code.
     rules: Vec<RuleV1>,
 }
 
-/// A rule.
+/// A validation rule.
 #[derive(Debug, Serialize, JsonSchema)]
 struct RuleV1 {
-    /// Its code.
+    /// The rule's code, such as `SSIS001`.
     code: &'static str,
-    /// The bad pattern.
+    /// The rule's name, which describes the mistake that it detects.
     name: &'static str,
-    /// Its usual severity.
+    /// The default severity: `error`, `warning` or `info`.
     severity: &'static str,
-    /// One line.
+    /// A one-line statement of what must be true.
     summary: &'static str,
-    /// How far to trust it.
+    /// The strength of the evidence: `documented`, `observed`, `derived`, `secondary` or `assumed`.
     grade: &'static str,
-    /// Where it comes from.
+    /// The ids of the sources that the rule is based on.
     sources: &'static [&'static str],
 }
 
-/// Lists the table.
+/// Runs `callboard rules`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.fidelity {
         write!(io.out, "{}", fidelity::page())?;
@@ -73,7 +73,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     match args.format {
         Format::Json => write_json(
-            &RulesV1 { schema: "rules/1", rules: RULES.iter().copied().map(row).collect() },
+            &RulesV1 { schema: "rules/1", rules: RULES.iter().copied().map(rule_to_json).collect() },
             io.out,
         )?,
         Format::Text => {
@@ -85,7 +85,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn row(rule: &'static Rule) -> RuleV1 {
+fn rule_to_json(rule: &'static Rule) -> RuleV1 {
     RuleV1 {
         code: rule.code,
         name: rule.name,

@@ -1,9 +1,9 @@
-//! `run`.
+//! The `run` command: simulates scenario files and checks their expectations.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use crate::analysis::outcome::{Outcome, Terms};
+use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
 use crate::progress::Progress;
@@ -18,7 +18,7 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
-use crate::inputs::{self, InFolder, Input};
+use crate::inputs::{self, Input, ScannedFiles};
 use crate::io::Io;
 use crate::json::runs::RunsV1;
 use crate::render;
@@ -43,33 +43,33 @@ pub struct Args {
     view: View,
 }
 
-/// How rehearsals are written.
+/// The output formats of `run`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum RunsFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// For programs.
+    /// The full result as JSON.
     Json,
-    /// The answer alone, in at most 30 lines.
+    /// Only the answer, in at most 30 lines.
     Brief,
     /// JUnit XML, for build servers: a suite for each scenario, a case for each expectation.
     Junit,
 }
 
-/// Reads, simulates, judges, renders.
+/// Runs `callboard run`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let (names, in_folders) = names(args, io)?;
+    let (names, in_folders) = scenario_files(args, io)?;
     let (progress, all) = (Progress::start("simulating scenarios", io), names.len() as u64);
-    let terms = Terms { seed: args.seed, fail_on: args.fail_on.into() };
+    let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
     for (name, done) in names.into_iter().zip(0..) {
         progress.at(done, all);
         let is_typed = !in_folders.contains(&name);
-        let in_folder = InFolder(io.files.as_ref());
+        let in_folder = ScannedFiles(io.files.as_ref());
         let files: &dyn Files = if is_typed { io.files.as_ref() } else { &in_folder };
-        match Outcome::of(files, &name, terms) {
+        match Outcome::of(files, &name, options) {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
                 if let Some(error) = Error::unreadable(&report, &name).filter(|_| is_typed) {
@@ -125,8 +125,9 @@ pub(super) fn write(
     }
 }
 
-/// The scenarios, and those of them that a folder holds. One of these that can't be read does not stop the others.
-fn names(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
+/// Returns all scenario file names, and the subset that was found by scanning a folder. An unreadable file of
+/// that subset does not stop the others.
+fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
     let mut names = Vec::new();
     let mut in_folders = BTreeSet::new();
     for path in &inputs::expanded(&args.scenarios) {
@@ -139,7 +140,7 @@ fn names(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>)
         };
         files.retain(|name| inputs::ends_with(name, &["toml"]));
         let before = names.len();
-        for name in inputs::ours(files, io)? {
+        for name in inputs::supported_files(files, io)? {
             let text = inputs::text(&name, Origin::Named, io);
             if text.map_or(true, |text| check::is_scenario_text(&text)) {
                 in_folders.insert(name.clone());

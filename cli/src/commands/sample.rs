@@ -1,4 +1,4 @@
-//! `sample`.
+//! The `sample` command: estimates yearly downtime by Monte Carlo simulation.
 
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
@@ -14,7 +14,7 @@ use callboard_sim::sample::simulated_run::{RunSimulator, TracedRun};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
-use super::playable;
+use super::read_estate;
 use crate::analysis::sampling::simulate::{self, SamplingOptions};
 use crate::analysis::sampling::subject::subject;
 use crate::analysis::sampling::{fingerprint, shard_range};
@@ -25,22 +25,22 @@ use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::sample::{LifeV1, RareV1, SampleV1};
+use crate::json::sample::{RareV1, SampleV1, SingleRunV1};
 use crate::json::shard::{ShardV1, StudyV1, per_mille};
 use crate::json::write_json_line;
 use crate::render;
 
-/// The most records that `--run` shows.
-const MOST_RECORDS: usize = 200_000;
+/// Maximum number of trace records that `--run` shows.
+const MAX_RECORDS: usize = 200_000;
 
 /// Estimate downtime per year: how often roles fail, for how long and why
 ///
-/// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working. The same
-/// seed gives the same result on any number of threads.
+/// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working.
+/// The same seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", sections(render::sample::SECTIONS)))]
 pub struct Args {
-    /// The estate
+    /// The estate file
     estate: PathBuf,
     /// Number of runs to simulate
     #[arg(long, default_value_t = 1000)]
@@ -61,10 +61,10 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     confidence: ConfidenceLevel,
     /// Stop as soon as the downtime is known to within this percentage
-    #[arg(long, value_name = "PERCENT", conflicts_with = "shard", value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", conflicts_with = "shard", value_parser = parse_percent)]
     precision: Option<f64>,
-    /// For rare outages: simulate more failures than normal, then correct the result. A run is 1,000 cycles of
-    /// failure and repair; `--years` is ignored
+    /// For rare outages: simulate more failures than normal, then correct the result. A run is 1,000 cycles
+    /// of failure and repair; `--years` is ignored
     #[arg(long, conflicts_with_all = ["shard", "run"])]
     rare: bool,
     /// Show the run with this number instead of the statistics
@@ -84,7 +84,7 @@ pub struct Args {
     view: View,
 }
 
-/// Confidences with a known quantile.
+/// The supported confidence levels, in percent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum ConfidenceLevel {
     #[value(name = "90")]
@@ -109,20 +109,20 @@ impl From<ConfidenceLevel> for Confidence {
     }
 }
 
-/// Reads, simulates, adds up, renders.
+/// Runs `callboard sample`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let path = inputs::estate(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
-    let (estate, report) = playable(&path, io)?;
+    let (estate, report) = read_estate(&path, io)?;
     let subject = subject(&estate, &args.names, args.any)?;
     let length = if args.rare { rare::LENGTH } else { run_length(args.years)? };
     let study =
         SampledEstate::of(&estate, subject.watch, length).map_err(|unfit| cannot_sample(&path, unfit))?;
-    let described = describe(args, &path, (&estate, &report), &study, subject.text);
+    let described = sample_parameters(args, &path, (&estate, &report), &study, subject.text);
     if let Some(number) = args.run {
         return show_one_run(args, number, &study, &described, io);
     }
-    let Some(format) = args.format.of_answer() else {
+    let Some(format) = args.format.answer_format() else {
         return Err(Error::Usage {
             what: "--format lines",
             help: "it shows one run: choose it with `--run`".to_owned(),
@@ -140,8 +140,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         if args.runs < 2 {
             return Err(Error::Usage { what: "--runs", help: "`--rare` needs 2 or more".to_owned() });
         }
-        let drawn = simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
-        let rare = RareV1::of(&described, options.confidence, &drawn.sum, drawn.complete)
+        let sampled =
+            simulate::cycles(&options, &study, io).map_err(|unfit| cannot_sample(&path, unfit))??;
+        let rare = RareV1::of(&described, options.confidence, &sampled.sum, sampled.complete)
             .ok_or_else(|| no_runs(path, io))?;
         args.view.write(
             format,
@@ -152,17 +153,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         )?;
         return Ok(Exit::Ok);
     }
-    let drawn = simulate::runs(&options, &study, io)?;
+    let sampled = simulate::runs(&options, &study, io)?;
     if args.view.verbose {
-        // It depends on the threads, so it is no part of the result.
-        writeln!(io.err, "cache {} kB", drawn.cache_bytes.div_ceil(1024))?;
+        // The cache size depends on the thread count, so it is kept out of the result.
+        writeln!(io.err, "cache {} kB", sampled.cache_bytes.div_ceil(1024))?;
     }
     if let Some(shard) = shard {
-        let line = ShardV1::of(described, shard, drawn.complete, &drawn.sum);
+        let line = ShardV1::of(described, shard, sampled.complete, &sampled.sum);
         write_json_line(&line, io.out)?;
         return Ok(Exit::Ok);
     }
-    let Some(sample) = SampleV1::of(&described, options.confidence, &drawn.sum, drawn.complete) else {
+    let Some(sample) = SampleV1::of(&described, options.confidence, &sampled.sum, sampled.complete) else {
         return Err(no_runs(path, io));
     };
     args.view.write(
@@ -175,7 +176,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-/// One run, with everything that happens in it.
+/// Simulates the single run that `--run` selects, and prints its trace.
 fn show_one_run(
     args: &Args,
     number: u64,
@@ -184,34 +185,38 @@ fn show_one_run(
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
     io.stop_when_interrupted();
-    let TracedRun { tally: life, trace, last, cut_at } =
-        RunSimulator::of(study).trace(args.seed, number, MOST_RECORDS, &io.stop);
+    let TracedRun { tally, trace, last, cut_at } =
+        RunSimulator::of(study).trace(args.seed, number, MAX_RECORDS, &io.stop);
     let described =
         &StudyV1 { length_ms: cut_at.map_or(described.length_ms, |at| at.0), ..described.clone() };
     let estate = study.scenario.in_force(last.estate);
-    let result =
-        |trace| LifeV1 { complete: cut_at.is_none(), ..LifeV1::of(described, number, estate, &life, trace) };
-    match args.format.of_answer() {
+    let result = |trace| SingleRunV1 {
+        complete: cut_at.is_none(),
+        ..SingleRunV1::of(described, number, estate, &tally, trace)
+    };
+    match args.format.answer_format() {
         None => lines::write(estate, &trace, io.out)?,
         Some(format) => args.view.write(
             format,
             &answer::sample::of_run(&result(&[]), described.parts),
             || result(&trace),
-            (&["timeline"], &|_, out| render::sample::life(described, number, estate, (&life, &trace), out)),
+            (&["timeline"], &|_, out| {
+                render::sample::single_run(described, number, estate, (&tally, &trace), out)
+            }),
             io,
         )?,
     }
     if let Some(at) = cut_at {
         writeln!(
             io.err,
-            "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MOST_RECORDS}",
+            "INCOMPLETE: stopped at {at}, after {} records; a run shows at most {MAX_RECORDS}",
             trace.len()
         )?;
     }
     Ok(Exit::Ok)
 }
 
-fn percent(text: &str) -> Result<f64, String> {
+fn parse_percent(text: &str) -> Result<f64, String> {
     let number = text.trim_end_matches('%').trim().replace(',', ".").parse::<f64>().ok();
     number
         .filter(|number| number.is_finite() && *number >= 0.0)
@@ -258,7 +263,7 @@ fn cannot_sample(path: &str, unfit: CannotSample) -> Error {
     }
 }
 
-fn describe(
+fn sample_parameters(
     args: &Args,
     path: &str,
     (estate, report): (&Estate, &Report),
@@ -276,13 +281,13 @@ fn describe(
         confidence: per_mille(args.confidence.into()),
         parts: study.watch.parts(estate),
         failures: study.causes().map(str::to_owned).collect(),
-        packages: estate.rates.package_runs.iter().map(|runs| names_of(estate, runs)).collect(),
+        packages: estate.rates.package_runs.iter().map(|runs| package_and_service(estate, runs)).collect(),
         caveats: answer::caveats(estate, report),
     }
 }
 
-/// A package, and through what it runs.
-fn names_of(estate: &Estate, runs: &PackageRuns) -> [String; 2] {
+/// Returns the name of a package, and of the resource or service that runs it.
+fn package_and_service(estate: &Estate, runs: &PackageRuns) -> [String; 2] {
     let through = match runs.service {
         ServiceTarget::Resource(resource) => estate.resources[resource].name.clone(),
         ServiceTarget::Service(service) => {

@@ -1,4 +1,4 @@
-//! `schema`.
+//! The `schema` command: prints JSON Schemas.
 
 use callboard_validator::document::estate::EstateDocument;
 use callboard_validator::document::scenario::ScenarioDocument;
@@ -23,7 +23,7 @@ use crate::json::placement::PlacementV1;
 use crate::json::plan::PlanV1;
 use crate::json::redact::RedactV1;
 use crate::json::runs::RunsV1;
-use crate::json::sample::{LifeV1, RareV1, SampleV1};
+use crate::json::sample::{RareV1, SampleV1, SingleRunV1};
 use crate::json::shard::ShardV1;
 use crate::json::state::StatesV1;
 use crate::json::sweep::SweepV1;
@@ -35,14 +35,15 @@ use crate::report::ReportV1;
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify, comparison, diff, import, redact, report, lesson, sample, rare, `life`, shard or sweep
+    /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify,
+    /// comparison, diff, import, redact, report, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 
-/// A name, and how to make its schema.
+/// The name of a schema, and the function that generates it.
 pub type NamedSchema = (&'static str, fn() -> Schema);
 
-/// Every schema there is, by name.
+/// The schemas that the first release had, by name.
 pub const SCHEMAS: [NamedSchema; 19] = [
     ("estate", schema_of::<EstateDocument>),
     ("scenario", schema_of::<ScenarioDocument>),
@@ -61,11 +62,11 @@ pub const SCHEMAS: [NamedSchema; 19] = [
     ("lesson", schema_of::<LessonV1>),
     ("sample", schema_of::<Answered<'static, SampleV1>>),
     ("rare", schema_of::<Answered<'static, RareV1>>),
-    ("life", schema_of::<Answered<'static, LifeV1>>),
+    ("life", schema_of::<Answered<'static, SingleRunV1>>),
     ("shard", schema_of::<ShardV1>),
 ];
 
-/// The length of [`SCHEMAS`] is part of its public type, so it can't take these.
+/// The schemas added later. They cannot go into [`SCHEMAS`], whose length is part of its public type.
 const FURTHER_SCHEMAS: &[NamedSchema] = &[
     ("answer", schema_of::<AnswerV1>),
     ("apply", schema_of::<ApplyV1>),
@@ -75,7 +76,7 @@ const FURTHER_SCHEMAS: &[NamedSchema] = &[
     ("report", schema_of::<Answered<'static, ReportV1>>),
 ];
 
-/// Prints one.
+/// Runs `callboard schema`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let all = [&SCHEMAS[..], FURTHER_SCHEMAS].concat();
     let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
@@ -83,12 +84,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (_, schema) = all
         .iter()
         .find(|(name, _)| same_word(name, wanted.trim_end_matches("/1")))
-        .ok_or_else(|| Error::none_of("schema", &args.name, &names))?;
+        .ok_or_else(|| Error::unknown_name("schema", &args.name, &names))?;
     write_json(&schema(), io.out)?;
     Ok(Exit::Ok)
 }
 
-/// Without formats such as `uint32`, which no standard names and strict validators refuse.
+/// Generates a schema without `format` keywords such as `uint32`, which are not standard and which strict
+/// validators reject.
 fn schema_of<T: JsonSchema>() -> Schema {
     let without_format: fn(&mut Schema) = |schema| drop(schema.remove("format"));
     let mut schema = schema_for!(T);

@@ -1,11 +1,11 @@
-//! `serve`.
+//! The `serve` command: a simulated cluster that answers the PowerShell module.
 
 use std::io::{BufRead, Read};
 use std::path::PathBuf;
 
 use callboard_validator::change::{ESTATE_FILE, LiveCluster};
 
-use super::{described, write_folder};
+use super::{read_description, write_folder};
 use crate::disk::name_of;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -15,13 +15,14 @@ use crate::server::{Server, module};
 use crate::text::phrases::argument;
 use crate::text::printable;
 
-/// Far above any configuration file that a script writes.
-const LONGEST_REQUEST: u64 = 16 << 20;
+/// Maximum size of a request in bytes. It is far above the size of any configuration file that a script
+/// writes.
+const MAX_REQUEST_BYTES: u64 = 16 << 20;
 
 /// Be a simulated cluster for PowerShell scripts
 ///
-/// The module FailoverClusters that `--module` writes starts this command by itself. They talk in lines of JSON on standard
-/// input and output; no port is opened.
+/// The module FailoverClusters that `--module` writes starts this command by itself. They talk in lines of
+/// JSON on standard input and output; no port is opened.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example, in PowerShell 7 on Linux or macOS:
   callboard serve --module modules
@@ -31,16 +32,17 @@ pub(crate) struct Args {
     /// An estate, or the exports of a cluster (for the module: CALLBOARD_CLUSTER)
     #[arg(required_unless_present = "module")]
     estate: Option<PathBuf>,
-    /// Write the PowerShell modules into this folder, and end
+    /// Write the PowerShell modules into this folder, and exit
     #[arg(long, value_name = "FOLDER", conflicts_with = "estate")]
     module: Option<PathBuf>,
-    /// Keep what happens in this file, so that other PowerShell processes see the same cluster (CALLBOARD_STATE)
+    /// Record all requests in this file, so that other PowerShell processes see the same cluster
+    /// (CALLBOARD_STATE)
     #[arg(long, value_name = "FILE")]
     state: Option<PathBuf>,
-    /// An estate whose further nodes and disks can be added (CALLBOARD_SPARE)
+    /// An estate with extra nodes and disks that scripts can add to the cluster (CALLBOARD_SPARE)
     #[arg(long, value_name = "ESTATE")]
     spare: Option<PathBuf>,
-    /// Write the cluster of --state as an estate into this folder, and end
+    /// Write the cluster of --state as an estate into this folder, and exit
     #[arg(long, value_name = "FOLDER", requires = "state")]
     export: Option<PathBuf>,
 }
@@ -56,11 +58,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         )?;
     }
     let Some(estate) = &args.estate else { return Ok(Exit::Ok) };
-    let spare = args.spare.as_ref().map(|path| described(path, io)).transpose()?.unwrap_or_default();
+    let spare = args.spare.as_ref().map(|path| read_description(path, io)).transpose()?.unwrap_or_default();
     if let Some(state) = args.state.as_ref().filter(|state| args.export.is_some() && !state.exists()) {
         return Err(Error::Unreadable { name: name_of(state), why: "there is no such file".to_owned() });
     }
-    let mut server = Server::new(LiveCluster::new(described(estate, io)?, spare)?, args.state.as_deref())?;
+    let mut server =
+        Server::new(LiveCluster::new(read_description(estate, io)?, spare)?, args.state.as_deref())?;
     if let Some(folder) = &args.export {
         write_folder(
             folder,
@@ -74,17 +77,18 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if io.asked.is_some() {
         writeln!(
             io.err,
-            "callboard: waiting for requests of the PowerShell module; `callboard serve --help` shows how to load it"
+            "callboard: waiting for requests of the PowerShell module; `callboard serve --help` shows how \
+             to load it"
         )?;
     }
     let mut input = std::io::stdin().lock();
     loop {
         let mut line = Vec::new();
-        match input.by_ref().take(LONGEST_REQUEST).read_until(b'\n', &mut line)? as u64 {
+        match input.by_ref().take(MAX_REQUEST_BYTES).read_until(b'\n', &mut line)? as u64 {
             0 => return Ok(Exit::Ok),
-            LONGEST_REQUEST => {
+            MAX_REQUEST_BYTES => {
                 return Err(Error::Refused {
-                    why: format!("a request is longer than {} MiB", LONGEST_REQUEST >> 20),
+                    why: format!("a request is longer than {} MiB", MAX_REQUEST_BYTES >> 20),
                 });
             }
             _ => {

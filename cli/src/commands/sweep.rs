@@ -1,4 +1,4 @@
-//! `sweep`.
+//! The `sweep` command: searches all fault sequences for weak points and broken promises.
 
 use std::path::{Path, PathBuf};
 
@@ -12,10 +12,10 @@ use callboard_sim::verdict::SweepEvidence;
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
-use super::playable;
+use super::read_estate;
 use crate::analysis::counter_example;
 use crate::analysis::findings::suspect_roles;
-use crate::analysis::sweep::{ShareSite, SweepResult, under_assumptions};
+use crate::analysis::sweep::{ShareSite, SweepResult, sweep_with_other_assumptions};
 use crate::answer;
 use crate::commands::options::view::{LinesFormat, View, sections};
 use crate::disk::{STANDARD_INPUT, name_of, write};
@@ -32,8 +32,8 @@ use callboard_sim::verdict::availability::GroupSweep;
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
 
-// Earlier name.
 #[deprecated(note = "renamed to `SweepResult`")]
+#[doc(hidden)]
 pub use crate::analysis::sweep::SweepResult as Swept;
 
 /// Find the faults that hurt most, and test your recovery promises
@@ -72,7 +72,7 @@ pub struct Args {
     max_states: usize,
     /// Also end with exit code 1 in this case
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
-    fail_on: Vec<FailOn>,
+    fail_on: Vec<SweepFailOn>,
     /// Number of threads; the result is the same (default: one per core)
     #[arg(long, value_name = "N")]
     threads: Option<usize>,
@@ -83,7 +83,7 @@ pub struct Args {
     view: View,
 }
 
-/// A class of faults, as an option.
+/// Wraps a `FaultClass` so that clap can parse it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FaultClassOption(FaultClass);
 
@@ -106,21 +106,21 @@ impl ValueEnum for FaultClassOption {
     }
 }
 
-/// A result that fails a pipeline, besides a broken promise.
+/// A result, other than a broken promise, that makes the command fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum FailOn {
-    /// Something was skipped, or a promise is neither kept nor broken.
+enum SweepFailOn {
+    /// Some faults were skipped, or a promise could not be fully tested.
     Incomplete,
 }
 
-/// A mode, as an option.
+/// The moments at which the next fault of a sequence is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum SweepMode {
     /// After the recovery.
     Settled,
     /// At every step of the recovery.
     Stormy,
-    /// Both.
+    /// During and after the recovery.
     #[default]
     Both,
 }
@@ -135,47 +135,48 @@ impl From<SweepMode> for Mode {
     }
 }
 
-/// Reads, explores, renders.
+/// Runs `callboard sweep`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
         inputs::refuse_shipped(&name_of(file))?;
     }
     let path = inputs::estate(&args.estate, io)?;
-    let (estate, report) = playable(&path, io)?;
+    let (estate, report) = read_estate(&path, io)?;
     if let Some(file) = &args.counterexample {
         let most = estate.promises.len().max(1);
         let files: Vec<PathBuf> = (0..most).map(|number| counter_example::numbered(file, number)).collect();
-        inputs::clean(files.iter().map(PathBuf::as_path), io)?;
+        inputs::remove_stale_temp_files(files.iter().map(PathBuf::as_path), io)?;
         write::can_write(file, args.force).map_err(|why| Error::Unwritable { name: name_of(file), why })?;
     }
-    let swept = search(args, path, &estate, &report, io)?;
+    let sweep = search(args, path, &estate, &report, io)?;
     let saved = match &args.counterexample {
         Some(first) => {
             let files: Vec<PathBuf> =
-                (0..swept.examples.len()).map(|number| counter_example::numbered(first, number)).collect();
-            counter_example::save_all(&files, &swept.scenarios, args.force)
+                (0..sweep.examples.len()).map(|number| counter_example::numbered(first, number)).collect();
+            counter_example::save_all(&files, &sweep.scenarios, args.force)
         }
         None => Ok(()),
     };
-    let result = result(&swept);
-    match args.format.of_answer() {
-        None => render::sweep::lines(&swept, io.out)?,
+    let result = result(&sweep);
+    match args.format.answer_format() {
+        None => render::sweep::lines(&sweep, io.out)?,
         Some(format) => {
             args.view.write(
                 format,
-                &qualified_answer(&swept, &result, &report),
+                &qualified_answer(&sweep, &result, &report),
                 || &result,
-                (render::sweep::sections_of(&swept), &|name, out| {
-                    render::sweep::section(&swept, &result, name, out)
+                (render::sweep::sections_of(&sweep), &|name, out| {
+                    render::sweep::section(&sweep, &result, name, out)
                 }),
                 io,
             )?;
         }
     }
-    // What was found took long: it is told even when it can't be kept.
+    // The search was expensive, so its result is printed before a failure to save is reported.
     saved?;
     let is_incomplete = !result.complete || result.promises.iter().any(|promise| promise.held.is_none());
-    let fails = !swept.found.broken.is_empty() || is_incomplete && args.fail_on.contains(&FailOn::Incomplete);
+    let fails =
+        !sweep.found.broken.is_empty() || is_incomplete && args.fail_on.contains(&SweepFailOn::Incomplete);
     Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 
@@ -188,9 +189,9 @@ pub(super) fn examine(
     io: &mut Io<'_>,
 ) -> Result<Examined, Error> {
     let args = Args { faults, max_states: DEFAULT_MAX_STATES, ..Args::default() };
-    let swept = search(&args, path, estate, &report, io)?;
-    let result = result(&swept);
-    Ok(Examined { answer: qualified_answer(&swept, &result, &report), report, swept, result })
+    let sweep = search(&args, path, estate, &report, io)?;
+    let result = result(&sweep);
+    Ok(Examined { answer: qualified_answer(&sweep, &result, &report), report, swept: sweep, result })
 }
 
 fn search(
@@ -200,9 +201,9 @@ fn search(
     report: &Report,
     io: &mut Io<'_>,
 ) -> Result<SweepResult, Error> {
-    let classes = classes(args, estate);
-    let settings = settings(args, estate);
-    let (vocabulary, idle_paths) = vocabulary(estate, &classes, &settings, &path)?;
+    let classes = selected_classes(args, estate);
+    let settings = search_settings(args, estate);
+    let (vocabulary, idle_paths) = injectable_faults(estate, &classes, &settings, &path)?;
     io.stop_when_interrupted();
     let _progress = Progress::start("trying faults (Ctrl-C shows the result so far)", io);
     let found = explore(&vocabulary, &settings, &io.stop);
@@ -213,7 +214,14 @@ fn search(
         }
         true => {
             let files = io.files.as_ref();
-            Some(under_assumptions(files, &path, &classes, &settings, (&vocabulary, &found), &io.stop))
+            Some(sweep_with_other_assumptions(
+                files,
+                &path,
+                &classes,
+                &settings,
+                (&vocabulary, &found),
+                &io.stop,
+            ))
         }
         false => None,
     };
@@ -221,7 +229,7 @@ fn search(
     let evidence = SweepEvidence::of(&vocabulary, &settings, &found, &suspects, &io.stop);
     let of = |broken| CounterExample::of(&vocabulary, settings.textbook, &found, broken);
     let examples: Vec<CounterExample> = found.broken.iter().map(of).collect();
-    let scenarios = scenarios(args, &path, &examples, io);
+    let scenarios = counter_example_files(args, &path, &examples, io);
     let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
     let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
@@ -240,33 +248,33 @@ fn search(
     })
 }
 
-fn result(swept: &SweepResult) -> SweepV1 {
-    let mut result = SweepV1::of(swept);
+fn result(sweep: &SweepResult) -> SweepV1 {
+    let mut result = SweepV1::of(sweep);
     answer::availability::sweep::add_advice(
         &mut result.availability_groups,
-        &swept.vocabulary.estate,
-        &swept.groups,
+        &sweep.vocabulary.estate,
+        &sweep.groups,
     );
     result
 }
 
 /// The answer, with the unread facts and the problems of the estate that limit it.
-fn qualified_answer(swept: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
-    let estate = &swept.vocabulary.estate;
-    let mut answer = answer::sweep::of(swept, result);
-    answer::doubts::qualify_sweep(&mut answer, estate, &swept.evidence);
-    answer::add_problems_with(&mut answer, &swept.path, estate, report, &swept.evidence.unread);
+fn qualified_answer(sweep: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
+    let estate = &sweep.vocabulary.estate;
+    let mut answer = answer::sweep::of(sweep, result);
+    answer::uncertainty::qualify_sweep(&mut answer, estate, &sweep.evidence);
+    answer::add_problems_with(&mut answer, &sweep.path, estate, report, &sweep.evidence.unread);
     answer
 }
 
-fn classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
+fn selected_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {
     let all = FaultClass::WITH_SITES
         .into_iter()
         .filter(|class| *class != FaultClass::Sites || !estate.cluster.sites.is_empty());
     all.filter(|class| args.only.is_empty() || args.only.contains(&FaultClassOption(*class))).collect()
 }
 
-fn settings(args: &Args, estate: &Estate) -> Settings {
+fn search_settings(args: &Args, estate: &Estate) -> Settings {
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
     let faults = args.faults.map_or_else(|| promised_faults(estate), usize::from);
     Settings {
@@ -279,13 +287,13 @@ fn settings(args: &Args, estate: &Estate) -> Settings {
     }
 }
 
-/// As many faults as the promises speak of; two where they speak of any number.
+/// Returns the most faults that any promise covers. A promise without a limit counts as two.
 fn promised_faults(estate: &Estate) -> usize {
-    const ANY: usize = 2;
-    estate.promises.iter().map(|promise| promise.after.most.unwrap_or(ANY)).max().unwrap_or(1)
+    const DEFAULT_FAULTS: usize = 2;
+    estate.promises.iter().map(|promise| promise.after.most.unwrap_or(DEFAULT_FAULTS)).max().unwrap_or(1)
 }
 
-fn vocabulary(
+fn injectable_faults(
     estate: &Estate,
     classes: &[FaultClass],
     settings: &Settings,
@@ -306,7 +314,7 @@ fn vocabulary(
 }
 
 /// The text of each counter-example as a scenario file.
-fn scenarios(args: &Args, estate: &str, examples: &[CounterExample], io: &Io<'_>) -> Vec<String> {
+fn counter_example_files(args: &Args, estate: &str, examples: &[CounterExample], io: &Io<'_>) -> Vec<String> {
     let path = args.counterexample.as_deref().unwrap_or(Path::new("counter-example.toml"));
     let scenario = |(number, example)| {
         let path = counter_example::numbered(path, number);

@@ -1,4 +1,4 @@
-//! `what-if`.
+//! The `what-if` command: simulates faults and actions given on the command line.
 
 use std::io::{BufWriter, Write};
 use std::path::PathBuf;
@@ -15,7 +15,7 @@ use callboard_validator::what_if::{self, InvalidArgument, Until, WhatIfError};
 use clap::ValueEnum;
 
 use super::options::verbs::Verbs;
-use super::{cannot_simulate, warn_of_misreadings};
+use super::{cannot_simulate, warn_about_doubtful_input};
 use crate::analysis::difference::lasting_changes;
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, View, sections};
@@ -35,7 +35,7 @@ use crate::text::quoted_words;
 /// Each `--then` starts when the cluster is stable again, or at its own `--at`. To check the files, use
 /// `callboard validate`.
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = verbs())]
+#[command(after_long_help = verbs_help())]
 #[command(mut_arg("show", sections(render::what_if::SECTIONS)))]
 pub struct Args {
     /// Estate file, `-` for standard input
@@ -53,7 +53,7 @@ pub struct Args {
     diff: bool,
     /// Exit with 1 if the answer shows this (default: always 0)
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
-    fail_on: Vec<Concern>,
+    fail_on: Vec<FailCondition>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: WhatIfFormat,
@@ -77,7 +77,7 @@ enum WhatIfFormat {
 }
 
 impl WhatIfFormat {
-    fn of_answer(self) -> Option<AnswerFormat> {
+    fn answer_format(self) -> Option<AnswerFormat> {
         match self {
             WhatIfFormat::Text => Some(AnswerFormat::Text),
             WhatIfFormat::Json => Some(AnswerFormat::Json),
@@ -87,23 +87,23 @@ impl WhatIfFormat {
     }
 }
 
-/// What can fail a what-if.
+/// A kind of result that `--fail-on` turns into exit code 1.
 #[derive(Debug, Clone, Copy, ValueEnum)]
-enum Concern {
+enum FailCondition {
     /// Clients can't use a role at the end, or the cluster refuses the action.
     Offline,
-    /// A wrong configuration comes online.
+    /// A service comes online with a wrong configuration.
     Wrong,
-    /// A forced failover can have lost committed data.
+    /// A forced failover may have lost committed data.
     DataLoss,
-    /// One more failure would cost a role, or worse.
+    /// One more failure would take a role offline, or worse.
     AtRisk,
     /// The result depends on a missing fact or a random choice.
     Unknown,
 }
 
-/// The verbs, with what they take.
-fn verbs() -> String {
+/// Returns the help text that lists every verb with its arguments.
+fn verbs_help() -> String {
     let line = |info: &VerbInfo| {
         let target = if info.target == TargetKind::None { "" } else { " TARGET" };
         let needed: String = info.required.iter().map(|key| format!(" {key}=...")).collect();
@@ -111,12 +111,13 @@ fn verbs() -> String {
         format!("  {}{target}{needed}{more}\n", info.name)
     };
     format!(
-        "Verbs:\n  patch [NODE]...  (drain, restart and resume each node in turn)\n{}\nAlso: reboot, shutdown, lose, start, stop, failover",
+        "Verbs:\n  patch [NODE]...  (drain, restart and resume each node in turn)\n{}\nAlso: reboot, \
+         shutdown, lose, start, stop, failover",
         VERBS.iter().map(line).collect::<String>()
     )
 }
 
-/// Reads, simulates, shows.
+/// Runs `callboard what-if`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
     refuse_verb_as_estate(args)?;
@@ -124,43 +125,43 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Question { mut chain, asked: verbs, report, new_findings } =
         question(&name, &args.verbs.0, until("--horizon", args.horizon.as_deref()), io)?;
     let progress = Progress::start("simulating", io);
-    let played = play(&chain, &verbs, args.seed)?;
+    let outcome = simulate(&chain, &verbs, args.seed)?;
     let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
-    let mut assessment = is_needed.then(|| assess(&mut chain, &played, args.seed, &report, false));
+    let mut assessment = is_needed.then(|| assess(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::forbids_change))
     {
         assessment.add_missing_evidence(MissingEvidence::NewError);
     }
     drop(progress);
-    let requested = asked(&verbs, &chain, &played);
+    let requested = asked(&verbs, &chain, &outcome);
     let answer_of =
-        |assessment| answer::what_if::of(&name, &chain, &played, assessment, &report, &new_findings);
-    if let Some((format, assessment)) = args.format.of_answer().zip(assessment.as_ref()) {
+        |assessment| answer::what_if::of(&name, &chain, &outcome, assessment, &report, &new_findings);
+    if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
         let answer = answer_of(assessment);
         let section = |name: &str, out: &mut dyn Write| {
-            render::what_if::section((&chain, &requested, &played), &answer.risks, name, out)
+            render::what_if::section((&chain, &requested, &outcome), &answer.risks, name, out)
         };
         args.view.write(
             format,
             &answer,
-            || WhatIfV1::of(&name, &verbs, &chain, &played, args.diff),
+            || WhatIfV1::of(&name, &verbs, &chain, &outcome, args.diff),
             (render::what_if::SECTIONS, &section),
             io,
         )?;
     }
-    // A terminal's writer passes every line on; there may be thousands.
+    // A terminal writer flushes every line, and there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);
     match (args.format, args.diff) {
         (WhatIfFormat::Lines, true) => {
-            lines::write(&chain.scenario.estate, &lasting_changes(&chain, &played), &mut out)?;
+            lines::write(&chain.scenario.estate, &lasting_changes(&chain, &outcome), &mut out)?;
         }
-        (WhatIfFormat::Lines, false) => lines::write(&chain.scenario.estate, &played.run.trace, &mut out)?,
-        (WhatIfFormat::Text, true) => render::what_if::differences(&chain, &requested, &played, &mut out)?,
+        (WhatIfFormat::Lines, false) => lines::write(&chain.scenario.estate, &outcome.run.trace, &mut out)?,
+        (WhatIfFormat::Text, true) => render::what_if::differences(&chain, &requested, &outcome, &mut out)?,
         (WhatIfFormat::Html, _) => {
             let assessment = assessment.as_ref().expect("only `lines` needs no assessment");
             let page =
-                crate::report::what_if_page(&chain, &played, assessment, args.seed, answer_of(assessment));
+                crate::report::what_if_page(&chain, &outcome, assessment, args.seed, answer_of(assessment));
             out.write_all(page.as_bytes())?;
         }
         _ => {}
@@ -168,20 +169,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     out.flush()?;
     let is_shown = |concerns: Concerns| {
         args.fail_on.iter().any(|concern| match concern {
-            Concern::Offline => concerns.offline,
-            Concern::Wrong => concerns.wrong,
-            Concern::DataLoss => concerns.data_loss,
-            Concern::AtRisk => concerns.at_risk,
-            Concern::Unknown => concerns.unknown,
+            FailCondition::Offline => concerns.offline,
+            FailCondition::Wrong => concerns.wrong,
+            FailCondition::DataLoss => concerns.data_loss,
+            FailCondition::AtRisk => concerns.at_risk,
+            FailCondition::Unknown => concerns.unknown,
         })
     };
     Ok(if assessment.is_some_and(|one| is_shown(one.concerns())) { Exit::Failed } else { Exit::Ok })
 }
 
-/// The meaning of a run that was simulated with this seed.
+/// Assesses the impact of a run. `seed` must be the one that the run was simulated with.
 pub(super) fn assess(
     chain: &mut Chain,
-    played: &ChainOutcome,
+    outcome: &ChainOutcome,
     seed: Option<u64>,
     report: &Report,
     skips_risks: bool,
@@ -189,12 +190,12 @@ pub(super) fn assess(
     let suspects = findings::suspect_roles(&chain.scenario.estate, &report.findings);
     let options = Options { suspects: &suspects, skips_risks };
     match seed {
-        None => Assessment::of_chain(chain, played, &mut Nominal, options),
-        Some(seed) => Assessment::of_chain(chain, played, &mut Seeded::new(seed), options),
+        None => Assessment::of_chain(chain, outcome, &mut Nominal, options),
+        Some(seed) => Assessment::of_chain(chain, outcome, &mut Seeded::new(seed), options),
     }
 }
 
-/// Shows the right order to somebody who began with the verb.
+/// Fails with the corrected command line if the user put the verb before the estate.
 fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
     let first = args.estate.to_string_lossy();
     let is_file = |word: &&str| {
@@ -218,12 +219,12 @@ fn refuse_verb_as_estate(args: &Args) -> Result<(), Error> {
     })
 }
 
-/// Until when to simulate, as an option says it.
+/// Wraps the value of an option that sets the end time of the simulation.
 pub(super) fn until<'a>(option: &'static str, text: Option<&'a str>) -> Option<Until<'a>> {
     text.map(|text| Until { option, text })
 }
 
-/// Reads an estate and what is asked of it.
+/// Reads an estate and resolves the requested actions against it.
 pub(super) fn question(
     name: &str,
     asked: &[RequestedAction],
@@ -235,21 +236,22 @@ pub(super) fn question(
             WhatIfError::Words(said) => Error::Misspoken { said },
             WhatIfError::Estate(report) => cannot_simulate(&report, name, io),
         })?;
-    warn_of_misreadings(&question.report, &question.chain.scenario.estate, io)?;
+    warn_about_doubtful_input(&question.report, &question.chain.scenario.estate, io)?;
     Ok(question)
 }
 
-/// Simulates it.
-pub(super) fn play(
+/// Simulates the requested actions. Fails if one is due while the cluster is still recovering from the
+/// previous one.
+pub(super) fn simulate(
     chain: &Chain,
     asked: &[RequestedAction],
     seed: Option<u64>,
 ) -> Result<ChainOutcome, Error> {
-    let played = match seed {
+    let outcome = match seed {
         None => chain::play(chain, &mut Nominal),
         Some(seed) => chain::play(chain, &mut Seeded::new(seed)),
     };
-    played.map_err(|overtaken| {
+    outcome.map_err(|overtaken| {
         let verb = asked.get(overtaken.turn).map_or(String::new(), |asked| quoted_words(&asked.words));
         let message =
             format!("at {} the cluster is still recovering from the step before `{verb}`", overtaken.at);

@@ -1,4 +1,4 @@
-//! Files on the disk, and standard input.
+//! Reads and writes files on disk, and reads standard input.
 
 mod names;
 pub(crate) mod repository;
@@ -15,22 +15,23 @@ use callboard_validator::files::{Files, OpenFile, Origin};
 use callboard_validator::source::input;
 
 pub use names::name_of;
-pub(crate) use names::{identity, path_of};
+pub(crate) use names::{canonical_path, path_of};
 
-/// The name of standard input.
+/// The file name that stands for standard input.
 pub const STANDARD_INPUT: &str = "-";
 
-/// Reads from the disk; `-` is standard input. Never reads much more than the validator takes.
+/// A file reader for the disk, where `-` is standard input. It stops reading shortly past the validator's
+/// size limit.
 #[derive(Debug, Clone, Copy)]
 pub struct DiskFiles;
 
 impl Files for DiskFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Typed)
+        read_to_end(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Named)
+        read_to_end(self, name, Origin::Named)
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
@@ -42,7 +43,7 @@ impl Files for DiskFiles {
             Origin::Named if cfg!(windows) && is_device(name) => {
                 return Err("it is a device or a pipe".to_owned());
             }
-            // Opening a pipe waits for whoever writes to it. Some files of the system make every reader wait.
+            // Opening a pipe blocks until it has a writer, and some system files block every reader.
             #[cfg(unix)]
             Origin::Named => {
                 std::os::unix::fs::OpenOptionsExt::custom_flags(
@@ -53,32 +54,32 @@ impl Files for DiskFiles {
             _ => {}
         }
         let path = path_of(name);
-        let file = options.read(true).open(&path).map_err(|error| reason(&path, &error))?;
+        let file = options.read(true).open(&path).map_err(|error| describe_error(&path, &error))?;
         let size = match file.metadata() {
             Ok(about) if about.is_file() => Some(about.len()),
             Ok(about) if about.is_dir() || origin == Origin::Named => {
                 return Err(not_a_file(&about).to_owned());
             }
-            Err(error) if origin == Origin::Named => return Err(reason(&path, &error)),
+            Err(error) if origin == Origin::Named => return Err(describe_error(&path, &error)),
             _ => None,
         };
         Ok(OpenFile { bytes: Box::new(file), size })
     }
 }
 
-/// [`Files::read`] for files that have an `open` of their own.
-pub(crate) fn whole(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, String> {
+/// Reads a whole file through [`Files::open`]. Implements [`Files::read`] for readers that override `open`.
+pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, String> {
     input::bytes(files, name, origin).map_err(|error| error.to_string())
 }
 
-/// Files whose standard input and pipes are kept, so that they can be read again.
+/// A file reader that caches standard input and pipes, so that they can be read more than once.
 pub struct KeptInput<'a> {
     files: Box<dyn Files + 'a>,
     pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
 }
 
 impl<'a> KeptInput<'a> {
-    /// Keeps the standard input of these.
+    /// Wraps a reader, with an empty cache.
     pub fn new(files: Box<dyn Files + 'a>) -> Self {
         KeptInput { files, pipes: RefCell::default() }
     }
@@ -86,11 +87,11 @@ impl<'a> KeptInput<'a> {
 
 impl Files for KeptInput<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Typed)
+        read_to_end(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Named)
+        read_to_end(self, name, Origin::Named)
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
@@ -104,7 +105,7 @@ impl Files for KeptInput<'_> {
     }
 }
 
-/// Whether Windows takes a name for a device or a pipe, wherever it seems to lie.
+/// Returns true if Windows treats the name as a device or a pipe, such as `NUL` in any folder.
 fn is_device(name: &str) -> bool {
     const DEVICES: [&str; 6] = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
     let name = name.replace('\\', "/").to_uppercase();
@@ -118,7 +119,7 @@ fn is_device(name: &str) -> bool {
     is_pipe || name.starts_with("//./") || is_port || DEVICES.contains(&stem)
 }
 
-fn reason(name: &Path, error: &std::io::Error) -> String {
+fn describe_error(name: &Path, error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => "there is no such file".to_owned(),
         std::io::ErrorKind::PermissionDenied => "permission denied".to_owned(),
@@ -127,13 +128,15 @@ fn reason(name: &Path, error: &std::io::Error) -> String {
     }
 }
 
-/// What somebody named who should have named a file.
+/// Returns the error text for a path that is not a regular file.
 fn not_a_file(about: &fs::Metadata) -> &'static str {
     if about.is_dir() { "it is a folder" } else { "it is not a regular file" }
 }
 
-/// Every file below a folder whose name ends so, in the order of their paths, and every folder there that can't be read.
-/// Links to nowhere are passed over: editors leave them beside a file that is open.
+/// Lists the files below a folder that have one of these extensions, sorted by path.
+///
+/// Unreadable folders are included, so that they get reported. Dangling links are skipped, because editors
+/// use them as lock files.
 pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     let wanted = |path: &Path| {
         let ending = path.extension().unwrap_or_default();
@@ -150,7 +153,7 @@ pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
             let path = entry.path();
             match entry.file_type() {
                 Ok(kind) if kind.is_dir() => folders.push(path),
-                Ok(_) if wanted(&path) && !leads_nowhere(&path) => found.push(path),
+                Ok(_) if wanted(&path) && !is_dangling_link(&path) => found.push(path),
                 _ => {}
             }
         }
@@ -159,7 +162,7 @@ pub fn files_below(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
     found
 }
 
-fn leads_nowhere(path: &Path) -> bool {
+fn is_dangling_link(path: &Path) -> bool {
     fs::metadata(path).is_err_and(|error| error.kind() == std::io::ErrorKind::NotFound)
 }
 
@@ -168,7 +171,7 @@ mod tests {
     use super::is_device;
 
     #[test]
-    fn windows_has_devices_in_every_folder() {
+    fn windows_device_names_are_detected_in_any_folder() {
         for name in ["CON", "k2/nul.reg", r"k2\com1.reg", r"\\.\pipe\x", r"\\server\pipe\x", "aux .reg"] {
             assert!(is_device(name), "{name}");
         }

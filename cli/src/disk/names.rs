@@ -1,24 +1,29 @@
-//! Between the paths of this computer and the names that the validator and every output have for them.
+//! Converts between operating system paths and the portable file names that the validator and all outputs
+//! use.
 
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A byte of a path that is no UTF-8 is kept in a name as a character for private use, counted from this one.
-const RAW_BYTES: u32 = 0x10_fe00;
+/// The first private-use code point. A path byte that is not valid UTF-8 is stored in a name as this plus its
+/// value.
+const RAW_BYTE_BASE: u32 = 0x10_fe00;
 
-/// A path as the validator and every output write it. A backslash separates folders, unless a file has it in its name.
+/// Converts a path to a portable name. Backslashes become slashes, unless they are part of a Unix file name.
 pub fn name_of(path: &Path) -> String {
     let mut name = String::new();
     for chunk in path.as_os_str().as_encoded_bytes().utf8_chunks() {
         name.push_str(chunk.valid());
-        name.extend(chunk.invalid().iter().filter_map(|byte| char::from_u32(RAW_BYTES + u32::from(*byte))));
+        name.extend(
+            chunk.invalid().iter().filter_map(|byte| char::from_u32(RAW_BYTE_BASE + u32::from(*byte))),
+        );
     }
     let is_literal = !name.contains('\\') || cfg!(unix) && fs::symlink_metadata(path).is_ok();
     if is_literal { name } else { name.replace('\\', "/") }
 }
 
-/// The file behind a name. As on Windows, where estates are written, letter case decides only between several files.
+/// Converts a portable name to a path. Case is ignored unless several files match, because estates are
+/// written on Windows.
 pub(crate) fn path_of(name: &str) -> PathBuf {
     let path = with_raw_bytes(name);
     let is_there = |path: &Path| fs::symlink_metadata(path).is_ok();
@@ -26,17 +31,17 @@ pub(crate) fn path_of(name: &str) -> PathBuf {
         return path;
     }
     let found = path.iter().try_fold(PathBuf::new(), |folder, part| {
-        Some(folder.join(part)).filter(|exact| is_there(exact)).or_else(|| in_other_case(&folder, part))
+        Some(folder.join(part)).filter(|exact| is_there(exact)).or_else(|| find_ignoring_case(&folder, part))
     });
     found.unwrap_or(path)
 }
 
-/// What is the same for all names of one file.
-pub(crate) fn identity(name: &str) -> PathBuf {
+/// Returns the canonical path, which is equal for all names of one file.
+pub(crate) fn canonical_path(name: &str) -> PathBuf {
     path_of(name).canonicalize().unwrap_or_else(|_| name.into())
 }
 
-fn in_other_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
+fn find_ignoring_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
     let folded = |name: &OsStr| name.to_string_lossy().to_lowercase();
     let names = fs::read_dir(Path::new(".").join(folder)).ok()?.flatten().map(|entry| entry.file_name());
     let mut alike = names.filter(|other| folded(other) == folded(name));
@@ -49,7 +54,7 @@ fn with_raw_bytes(name: &str) -> PathBuf {
 
     let mut bytes = Vec::with_capacity(name.len());
     for character in name.chars() {
-        match u32::from(character).checked_sub(RAW_BYTES).and_then(|byte| u8::try_from(byte).ok()) {
+        match u32::from(character).checked_sub(RAW_BYTE_BASE).and_then(|byte| u8::try_from(byte).ok()) {
             Some(byte) if !byte.is_ascii() => bytes.push(byte),
             _ => bytes.extend(character.encode_utf8(&mut [0; 4]).bytes()),
         }

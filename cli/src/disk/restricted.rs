@@ -1,30 +1,30 @@
-//! Files that a command must not read.
+//! Enforces `--confine-to`, and keeps a command from reading its own output file.
 
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_validator::files::{Files, OpenFile, Origin};
 
-use super::{path_of, whole};
+use super::{path_of, read_to_end};
 
-/// Files within the bounds that the command line sets. Both paths are canonical.
-pub(crate) struct Restricted<'a> {
+/// A file reader that applies the restrictions of the command line. Both paths are canonical.
+pub(crate) struct RestrictedFiles<'a> {
     pub(crate) files: &'a dyn Files,
-    /// What nobody typed must lie in this folder.
+    /// The folder that must contain every file not named on the command line.
     pub(crate) folder: Option<PathBuf>,
     /// The file that the result will replace.
     pub(crate) output: Option<PathBuf>,
-    /// Set when that file is opened as part of a folder.
+    /// Set when the output file is opened, which happens if it lies in an input folder.
     pub(crate) output_was_read: &'a AtomicBool,
 }
 
-impl Files for Restricted<'_> {
+impl Files for RestrictedFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Typed)
+        read_to_end(self, name, Origin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        whole(self, name, Origin::Named)
+        read_to_end(self, name, Origin::Named)
     }
 
     fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
@@ -32,7 +32,8 @@ impl Files for Restricted<'_> {
         let is_output = self.output.is_some() && real() == self.output;
         self.output_was_read.fetch_or(is_output, Ordering::Relaxed);
         match (origin, &self.folder) {
-            // One answer for both, so that nobody finds out which files there are outside.
+            // Missing and forbidden files get the same error, so that it does not reveal which files exist
+            // outside.
             (Origin::Named, Some(folder)) if !real().is_some_and(|path| path.starts_with(folder)) => {
                 Err("there is no such file within the folder of `--confine-to`".to_owned())
             }

@@ -1,4 +1,4 @@
-//! What the shells of Windows leave to a program: wildcards, lists, and the home folder.
+//! Expands wildcards, comma-separated lists and `~`, because Windows shells leave that to the program.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,19 +7,20 @@ use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 
 use super::{name_of, path_of};
 
-/// The paths that an argument stands for: itself where a file has that name, or where nothing fits.
+/// Expands an argument to paths. Returns it unchanged if a file has that exact name or nothing matches.
 pub(crate) fn expand(typed: &Path) -> Vec<PathBuf> {
     let name = name_of(typed);
     if path_of(&name).exists() {
         return vec![typed.to_owned()];
     }
-    // Windows PowerShell hands `'.\my folder\'` over with a quote in place of the last backslash.
+    // Windows PowerShell passes `'.\my folder\'` with a quote in place of the last backslash.
     let name = name.trim_matches(['"', '\'']);
-    let listed = || name.split(',').map(matching).collect::<Option<Vec<_>>>().map(|lists| lists.concat());
-    matching(name).or_else(listed).unwrap_or_else(|| vec![typed.to_owned()])
+    let listed =
+        || name.split(',').map(matching_paths).collect::<Option<Vec<_>>>().map(|lists| lists.concat());
+    matching_paths(name).or_else(listed).unwrap_or_else(|| vec![typed.to_owned()])
 }
 
-fn matching(pattern: &str) -> Option<Vec<PathBuf>> {
+fn matching_paths(pattern: &str) -> Option<Vec<PathBuf>> {
     let (start, pattern) = match pattern.strip_prefix("~/") {
         Some(rest) => (std::env::home_dir()?, rest),
         None => (PathBuf::new(), pattern),
@@ -48,7 +49,8 @@ fn matching(pattern: &str) -> Option<Vec<PathBuf>> {
     (!found.is_empty()).then_some(found)
 }
 
-/// A set of one pattern: unlike a single matcher, it doesn't panic where the pattern is too complex.
+/// Compiles one glob as a set. Unlike a single matcher, a set returns an error instead of panicking if the
+/// pattern is too complex.
 pub(crate) fn compile(glob: Glob) -> Result<GlobSet, globset::Error> {
     GlobSetBuilder::new().add(glob).build()
 }

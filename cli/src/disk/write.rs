@@ -1,7 +1,7 @@
-//! Writes files, for every command: each is there whole, as it was or as it should be, whenever the program ends.
+//! Writes files atomically: whenever the program ends, each file has either its old or its new content.
 //!
-//! Every new text is written beside its file first, so that nothing is changed when one of several can't be. What an
-//! interrupted run leaves there is found by its name, and known to be nobody's because nobody holds it.
+//! All new contents go to temporary files first, so that nothing changes if one of several writes fails. A
+//! temporary file left by an interrupted run is recognized by its name, and is stale if it is not locked.
 
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, OpenOptions};
@@ -10,61 +10,61 @@ use std::path::{Path, PathBuf};
 
 use tempfile::{Builder, NamedTempFile};
 
-use super::{name_of, reason};
+use super::{describe_error, name_of};
 use crate::error::Error;
 
-/// A file that is to be written.
+/// A pending write of one file.
 #[derive(Debug, Clone)]
-pub(crate) struct NewContent {
-    /// The file, or a link to it.
+pub(crate) struct PendingWrite {
+    /// The path of the file, or of a link to it.
     pub(crate) path: PathBuf,
-    /// What it will have.
+    /// The new content.
     pub(crate) bytes: Vec<u8>,
-    /// What it had when it was read; nothing when it must not be there yet.
+    /// The expected current content; `None` if the file must not exist yet.
     pub(crate) replaces: Option<Vec<u8>>,
-    /// Whether the user named it, rather than a file that was read.
-    pub(crate) is_asked_for: bool,
+    /// Whether the user named the file directly, as opposed to an estate referring to it.
+    pub(crate) is_user_named: bool,
 }
 
-/// Which file could not be written, and why.
+/// The error for a file that could not be written.
 #[derive(Debug)]
-pub(crate) struct NotWritten {
-    /// The path that was given.
+pub(crate) struct WriteError {
+    /// The path as the caller gave it.
     pub(crate) path: PathBuf,
-    /// Why.
+    /// The reason, as a clause for an error message.
     pub(crate) why: String,
 }
 
-impl From<NotWritten> for Error {
-    fn from(NotWritten { path, why }: NotWritten) -> Self {
+impl From<WriteError> for Error {
+    fn from(WriteError { path, why }: WriteError) -> Self {
         Error::Unwritable { name: name_of(&path), why }
     }
 }
 
-/// How the names end of what lies beside a file: its new content, and the one it had.
-const NEW: &str = ".callboard-new";
-const OLD: &str = ".callboard-old";
+/// The suffixes of the temporary files that hold the new content and the backup of the old.
+const NEW_SUFFIX: &str = ".callboard-new";
+const BACKUP_SUFFIX: &str = ".callboard-old";
 
-/// How many letters chance adds to such a name.
-const RANDOM: usize = 8;
+/// The number of random characters in the name of a temporary file.
+const RANDOM_CHARS: usize = 8;
 
-/// Why a file is not created.
-pub(crate) const THERE_ALREADY: &str = "it is there already; --force overwrites it";
+/// The error text for a file that already exists.
+pub(crate) const ALREADY_EXISTS: &str = "it is there already; --force overwrites it";
 
-/// Writes all of them, or none.
-pub(crate) fn write(files: &[NewContent]) -> Result<(), NotWritten> {
-    let about = |file: &NewContent, why| NotWritten { path: file.path.clone(), why };
+/// Writes all files, or none if any write fails.
+pub(crate) fn write(files: &[PendingWrite]) -> Result<(), WriteError> {
+    let about = |file: &PendingWrite, why| WriteError { path: file.path.clone(), why };
     let mut prepared = Vec::new();
     for file in files {
-        prepared.push(Prepared::of(file, files.len() > 1).map_err(|why| about(file, why))?);
+        prepared.push(StagedWrite::of(file, files.len() > 1).map_err(|why| about(file, why))?);
     }
-    let mut done: Vec<(&NewContent, Written)> = Vec::new();
+    let mut done: Vec<(&PendingWrite, CommittedWrite)> = Vec::new();
     for (file, prepared) in files.iter().zip(prepared) {
-        match prepared.put_in_place(file) {
+        match prepared.commit(file) {
             Ok(written) => done.push((file, written)),
             Err(mut why) => {
                 for (file, written) in done.into_iter().rev() {
-                    if let Err(stays) = written.take_back(file) {
+                    if let Err(stays) = written.roll_back(file) {
                         why += &format!("; `{}` stays changed: {stays}", file.path.display());
                     }
                 }
@@ -75,97 +75,105 @@ pub(crate) fn write(files: &[NewContent]) -> Result<(), NotWritten> {
     Ok(())
 }
 
-/// The same with one more new file, which on Unix only its owner can read. On Windows it has the rights of its folder.
-pub(crate) fn write_with_private(files: &[NewContent], path: &Path, bytes: &[u8]) -> Result<(), NotWritten> {
-    let about = |why| NotWritten { path: path.to_owned(), why };
-    let mut private = beside(path, NEW, true).map_err(about)?;
+/// Like [`write`], plus one new private file. On Unix only its owner can read it; on Windows it inherits the
+/// folder's permissions.
+pub(crate) fn write_with_private(
+    files: &[PendingWrite],
+    path: &Path,
+    bytes: &[u8],
+) -> Result<(), WriteError> {
+    let about = |why| WriteError { path: path.to_owned(), why };
+    let mut private = temp_file_beside(path, NEW_SUFFIX, true).map_err(about)?;
     let filled = private.write_all(bytes).and_then(|()| private.as_file().sync_all());
     filled
         .and_then(|()| Ok(private.persist_noclobber(path)?))
-        .map_err(|error| about(reason(path, &error)))?;
-    // The error that is told is the first one.
+        .map_err(|error| about(describe_error(path, &error)))?;
+    // A failure to clean up is ignored, so that the original error is reported.
     write(files).inspect_err(|_| drop(fs::remove_file(path)))
 }
 
-/// Whether a file could be written now, with `force` also over one that is there. Asked before work that takes long.
+/// Checks that a file could be written, before expensive work starts. With `force`, the file may already
+/// exist.
 pub(crate) fn can_write(path: &Path, force: bool) -> Result<(), String> {
     let target = match fs::symlink_metadata(path) {
-        Ok(_) if force => replaceable(path, true)?,
-        Ok(_) => return Err(THERE_ALREADY.to_owned()),
+        Ok(_) if force => check_replaceable(path, true)?,
+        Ok(_) => return Err(ALREADY_EXISTS.to_owned()),
         Err(_) => path.to_owned(),
     };
-    beside(&target, NEW, false).map(drop)
+    temp_file_beside(&target, NEW_SUFFIX, false).map(drop)
 }
 
-/// What a file has that may be replaced; nothing when it is not there.
-pub(crate) fn present(path: &Path, is_asked_for: bool) -> Result<Option<Vec<u8>>, String> {
+/// Reads a file that is about to be replaced; `None` if it does not exist. Fails if it may not be replaced.
+pub(crate) fn read_existing(path: &Path, is_user_named: bool) -> Result<Option<Vec<u8>>, String> {
     match fs::symlink_metadata(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        _ => content(&replaceable(path, is_asked_for)?).map(Some),
+        _ => read_bytes(&check_replaceable(path, is_user_named)?).map(Some),
     }
 }
 
-/// A new content that lies beside its file.
-struct Prepared {
-    /// The file itself, where a link was given.
+/// A write whose new content is staged in a temporary file next to the target.
+struct StagedWrite {
+    /// The path of the target, with links resolved.
     target: PathBuf,
     new: NamedTempFile,
-    /// What the file had, where it may have to be put back.
+    /// A backup of the old content, if the write may have to be rolled back.
     old: Option<NamedTempFile>,
 }
 
-/// A file in its place.
-struct Written {
+/// A completed write that can still be rolled back.
+struct CommittedWrite {
     target: PathBuf,
     old: Option<NamedTempFile>,
 }
 
-impl Prepared {
-    fn of(file: &NewContent, may_be_taken_back: bool) -> Result<Prepared, String> {
+impl StagedWrite {
+    fn of(file: &PendingWrite, needs_backup: bool) -> Result<StagedWrite, String> {
         let Some(before) = &file.replaces else {
-            let new = filled(&file.path, NEW, &file.bytes, None)?;
-            return Ok(Prepared { target: file.path.clone(), new, old: None });
+            let new = temp_file_with(&file.path, NEW_SUFFIX, &file.bytes, None)?;
+            return Ok(StagedWrite { target: file.path.clone(), new, old: None });
         };
-        let target = replaceable(&file.path, file.is_asked_for)?;
-        let new = filled(&target, NEW, &file.bytes, Some(&target))?;
-        let old = may_be_taken_back.then(|| filled(&target, OLD, before, Some(&target))).transpose()?;
-        Ok(Prepared { target, new, old })
+        let target = check_replaceable(&file.path, file.is_user_named)?;
+        let new = temp_file_with(&target, NEW_SUFFIX, &file.bytes, Some(&target))?;
+        let old = needs_backup
+            .then(|| temp_file_with(&target, BACKUP_SUFFIX, before, Some(&target)))
+            .transpose()?;
+        Ok(StagedWrite { target, new, old })
     }
 
-    fn put_in_place(self, file: &NewContent) -> Result<Written, String> {
-        let Prepared { target, new, old } = self;
+    fn commit(self, file: &PendingWrite) -> Result<CommittedWrite, String> {
+        let StagedWrite { target, new, old } = self;
         match &file.replaces {
             None => new.persist_noclobber(&target).map(drop).map_err(|failed| match failed.error.kind() {
-                io::ErrorKind::AlreadyExists => THERE_ALREADY.to_owned(),
-                _ => reason(&target, &failed.error),
+                io::ErrorKind::AlreadyExists => ALREADY_EXISTS.to_owned(),
+                _ => describe_error(&target, &failed.error),
             })?,
-            Some(before) if content(&target)? != *before => return Err(CHANGED.to_owned()),
-            Some(_) => replace(new, &target).map_err(|error| reason(&target, &error))?,
+            Some(before) if read_bytes(&target)? != *before => return Err(CHANGED_SINCE_READ.to_owned()),
+            Some(_) => replace(new, &target).map_err(|error| describe_error(&target, &error))?,
         }
-        Ok(Written { target, old })
+        Ok(CommittedWrite { target, old })
     }
 }
 
-/// Why a file is not replaced.
-pub(crate) const CHANGED: &str = "it changed since it was read; run the command again";
+/// The error text for a file that was modified after it was read.
+pub(crate) const CHANGED_SINCE_READ: &str = "it changed since it was read; run the command again";
 
-impl Written {
-    /// Puts back what was there, unless somebody has changed the file again.
-    fn take_back(self, file: &NewContent) -> Result<(), String> {
-        if content(&self.target)? != file.bytes {
+impl CommittedWrite {
+    /// Restores the old content, unless another program has changed the file since.
+    fn roll_back(self, file: &PendingWrite) -> Result<(), String> {
+        if read_bytes(&self.target)? != file.bytes {
             return Err("somebody else changed it too".to_owned());
         }
         let done = match self.old {
             Some(old) => replace(old, &self.target),
             None => fs::remove_file(&self.target),
         };
-        done.map_err(|error| reason(&self.target, &error))
+        done.map_err(|error| describe_error(&self.target, &error))
     }
 }
 
-/// The file behind a path, when it may be changed.
-fn replaceable(path: &Path, is_asked_for: bool) -> Result<PathBuf, String> {
-    let failed = |error: io::Error| reason(path, &error);
+/// Resolves links, and checks that the file may be replaced.
+fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String> {
+    let failed = |error: io::Error| describe_error(path, &error);
     let target = fs::canonicalize(path).map_err(|error| match fs::symlink_metadata(path) {
         Ok(_) if error.kind() == io::ErrorKind::NotFound => "it links to a file that is not there".to_owned(),
         _ => failed(error),
@@ -174,9 +182,9 @@ fn replaceable(path: &Path, is_asked_for: bool) -> Result<PathBuf, String> {
     if !about.is_file() {
         return Err(super::not_a_file(&about).to_owned());
     }
-    // An administrator can write to any file. For one that the user named that is enough, as for an editor; what only an
-    // estate names stays protected.
-    if about.permissions().readonly() && !is_asked_for {
+    // An administrator can write to read-only files. As in an editor, that is allowed for a file that the
+    // user named, but not for one that only an estate refers to.
+    if about.permissions().readonly() && !is_user_named {
         return Err("it is read-only".to_owned());
     }
     OpenOptions::new().write(true).open(&target).map_err(failed)?;
@@ -189,45 +197,50 @@ fn replaceable(path: &Path, is_asked_for: bool) -> Result<PathBuf, String> {
     Ok(target)
 }
 
-fn content(path: &Path) -> Result<Vec<u8>, String> {
-    fs::read(path).map_err(|error| reason(path, &error))
+fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
+    fs::read(path).map_err(|error| describe_error(path, &error))
 }
 
-/// A file beside another one that has these bytes, and the owner and rights of `like`.
-fn filled(path: &Path, ending: &str, bytes: &[u8], like: Option<&Path>) -> Result<NamedTempFile, String> {
-    let mut file = beside(path, ending, like.is_some())?;
+/// Creates a temporary file next to `path` with these bytes, and with the owner and permissions of `like`.
+fn temp_file_with(
+    path: &Path,
+    ending: &str,
+    bytes: &[u8],
+    like: Option<&Path>,
+) -> Result<NamedTempFile, String> {
+    let mut file = temp_file_beside(path, ending, like.is_some())?;
     let write = |file: &mut NamedTempFile| {
         file.write_all(bytes)?;
-        // Otherwise a power failure can leave the new name with none of the bytes.
+        // Without the sync, a power failure after the rename can leave an empty file.
         file.as_file().sync_all()
     };
     write(&mut file).map_err(|error| error.to_string())?;
     if let Some(like) = like {
-        rights::keep(like, file.as_file())?;
+        ownership::copy_from(like, file.as_file())?;
     }
     Ok(file)
 }
 
-/// An empty file of our own in the folder of another one.
+/// Creates an empty, locked temporary file next to `path`.
 #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has a mask"))]
-fn beside(path: &Path, ending: &str, is_private: bool) -> Result<NamedTempFile, String> {
+fn temp_file_beside(path: &Path, ending: &str, is_private: bool) -> Result<NamedTempFile, String> {
     let failed = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => "there is no such folder".to_owned(),
         _ => format!("no file can be created in its folder: {error}"),
     };
-    let start = start_of_names(path);
+    let start = temp_prefix(path);
     let mut builder = Builder::new();
-    builder.prefix(&start).rand_bytes(RANDOM).suffix(ending);
-    // A new file is for whom the user's mask lets read it. What replaces another one is its owner's alone until it has
-    // the rights of that one.
+    builder.prefix(&start).rand_bytes(RANDOM_CHARS).suffix(ending);
+    // A new file gets the permissions of the user's umask. A replacement stays private until it gets the
+    // permissions of the old file.
     #[cfg(unix)]
     if !is_private {
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     loop {
         let file = builder.tempfile_in(folder_of(path)).map_err(failed)?;
-        // Another run may have taken it for a leftover before it was held.
-        holding::hold(file.as_file());
+        // Another process may delete the file as stale before it is locked, so check and retry.
+        locks::lock(file.as_file());
         if file.path().exists() {
             return Ok(file);
         }
@@ -238,115 +251,118 @@ fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// How the names begin of what lies beside a file. A long name is cut, so that there is room for the rest.
-fn start_of_names(path: &Path) -> OsString {
-    const MOST: usize = 60;
+/// Returns the name prefix of a file's temporary files. A long name is truncated to leave room for the
+/// suffix.
+fn temp_prefix(path: &Path) -> OsString {
+    const MAX_CHARS: usize = 60;
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let start: String = name.chars().take(MOST).collect();
+    let start: String = name.chars().take(MAX_CHARS).collect();
     format!(".{start}.").into()
 }
 
-/// How an interrupted run left a file.
+/// The point at which an earlier run was interrupted while writing a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Interrupted {
-    /// As it was.
+pub(crate) enum InterruptedWrite {
+    /// The file still has its old content.
     Before,
-    /// With its new content.
+    /// The file already has its new content.
     After,
 }
 
-/// Removes what interrupted runs left beside a file, and tells how they left the file. What a run at work has there stays.
-pub(crate) fn clean(path: &Path) -> Option<Interrupted> {
+/// Removes the stale temporary files of `path`, and reports when their run was interrupted. Those of a
+/// running process are kept.
+pub(crate) fn remove_stale_temp_files(path: &Path) -> Option<InterruptedWrite> {
     let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    let start = start_of_names(&target);
+    let start = temp_prefix(&target);
     let entries = fs::read_dir(folder_of(&target)).ok()?;
     let ours = entries.flatten().filter_map(|entry| {
-        let left = left_behind(&entry.file_name(), &start)?;
-        // A link or a pipe is not of our making.
+        let left = parse_temp_name(&entry.file_name(), &start)?;
+        // This program never creates links or pipes.
         let is_file = entry.file_type().is_ok_and(|kind| kind.is_file());
-        (is_file && holding::remove_unless_held(&entry.path())).then_some(left)
+        (is_file && locks::remove_unless_locked(&entry.path())).then_some(left)
     });
     ours.min()
 }
 
-fn left_behind(name: &OsStr, start: &OsStr) -> Option<Interrupted> {
+fn parse_temp_name(name: &OsStr, start: &OsStr) -> Option<InterruptedWrite> {
     let rest = name.to_str()?.strip_prefix(start.to_str()?)?;
-    let (random, left) = match (rest.strip_suffix(NEW), rest.strip_suffix(OLD)) {
-        (Some(random), _) => (random, Interrupted::Before),
-        (_, Some(random)) => (random, Interrupted::After),
+    let (random, left) = match (rest.strip_suffix(NEW_SUFFIX), rest.strip_suffix(BACKUP_SUFFIX)) {
+        (Some(random), _) => (random, InterruptedWrite::Before),
+        (_, Some(random)) => (random, InterruptedWrite::After),
         _ => return None,
     };
-    (random.len() == RANDOM && random.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some(left)
+    (random.len() == RANDOM_CHARS && random.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some(left)
 }
 
-/// Puts a file in the place of another one, in one step.
+/// Atomically replaces `target` with the temporary file.
 #[cfg(not(windows))]
 fn replace(new: NamedTempFile, target: &Path) -> io::Result<()> {
     new.persist(target).map(drop).map_err(|failed| failed.error)
 }
 
-/// Puts a file in the place of another one, in one step. A plain rename would lose the other one's permissions.
+/// Atomically replaces `target` with the temporary file. A plain rename would lose the target's permissions.
 #[cfg(windows)]
 fn replace(new: NamedTempFile, target: &Path) -> io::Result<()> {
     use winsafe::{ReplaceFile, co};
 
     let not_text = || io::Error::new(io::ErrorKind::InvalidFilename, "its path is not Unicode");
     let target = target.to_str().ok_or_else(not_text)?;
-    // Windows replaces only by a file that nobody has open.
+    // `ReplaceFile` requires that the new file is closed.
     let new = new.into_temp_path().keep().map_err(|failed| failed.error)?;
     let done = match new.to_str() {
         Some(name) => ReplaceFile(target, name, None, co::REPLACEFILE::default())
             .map_err(|error| io::Error::from_raw_os_error(error.raw().cast_signed())),
         None => Err(not_text()),
     };
-    // `ReplaceFile` can fail after it has removed the old file. The new one is then all there is.
+    // `ReplaceFile` can fail after it has removed the old file. The new file is then the only copy.
     if done.is_err() && matches!(fs::exists(target), Ok(false)) {
         return fs::rename(&new, target);
     }
     if done.is_err() {
-        // The error that is told is the first one.
+        // A failure to clean up is ignored, so that the original error is reported.
         let _ = fs::remove_file(&new);
     }
     done
 }
 
 #[cfg(unix)]
-mod rights {
+mod ownership {
     use std::fs::{self, File};
     use std::io;
     use std::os::unix::fs::{MetadataExt, fchown};
     use std::path::Path;
 
-    /// Gives a new file the owner and the rights of the one that it will replace.
-    pub(super) fn keep(like: &Path, new: &File) -> Result<(), String> {
+    /// Copies the owner and permissions of `like` to the file that will replace it.
+    pub(super) fn copy_from(like: &Path, new: &File) -> Result<(), String> {
         let about = |error: io::Error| format!("its permissions can't be kept: {error}");
         let old = fs::metadata(like).map_err(about)?;
         let own = new.metadata().map_err(about)?;
         if (own.uid(), own.gid()) != (old.uid(), old.gid()) {
             fchown(new, Some(old.uid()), Some(old.gid())).map_err(|_| {
-                "it belongs to another user or group, which only its owner can keep: run the command as that user"
+                "it belongs to another user or group, which only its owner can keep: run the command as \
+                 that user"
                     .to_owned()
             })?;
         }
         #[cfg(any(target_os = "linux", target_os = "macos"))]
         super::attributes::copy(&File::open(like).map_err(about)?, new).map_err(about)?;
-        // Last: a change of owner takes some of them away.
+        // The mode is set last, because changing the owner clears some of its bits.
         new.set_permissions(old.permissions()).map_err(about)
     }
 }
 
-/// Windows takes them over when it replaces a file.
+/// A no-op, because Windows preserves the permissions when it replaces a file.
 #[cfg(not(unix))]
-mod rights {
+mod ownership {
     use std::fs::File;
     use std::path::Path;
 
-    pub(super) fn keep(_like: &Path, _new: &File) -> Result<(), String> {
+    pub(super) fn copy_from(_like: &Path, _new: &File) -> Result<(), String> {
         Ok(())
     }
 }
 
-/// Attributes beside the rights, and access control lists, which are stored as one of them.
+/// Copies extended attributes, which include the POSIX access control list.
 #[cfg(any(target_os = "linux", target_os = "macos"))]
 mod attributes {
     use std::fs::File;
@@ -356,20 +372,20 @@ mod attributes {
 
     const ACCESS_LIST: &str = "system.posix_acl_access";
 
-    /// The most that Linux stores, for the list of names and for each value.
-    const MOST: usize = 64 * 1024;
+    /// The size limit of Linux for the list of attribute names, and for each value.
+    const MAX_BYTES: usize = 64 * 1024;
 
     pub(super) fn copy(from: &File, to: &File) -> io::Result<()> {
-        // The folder may have given the new file a list that the old one has not.
+        // The new file may have inherited an access control list that the old one lacks.
         let _ = fremovexattr(to, ACCESS_LIST);
-        let mut names = vec![0; MOST];
-        // Where the file system has no attributes, there are none to keep.
+        let mut names = vec![0; MAX_BYTES];
+        // An error means that the file system has no extended attributes to copy.
         let length = flistxattr(from, &mut names[..]).unwrap_or_default();
-        let mut value = vec![0; MOST];
+        let mut value = vec![0; MAX_BYTES];
         for name in names[..length].split(|byte| *byte == 0).filter(|name| !name.is_empty()) {
             let set = fgetxattr(from, name, &mut value[..])
                 .and_then(|length| fsetxattr(to, name, &value[..length], XattrFlags::empty()));
-            // Some belong to the system, which gives the new file its own.
+            // Only the access control list is essential. Other attributes may be managed by the system.
             if name == ACCESS_LIST.as_bytes() {
                 set?;
             }
@@ -378,35 +394,36 @@ mod attributes {
     }
 }
 
-/// Who is at work holds what lies beside a file: the system lets go of it when a run ends, however it ends.
+/// Marks temporary files as in use with `flock`. The system releases the lock however the process ends.
 #[cfg(unix)]
-mod holding {
+mod locks {
     use std::fs::{self, File, OpenOptions};
     use std::path::Path;
 
     use rustix::fs::{FlockOperation, flock};
 
-    /// Holds a file. Where the file system can't, nobody else can either, and nothing is ever taken for a leftover.
-    pub(super) fn hold(file: &File) {
+    /// Locks a file. If the file system has no locks, no other process can lock it either, so it is never
+    /// treated as stale.
+    pub(super) fn lock(file: &File) {
         let _ = flock(file, FlockOperation::LockExclusive);
     }
 
-    pub(super) fn remove_unless_held(path: &Path) -> bool {
+    pub(super) fn remove_unless_locked(path: &Path) -> bool {
         let Ok(file) = OpenOptions::new().read(true).write(true).open(path) else { return false };
         flock(&file, FlockOperation::NonBlockingLockExclusive).is_ok() && fs::remove_file(path).is_ok()
     }
 }
 
-/// Who is at work holds what lies beside a file: while it is open, nobody else can have it alone.
+/// Detects temporary files that are in use: while one is open, no other process can open it exclusively.
 #[cfg(windows)]
-mod holding {
+mod locks {
     use std::fs::{self, File, OpenOptions};
     use std::os::windows::fs::OpenOptionsExt;
     use std::path::Path;
 
-    pub(super) fn hold(_file: &File) {}
+    pub(super) fn lock(_file: &File) {}
 
-    pub(super) fn remove_unless_held(path: &Path) -> bool {
+    pub(super) fn remove_unless_locked(path: &Path) -> bool {
         let is_free = OpenOptions::new().read(true).share_mode(0).open(path).is_ok();
         is_free && fs::remove_file(path).is_ok()
     }
@@ -417,35 +434,35 @@ mod tests {
     use super::*;
 
     #[test]
-    fn when_one_file_cannot_be_replaced_the_others_are_put_back() {
+    fn a_failed_write_rolls_back_the_others() {
         let folder = tempfile::tempdir().unwrap();
         let path = |name: &str| folder.path().join(name);
         fs::write(path("a"), "old a").unwrap();
         fs::write(path("c"), "somebody's").unwrap();
-        let new = |name: &str, replaces: Option<&str>| NewContent {
+        let new = |name: &str, replaces: Option<&str>| PendingWrite {
             path: path(name),
             bytes: format!("new {name}").into_bytes(),
             replaces: replaces.map(|text| text.as_bytes().to_vec()),
-            is_asked_for: true,
+            is_user_named: true,
         };
         let failed = write(&[new("a", Some("old a")), new("b", None), new("c", Some("old c"))]).unwrap_err();
-        assert_eq!((failed.path, failed.why.as_str()), (path("c"), CHANGED));
+        assert_eq!((failed.path, failed.why.as_str()), (path("c"), CHANGED_SINCE_READ));
         assert_eq!(fs::read_to_string(path("a")).unwrap(), "old a");
         assert_eq!(fs::read_to_string(path("c")).unwrap(), "somebody's");
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
     }
 
     #[test]
-    fn only_what_nobody_holds_is_removed() {
+    fn only_unlocked_temp_files_are_removed() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("a");
-        let at_work = beside(&file, NEW, false).unwrap();
-        assert_eq!(clean(&file), None);
+        let at_work = temp_file_beside(&file, NEW_SUFFIX, false).unwrap();
+        assert_eq!(remove_stale_temp_files(&file), None);
         assert!(at_work.path().exists());
-        // What stays when the program is killed: the file, and nobody who has it open.
+        // Imitate a killed process, which leaves the file behind but unlocked.
         let (open, left) = at_work.keep().unwrap();
         drop(open);
-        assert_eq!(clean(&file), Some(Interrupted::Before));
+        assert_eq!(remove_stale_temp_files(&file), Some(InterruptedWrite::Before));
         assert!(!left.exists());
     }
 }

@@ -1,4 +1,4 @@
-//! CSV: the columns that database administrators filter on, a row for each finding and each rule not checked.
+//! Writes findings as CSV, with the columns that database administrators filter on.
 
 use std::io::{self, Write};
 
@@ -8,43 +8,43 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::ServiceKind;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
-use super::{Checked, SourcePosition, heading};
+use super::{Checked, SourcePosition, rule_heading};
 use crate::text::printable_lines;
 
 const COLUMNS: [&str; 7] =
     ["ComputerName", "InstanceName", "Check", "Category", "Status", "Details", "Remediation"];
 
-/// Writes the table.
+/// Writes one row for each finding, and for each rule that was not checked.
 pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut table = WriterBuilder::new().terminator(Terminator::CRLF).from_writer(out);
     table.write_record(COLUMNS)?;
     for (_, report) in checked.files() {
         for finding in &report.findings {
-            table.write_record(of_finding(finding, report).each_ref().map(|text| cell(text)))?;
+            table.write_record(finding_row(finding, report).each_ref().map(|text| escape_cell(text)))?;
         }
         for skipped in &report.not_checked {
-            table.write_record(of_not_checked(skipped, report).each_ref().map(|text| cell(text)))?;
+            table.write_record(skipped_row(skipped, report).each_ref().map(|text| escape_cell(text)))?;
         }
     }
     table.flush()
 }
 
-fn of_finding(finding: &Finding, report: &Report) -> [String; 7] {
-    let (computer, instance) = subject(&finding.object, report);
+fn finding_row(finding: &Finding, report: &Report) -> [String; 7] {
+    let (computer, instance) = computer_and_instance(&finding.object, report);
     let status = match finding.severity {
         Severity::Error => "Fail",
         Severity::Warning => "Warning",
         Severity::Info => "Info",
     };
     let details = match SourcePosition::of_finding(finding, report) {
-        Some(spot) => format!("{} ({spot})", finding.message),
+        Some(position) => format!("{} ({position})", finding.message),
         None => finding.message.clone(),
     };
     let remediation = finding.help.clone().unwrap_or_default();
     [
         computer,
         instance,
-        heading(finding.code),
+        rule_heading(finding.code),
         category(finding.code).to_owned(),
         status.to_owned(),
         details,
@@ -52,13 +52,13 @@ fn of_finding(finding: &Finding, report: &Report) -> [String; 7] {
     ]
 }
 
-fn of_not_checked(skipped: &NotChecked, report: &Report) -> [String; 7] {
-    let (computer, instance) = subject(&skipped.object, report);
+fn skipped_row(skipped: &NotChecked, report: &Report) -> [String; 7] {
+    let (computer, instance) = computer_and_instance(&skipped.object, report);
     let details = format!("{}: {} ({})", skipped.object, skipped.detail, skipped.why.name());
     [
         computer,
         instance,
-        heading(skipped.code),
+        rule_heading(skipped.code),
         category(skipped.code).to_owned(),
         "NotChecked".to_owned(),
         details,
@@ -66,7 +66,7 @@ fn of_not_checked(skipped: &NotChecked, report: &Report) -> [String; 7] {
     ]
 }
 
-/// The family in words.
+/// Returns the category name for a rule code's prefix.
 fn category(code: &str) -> &'static str {
     match code.trim_end_matches(|c: char| c.is_ascii_digit()) {
         "SSIS" => "SSIS",
@@ -77,8 +77,8 @@ fn category(code: &str) -> &'static str {
     }
 }
 
-/// The computer and the instance that something is about: both empty where no estate says so.
-fn subject(object: &str, report: &Report) -> (String, String) {
+/// Returns the computer name and the instance name for a finding's object. Both are empty without an estate.
+fn computer_and_instance(object: &str, report: &Report) -> (String, String) {
     let Some(estate) = report.estate.as_deref() else { return (String::new(), String::new()) };
     let is_node = estate.cluster.nodes.find(|node| node.name == object).is_some();
     let computer = if is_node { object } else { &estate.cluster.name };
@@ -103,9 +103,9 @@ fn is_instance(object: &str, estate: &Estate) -> bool {
     }
 }
 
-/// What a spreadsheet would take for a formula gets an apostrophe; what has one before a formula gets another, so that
-/// taking one away gives back what was written.
-fn cell(text: &str) -> String {
+/// Prevents formula injection by prefixing an apostrophe. Text that already has apostrophes before a formula
+/// gets one more, so that the escaping is reversible.
+fn escape_cell(text: &str) -> String {
     let text = printable_lines(text);
     let is_formula = text.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\n']);
     if is_formula { format!("'{text}") } else { text }

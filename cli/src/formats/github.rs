@@ -1,60 +1,63 @@
-//! Workflow commands of GitHub Actions: a line becomes an annotation on the line of the file.
+//! Writes findings as GitHub Actions workflow commands, which annotate the source lines.
 
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
-use super::{Checked, SourcePosition, heading, in_repository};
+use super::{Checked, SourcePosition, repository_path, rule_heading};
 use crate::text::printable_lines;
 
-/// Writes a command for each finding. What several files share is said once. Rules that were not checked are seen
-/// where debug logging is on.
+/// Writes one command per distinct finding. Rules that were not checked become debug messages.
 pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let mut said = BTreeSet::new();
+    let mut written = BTreeSet::new();
     for (name, report) in checked.files() {
-        let findings = report.findings.iter().map(|finding| of_finding(finding, name, report));
-        let skipped = report.not_checked.iter().map(|skipped| of_not_checked(skipped, name));
+        let findings = report.findings.iter().map(|finding| finding_command(finding, name, report));
+        let skipped = report.not_checked.iter().map(|skipped| skipped_command(skipped, name));
         for line in findings.chain(skipped) {
-            if !said.contains(&line) {
+            if !written.contains(&line) {
                 writeln!(out, "{line}")?;
-                said.insert(line);
+                written.insert(line);
             }
         }
     }
     Ok(())
 }
 
-fn of_finding(finding: &Finding, name: &str, report: &Report) -> String {
+fn finding_command(finding: &Finding, name: &str, report: &Report) -> String {
     let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Info => "notice",
     };
-    let spot = SourcePosition::of_finding(finding, report);
-    let mut properties = format!("file={}", property(&in_repository(spot.map_or(name, |spot| spot.path))));
-    if let Some(SourcePosition { start, .. }) = spot {
+    let position = SourcePosition::of_finding(finding, report);
+    let mut properties = format!(
+        "file={}",
+        escape_property(&repository_path(position.map_or(name, |position| position.path)))
+    );
+    if let Some(SourcePosition { start, .. }) = position {
         properties.push_str(&format!(",line={},col={}", start.line, start.column));
     }
     let help = finding.help.as_deref().map_or(String::new(), |help| format!("\nhelp: {help}"));
     format!(
         "::{command} {properties},title={}::{}",
-        property(&heading(finding.code)),
-        data(&format!("{}{help}", finding.message))
+        escape_property(&rule_heading(finding.code)),
+        escape_data(&format!("{}{help}", finding.message))
     )
 }
 
-fn of_not_checked(skipped: &NotChecked, name: &str) -> String {
+fn skipped_command(skipped: &NotChecked, name: &str) -> String {
     let NotChecked { object, detail, why, .. } = skipped;
-    let text = format!("{name}: not checked: {}: {object}: {detail} ({})", heading(skipped.code), why.name());
-    format!("::debug::{}", data(&text))
+    let text =
+        format!("{name}: not checked: {}: {object}: {detail} ({})", rule_heading(skipped.code), why.name());
+    format!("::debug::{}", escape_data(&text))
 }
 
-/// The runner reads one line, and undoes these alone.
-fn data(text: &str) -> String {
+/// Escapes the message of a workflow command. The runner decodes only these three escapes.
+fn escape_data(text: &str) -> String {
     printable_lines(text).replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A")
 }
 
-fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+fn escape_property(text: &str) -> String {
+    escape_data(text).replace(':', "%3A").replace(',', "%2C")
 }

@@ -1,4 +1,4 @@
-//! JUnit XML: a suite for each file, a case for each rule that was judged on it.
+//! Writes findings as JUnit XML: one test suite per file, and one test case per checked rule.
 
 use std::io::{self, Write};
 
@@ -7,17 +7,18 @@ use callboard_validator::rule::{Check, Rule};
 use callboard_validator::rules::RULES;
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
-use super::{Checked, SourcePosition, heading, tidy};
+use super::{Checked, SourcePosition, rule_heading, strip_dot_slash};
 use crate::text::{printable, printable_lines};
 
-/// Writes the whole.
+/// Writes the JUnit report for all checked files.
 pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut whole = quick_junit::Report::new("callboard validate");
     whole.add_test_suites(checked.files().map(|(name, report)| suite(name, report, checked)));
     write_report(&whole, out)
 }
 
-/// Writes a report. XML cannot hold most control characters, so texts come here through [`printable`].
+/// Serializes a report. XML forbids most control characters, so its texts must have passed through
+/// [`printable`].
 pub(super) fn write_report(report: &quick_junit::Report, out: &mut dyn Write) -> io::Result<()> {
     let text = report.to_string().map_err(io::Error::other)?;
     out.write_all(text.as_bytes())
@@ -25,78 +26,84 @@ pub(super) fn write_report(report: &quick_junit::Report, out: &mut dyn Write) ->
 
 fn suite(name: &str, report: &Report, checked: Checked<'_>) -> TestSuite {
     let mut suite = TestSuite::new(printable(name));
-    suite.add_test_cases(RULES.iter().filter_map(|rule| case(rule, name, report, checked)));
+    suite.add_test_cases(RULES.iter().filter_map(|rule| rule_case(rule, name, report, checked)));
     if suite.test_cases.is_empty() {
-        // Build servers take a suite without cases for a mistake.
-        suite.add_test_case(named("nothing to report", name, TestCaseStatus::success()));
+        // Build servers treat a suite without test cases as an error.
+        suite.add_test_case(test_case("nothing to report", name, TestCaseStatus::success()));
     }
     suite
 }
 
-/// A rule's case: failed by findings that fail the command, skipped when it was not checked, else passed; `None` when
-/// nothing can be said.
-fn case(rule: &Rule, name: &str, report: &Report, checked: Checked<'_>) -> Option<TestCase> {
+/// Builds the test case for a rule: failed if a finding reaches `--fail-on`, skipped if the rule was not
+/// checked, otherwise passed. Returns `None` if it is unknown whether the rule ran.
+fn rule_case(rule: &Rule, name: &str, report: &Report, checked: Checked<'_>) -> Option<TestCase> {
     let found: Vec<&Finding> = report.findings.iter().filter(|finding| finding.code == rule.code).collect();
     let skipped: Vec<&NotChecked> = report.not_checked.iter().filter(|one| one.code == rule.code).collect();
     let failing = found.iter().copied().find(|finding| finding.severity >= checked.fail_on);
     let status = match failing {
-        Some(finding) => failure(finding.severity.name(), &finding.message, &in_words(&found, report)),
+        Some(finding) => {
+            failure(finding.severity.name(), &finding.message, &describe_findings(&found, report))
+        }
         None if found.is_empty() && !skipped.is_empty() => {
             let mut status = TestCaseStatus::skipped();
-            status.set_message(printable(&reasons(&skipped, "; ")));
+            status.set_message(printable(&skip_reasons(&skipped, "; ")));
             status
         }
-        None if found.is_empty() && !was_judged(rule, report, checked) => return None,
+        None if found.is_empty() && !was_checked(rule, report, checked) => return None,
         None => TestCaseStatus::success(),
     };
-    let mut case = named(&heading(rule.code), name, status);
-    let spot =
+    let mut case = test_case(&rule_heading(rule.code), name, status);
+    let position =
         failing.or(found.first().copied()).and_then(|finding| SourcePosition::of_finding(finding, report));
-    case.extra.insert("file".into(), printable(tidy(spot.map_or(name, |spot| spot.path))).into());
-    if let Some(spot) = spot {
-        case.extra.insert("line".into(), spot.start.line.to_string().into());
+    case.extra.insert(
+        "file".into(),
+        printable(strip_dot_slash(position.map_or(name, |position| position.path))).into(),
+    );
+    if let Some(position) = position {
+        case.extra.insert("line".into(), position.start.line.to_string().into());
     }
-    let beside = if failing.is_some() { String::new() } else { in_words(&found, report) };
-    let beside = if found.is_empty() { beside } else { format!("{beside}\n{}", reasons(&skipped, "\n")) };
+    let beside = if failing.is_some() { String::new() } else { describe_findings(&found, report) };
+    let beside =
+        if found.is_empty() { beside } else { format!("{beside}\n{}", skip_reasons(&skipped, "\n")) };
     if !beside.trim().is_empty() {
-        case.set_system_out(lines(beside.trim()));
+        case.set_system_out(escape_lines(beside.trim()));
     }
     Some(case)
 }
 
-/// A case.
-pub(super) fn named(title: &str, class: &str, status: TestCaseStatus) -> TestCase {
+/// Creates a test case with an XML-safe title and class name.
+pub(super) fn test_case(title: &str, class: &str, status: TestCaseStatus) -> TestCase {
     let mut case = TestCase::new(printable(title), status);
     case.set_classname(printable(class));
     case
 }
 
-/// What makes a case fail: its kind, the message, everything.
+/// Creates the status of a failed test case.
 pub(super) fn failure(kind: &str, message: &str, description: &str) -> TestCaseStatus {
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
     status.set_message(printable(message));
     status.set_type(kind);
-    status.set_description(lines(description));
+    status.set_description(escape_lines(description));
     status
 }
 
-/// Lines that XML can hold; the writer would drop tabs.
-pub(super) fn lines(text: &str) -> String {
+/// Escapes multi-line text for XML, including tabs, which the XML writer would drop.
+pub(super) fn escape_lines(text: &str) -> String {
     printable_lines(text).replace('\t', "\\u{9}")
 }
 
-fn reasons(skipped: &[&NotChecked], between: &str) -> String {
+fn skip_reasons(skipped: &[&NotChecked], between: &str) -> String {
     let reason =
         |one: &&NotChecked| format!("not checked ({}): {}: {}", one.why.name(), one.object, one.detail);
     skipped.iter().map(reason).collect::<Vec<_>>().join(between)
 }
 
-/// Findings in a few lines each: what, where, what to do.
-pub(super) fn in_words(findings: &[&Finding], report: &Report) -> String {
+/// Formats findings like compiler diagnostics: message, locations and help.
+pub(super) fn describe_findings(findings: &[&Finding], report: &Report) -> String {
     let words = |finding: &&Finding| {
         let mut text = format!("{}[{}]: {}", finding.severity.name(), finding.code, finding.message);
-        if let Some(spot) = SourcePosition::of_finding(finding, report) {
-            text.push_str(&format!("\n  --> {spot}"));
+        if let Some(position) = SourcePosition::of_finding(finding, report) {
+            text.push_str(&format!("\n  --> {position}"));
         }
         for (place, label) in &finding.related {
             text.push_str(&format!("\n  --> {}: {label}", SourcePosition::of(*place, report)));
@@ -109,9 +116,9 @@ pub(super) fn in_words(findings: &[&Finding], report: &Report) -> String {
     findings.iter().map(words).collect::<Vec<_>>().join("\n\n")
 }
 
-/// Whether a rule without any finding was asked: all were, once an estate made sense. Of a single file, and of an
-/// estate that makes none, only what was said is certain.
-fn was_judged(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
+/// Returns true if a rule without findings is known to have run. That is certain only for the estate rules,
+/// and only if the estate could be built.
+fn was_checked(rule: &Rule, report: &Report, checked: Checked<'_>) -> bool {
     let of_an_estate = |check: &Check| {
         matches!(
             check,

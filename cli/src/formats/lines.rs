@@ -1,14 +1,15 @@
-//! A trace as one line for each fact, made for `grep` and for programs that read words: `key=value`, in this order:
+//! Writes a trace for `grep` and scripts: one line of `key=value` pairs per record, in this order:
 //!
-//! * `t`, in milliseconds;
-//! * what the fact is about, by its kind: `resource=SSIS`, `group=`, `node=`, `network=`, `between=`, `service=`,
+//! * `t`: the time in milliseconds;
+//! * the object, keyed by its kind: `resource=SSIS`, `group=`, `node=`, `network=`, `between=`, `service=`,
 //!   `checkpoint=`, `file=`, `entry=`, `client=`, `package=`, `cluster=`;
-//! * `node`, where it happened; `by`, which node saw it, where the fact is about a node itself;
-//! * `action`: of a change of state the new state, of an order or fault its verb, else the kind of fact in `runs/1`;
-//! * `verb`, `from`, `to` where there are any;
-//! * `rule`, several with commas; missing where no rule decided.
+//! * `node`: where it happened; or `by`: the observing node, if the object is itself a node;
+//! * `action`: the new state of a state change, the verb of an action or fault, or else the record's kind in
+//!   `runs/1`;
+//! * `verb`, `from` and `to`, if the record has them;
+//! * `rule`: the comma-separated ids of the rules that applied, if any.
 //!
-//! A value with anything but plain characters stands in double quotes; `\"`, `\\` and `\u{...}` are escapes in them.
+//! A value with special characters is double-quoted, with the escapes `\"`, `\\` and `\u{...}`.
 
 use std::fmt;
 use std::io::{self, Write};
@@ -20,47 +21,47 @@ use callboard_sim::telling::{self, RecordText};
 use crate::text::Quoted;
 pub use crate::text::quoted_words;
 
-/// Writes a line for every fact.
+/// Writes one line for each record of the trace.
 pub fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
-    trace.iter().try_for_each(|record| line(estate, record, out))
+    trace.iter().try_for_each(|record| write_line(estate, record, out))
 }
 
-fn line(estate: &Estate, record: &Record, out: &mut dyn Write) -> io::Result<()> {
-    let told = telling::describe(estate, record);
-    write!(out, "t={} {}={}", record.at.0, kind(told.about), Quoted(&told.object))?;
-    if let Some(node) = record.node.filter(|node| told.about != Object::Node(*node)) {
-        let key = if matches!(told.about, Object::Node(_)) { "by" } else { "node" };
+fn write_line(estate: &Estate, record: &Record, out: &mut dyn Write) -> io::Result<()> {
+    let text = telling::describe(estate, record);
+    write!(out, "t={} {}={}", record.at.0, object_key(text.about), Quoted(&text.object))?;
+    if let Some(node) = record.node.filter(|node| text.about != Object::Node(*node)) {
+        let key = if matches!(text.about, Object::Node(_)) { "by" } else { "node" };
         write!(out, " {key}={}", Quoted(&estate.cluster.nodes[node].name))?;
     }
-    action(record, &told, out)?;
+    write_action(record, &text, out)?;
     for (index, rule) in record.rules().iter().enumerate() {
         write!(out, "{}{rule}", if index == 0 { " rule=" } else { "," })?;
     }
     writeln!(out)
 }
 
-fn action(record: &Record, told: &RecordText, out: &mut dyn Write) -> io::Result<()> {
-    let to = told.to.as_deref().unwrap_or_default();
+fn write_action(record: &Record, text: &RecordText, out: &mut dyn Write) -> io::Result<()> {
+    let to = text.to.as_deref().unwrap_or_default();
     match record.what {
         RecordKind::ResourceStateChanged { .. }
         | RecordKind::GroupStateChanged { .. }
         | RecordKind::NodeStateChanged { .. }
         | RecordKind::NodeStatusChanged { .. }
-        | RecordKind::NetworkStateChanged { .. } => write!(out, " action={}", Kebab(to)),
+        | RecordKind::NetworkStateChanged { .. } => write!(out, " action={}", KebabCase(to)),
         RecordKind::Injected { .. } => write!(out, " action={to}"),
         RecordKind::Refused { .. } | RecordKind::FaultEnded { .. } => {
-            write!(out, " action={} verb={to}", told.kind)
+            write!(out, " action={} verb={to}", text.kind)
         }
         _ => {
-            write!(out, " action={}", told.kind)?;
-            let changes = [("from", &told.from), ("to", &told.to)];
+            write!(out, " action={}", text.kind)?;
+            let changes = [("from", &text.from), ("to", &text.to)];
             let stated = changes.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?)));
             stated.into_iter().try_for_each(|(key, value)| write!(out, " {key}={}", Quoted(value)))
         }
     }
 }
 
-fn kind(object: Object) -> &'static str {
+fn object_key(object: Object) -> &'static str {
     match object {
         Object::Cluster => "cluster",
         Object::Node(_) => "node",
@@ -77,10 +78,10 @@ fn kind(object: Object) -> &'static str {
     }
 }
 
-/// A state's name in small letters: `OnlinePending` is `online-pending`.
-struct Kebab<'a>(&'a str);
+/// Displays a CamelCase name in kebab case: `OnlinePending` becomes `online-pending`.
+struct KebabCase<'a>(&'a str);
 
-impl fmt::Display for Kebab<'_> {
+impl fmt::Display for KebabCase<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, c) in self.0.char_indices() {
             let hyphen = if c.is_ascii_uppercase() && index > 0 { "-" } else { "" };
@@ -95,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn states_are_small() {
-        assert_eq!(Kebab("OnlinePending").to_string(), "online-pending");
+    fn state_names_become_kebab_case() {
+        assert_eq!(KebabCase("OnlinePending").to_string(), "online-pending");
     }
 }

@@ -1,4 +1,5 @@
-//! The formats of `validate`, one file each, and JUnit of `run`. They write down what they are given: what counts was decided before.
+//! Output formats for tools: SARIF, JUnit, CSV, GitHub annotations and trace lines. They only serialize; all
+//! filtering happens earlier.
 
 pub mod csv;
 pub mod github;
@@ -24,15 +25,16 @@ use crate::json::write_json;
 use crate::render;
 
 #[deprecated(note = "renamed to `FindingsFormat`")]
+#[doc(hidden)]
 pub use FindingsFormat as Format;
 
-/// How findings are written.
+/// The output formats of `validate`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FindingsFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// For programs.
+    /// The full result as JSON.
     Json,
     /// SARIF 2.1.0, for code scanning.
     Sarif,
@@ -42,20 +44,20 @@ pub enum FindingsFormat {
     Github,
     /// For spreadsheets: a row for each finding and each rule that was not checked.
     Csv,
-    /// The answer alone, in at most 30 lines.
+    /// Only the answer, in at most 30 lines.
     Brief,
 }
 
-/// What one call checked and found.
+/// The inputs and results of one `validate` call.
 #[derive(Debug, Clone, Copy)]
 pub struct Checked<'a> {
-    /// The files.
+    /// The names of the checked files.
     pub names: &'a [String],
-    /// The report on each.
+    /// The report for each file in `names`.
     pub reports: &'a [Report],
-    /// The rules that count.
+    /// The rules that were enabled.
     pub rules: &'a [&'static Rule],
-    /// The severity from which on findings fail the command.
+    /// The lowest severity that fails the command.
     pub fail_on: Severity,
 }
 
@@ -65,7 +67,7 @@ impl<'a> Checked<'a> {
     }
 }
 
-/// The one place that picks the writer.
+/// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: Checked<'_>, io: &mut Io<'_>) -> Result<(), Error> {
     let answer = || answer::findings::of(checked.names, checked.reports);
     match format {
@@ -83,12 +85,12 @@ pub fn write(format: FindingsFormat, checked: Checked<'_>, io: &mut Io<'_>) -> R
     Ok(())
 }
 
-/// A place, for people.
+/// A source span as a file name with lines and columns.
 #[derive(Debug, Clone, Copy)]
 struct SourcePosition<'a> {
     path: &'a str,
     start: Position,
-    /// One past the last character.
+    /// The position just after the last character.
     end: Position,
 }
 
@@ -110,17 +112,17 @@ impl std::fmt::Display for SourcePosition<'_> {
     }
 }
 
-/// `CODE name`.
-fn heading(code: &str) -> String {
+/// Returns a rule's code followed by its name.
+fn rule_heading(code: &str) -> String {
     by_code(code).map_or(code.to_owned(), |rule| format!("{} {}", rule.code, rule.name))
 }
 
-/// A path as the user's own tools write it.
-fn tidy(path: &str) -> &str {
+/// Strips a leading `./` from a path.
+fn strip_dot_slash(path: &str) -> &str {
     path.strip_prefix("./").unwrap_or(path)
 }
 
-/// A path as code scanning and annotations need it: from the top of the repository, wherever in it the job works.
-fn in_repository(path: &str) -> String {
-    repository::name_from_top(path).unwrap_or_else(|| tidy(path).to_owned())
+/// Returns a path relative to the repository root, as code scanning and annotations require.
+fn repository_path(path: &str) -> String {
+    repository::relative_to_root(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
 }

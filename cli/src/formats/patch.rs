@@ -1,4 +1,4 @@
-//! A corrected file as a patch that applies to the file's own bytes.
+//! Writes a corrected file as a patch that applies to the original bytes, whatever their encoding.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -9,58 +9,63 @@ use similar::{Algorithm, DiffTag, TextDiff};
 use crate::disk::{path_of, repository};
 use crate::text::printable_lines;
 
-/// How many lines around a change are shown.
-const CONTEXT: usize = 3;
+/// The number of context lines around a change.
+const CONTEXT_LINES: usize = 3;
 
-/// How a change was written.
+/// The kind of patch that was written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum PatchKind {
     /// A unified diff, for `git apply` and `patch`.
     Unified,
-    /// A binary patch of git, after the change as a comment: for lines that can't be printed as they are stored.
+    /// A git binary patch, preceded by a readable diff in comments. Used if the file's bytes are not
+    /// printable UTF-8.
     Binary,
 }
 
 /// Writes the change of one file, given its bytes before and after.
-pub(crate) fn write(file: &Corrected, [before, after]: [&[u8]; 2], out: &mut dyn Write) -> io::Result<Form> {
-    let name = repository::name_from(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
+pub(crate) fn write(
+    file: &Corrected,
+    [before, after]: [&[u8]; 2],
+    out: &mut dyn Write,
+) -> io::Result<PatchKind> {
+    let name = repository::relative_to(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
     if let (Ok(before), Ok(after)) = (str::from_utf8(before), str::from_utf8(after)) {
         let hunks = hunks(before, after);
         if is_printable(&hunks.replace("\r\n", "\n").replace('\u{feff}', "")) {
-            // `./` is what `-p1` takes off and `-p0` can do with. A tab ends a name that has blanks.
+            // The `./` prefix works with both `-p0` and `-p1`. A tab terminates a name that contains spaces.
             let start = if Path::new(&name).is_absolute() { "" } else { "./" };
             let end = if name.contains(' ') { "\t" } else { "" };
-            let name = quoted(&format!("{start}{name}"));
+            let name = quote_name(&format!("{start}{name}"));
             write!(out, "--- {name}{end}\n+++ {name}{end}\n{hunks}")?;
-            return Ok(Form::Unified);
+            return Ok(PatchKind::Unified);
         }
     }
-    writeln!(out, "# {}", quoted(&name))?;
+    writeln!(out, "# {}", quote_name(&name))?;
     for line in hunks(&file.before, &file.after).lines() {
         writeln!(out, "# {}", printable_lines(line))?;
     }
-    // In its own format git counts names from the top of the repository.
-    let name = repository::name_from_top(&file.name).unwrap_or(name);
-    writeln!(out, "diff --git {} {}", quoted(&format!("a/{name}")), quoted(&format!("b/{name}")))?;
+    // In a git patch, paths are relative to the repository root.
+    let name = repository::relative_to_root(&file.name).unwrap_or(name);
+    writeln!(out, "diff --git {} {}", quote_name(&format!("a/{name}")), quote_name(&format!("b/{name}")))?;
     writeln!(out, "index {}..{}\nGIT binary patch", blob_id(before), blob_id(after))?;
-    // The second one is for `git apply --reverse`.
-    for delta in [delta(before, after), delta(after, before)] {
+    // The second delta is for `git apply --reverse`.
+    for delta in [git_delta(before, after), git_delta(after, before)] {
         writeln!(out, "delta {}", delta.len())?;
-        base85(&miniz_oxide::deflate::compress_to_vec_zlib(&delta, 6), out)?;
+        write_base85(&miniz_oxide::deflate::compress_to_vec_zlib(&delta, 6), out)?;
     }
-    Ok(Form::Binary)
+    Ok(PatchKind::Binary)
 }
 
 fn hunks(before: &str, after: &str) -> String {
-    TextDiff::from_lines(before, after).unified_diff().context_radius(CONTEXT).to_string()
+    TextDiff::from_lines(before, after).unified_diff().context_radius(CONTEXT_LINES).to_string()
 }
 
 fn is_printable(text: &str) -> bool {
     printable_lines(text) == text
 }
 
-/// A name, where it must be in the quotes and octal escapes of C.
-fn quoted(name: &str) -> String {
+/// Quotes a file name with C-style octal escapes if it has special characters, as git does.
+fn quote_name(name: &str) -> String {
     let path = path_of(name);
     if is_printable(name) && !name.contains(['"', '\\', '\n', '\t']) && path.to_str().is_some() {
         return name.to_owned();
@@ -78,12 +83,12 @@ fn blob_id(bytes: &[u8]) -> sha1_smol::Digest {
     hash.digest()
 }
 
-/// The delta of gitformat-pack(5): both sizes, then what to copy and what to insert. It holds no line that stays, so no
-/// secret of an export.
-fn delta(before: &[u8], after: &[u8]) -> Vec<u8> {
-    const COPY: u8 = 0xff;
-    const LONGEST_COPY: usize = 0xff_ffff;
-    const LONGEST_INSERT: usize = 0x7f;
+/// Encodes a delta as in gitformat-pack(5): both sizes, then copy and insert instructions. Unchanged lines
+/// are not included, so secrets in an export do not leak.
+fn git_delta(before: &[u8], after: &[u8]) -> Vec<u8> {
+    const COPY_OPCODE: u8 = 0xff;
+    const MAX_COPY_BYTES: usize = 0xff_ffff;
+    const MAX_INSERT_BYTES: usize = 0x7f;
     let mut delta = Vec::new();
     for mut size in [before.len(), after.len()] {
         while size >= 0x80 {
@@ -98,13 +103,13 @@ fn delta(before: &[u8], after: &[u8]) -> Vec<u8> {
     for change in similar::capture_diff_slices(Algorithm::Myers, &old, &new) {
         let end = start + old[change.old_range()].iter().map(|line| line.len()).sum::<usize>();
         if change.tag() == DiffTag::Equal {
-            for offset in (start..end).step_by(LONGEST_COPY) {
-                delta.push(COPY);
+            for offset in (start..end).step_by(MAX_COPY_BYTES) {
+                delta.push(COPY_OPCODE);
                 delta.extend(&offset.to_le_bytes()[..4]);
-                delta.extend(&(end - offset).min(LONGEST_COPY).to_le_bytes()[..3]);
+                delta.extend(&(end - offset).min(MAX_COPY_BYTES).to_le_bytes()[..3]);
             }
         } else {
-            for piece in new[change.new_range()].concat().chunks(LONGEST_INSERT) {
+            for piece in new[change.new_range()].concat().chunks(MAX_INSERT_BYTES) {
                 delta.push(piece.len() as u8);
                 delta.extend(piece);
             }
@@ -114,8 +119,9 @@ fn delta(before: &[u8], after: &[u8]) -> Vec<u8> {
     delta
 }
 
-/// Lines of up to 52 bytes, each after a letter for its length; then an empty one.
-fn base85(bytes: &[u8], out: &mut dyn Write) -> io::Result<()> {
+/// Writes git's base85 encoding: lines of up to 52 bytes, each prefixed by a length letter, then an empty
+/// line.
+fn write_base85(bytes: &[u8], out: &mut dyn Write) -> io::Result<()> {
     const DIGITS: &[u8; 85] =
         b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%&()*+-;<=>?@^_`{|}~";
     let letters = &DIGITS[10..62];

@@ -1,4 +1,4 @@
-//! `answer/1`: what a command found, in short. Text, `--format brief` and JSON all show this one object.
+//! `answer/1`: the short answer of a command. Text, `--format brief` and JSON all render this one object.
 
 use callboard_sim::verdict;
 use schemars::JsonSchema;
@@ -7,15 +7,15 @@ use serde::Serialize;
 use super::availability::{DataLossV1, ListenerV1};
 use super::reasons::ReasonV1;
 
-/// The answer to a question.
+/// The short answer of a command: verdict, explanation and advice.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
 pub struct AnswerV1 {
-    /// `answer/1`.
+    /// Always `answer/1`.
     pub schema: &'static str,
-    /// Whether the cluster gets through it. Only `what-if` and `plan` have one.
+    /// Whether the cluster survives the fault or change. Only `what-if` and `plan` have a verdict.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verdict: Option<Verdict>,
-    /// The answer, then what else matters, the worst first.
+    /// The headline, followed by further explanations, the worst first.
     pub sentences: Vec<String>,
     /// The reasons for the verdict, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -29,25 +29,25 @@ pub struct AnswerV1 {
     /// The listeners whose addresses change, with what their clients notice.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub listeners: Vec<ListenerV1>,
-    /// The failures that would cost a role meanwhile, and would not have before.
+    /// The further failures that would now take a role offline, but would not have before.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub risks: Vec<RiskV1>,
-    /// Whether a coin toss for a vote decides that the cluster runs at the end.
+    /// Whether the cluster keeps quorum only if Windows happens to remove the vote of the right node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_coin_toss: bool,
-    /// A table or a timeline.
+    /// The main table or timeline of the answer.
     pub table: TableV1,
-    /// What to do, the most important first.
+    /// The recommended actions, the most important first.
     pub to_do: Vec<String>,
-    /// Facts that matter here and that nobody stated.
+    /// The facts that affect the answer and are missing from the estate.
     pub unknown: Vec<String>,
     /// The values that callboard assumed.
     pub assumed: Vec<String>,
-    /// What the answer rests on.
+    /// The closing line, which says which files the answer is based on.
     pub basis: String,
 }
 
-/// Whether the cluster gets through what was asked.
+/// Whether the cluster survives a fault or a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
@@ -55,10 +55,11 @@ pub enum Verdict {
     Yes,
     /// Everything works afterwards, provided that nothing in `risks` fails too.
     YesIf,
-    /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster was stable.
+    /// The result depends on a missing fact or a random choice, or the simulation ended before the cluster
+    /// was stable.
     Unknown,
-    /// Clients can't use what they could use before, a wrong configuration comes online, committed data can be lost, or
-    /// the cluster refuses.
+    /// Clients lose access, a service starts with a wrong configuration, committed data can be lost, or the
+    /// cluster refuses the action.
     No,
 }
 
@@ -74,7 +75,7 @@ impl From<verdict::Verdict> for Verdict {
 }
 
 impl Verdict {
-    /// As JSON has it.
+    /// Returns the verdict as it is spelled in JSON.
     pub fn name(self) -> &'static str {
         match self {
             Verdict::Yes => "yes",
@@ -88,22 +89,22 @@ impl Verdict {
 /// A role that is interrupted.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct RoleV1 {
-    /// Its name.
+    /// The name of the role.
     pub role: String,
-    /// The resources that clients miss.
+    /// The interrupted resources that clients use.
     pub resources: Vec<String>,
-    /// For how long at least one of them is offline; null when they stay offline.
+    /// The time in which at least one of the resources is offline; null if they stay offline.
     pub offline_ms: Option<u64>,
-    /// Whether they stay offline until somebody acts.
+    /// Whether the resources stay offline until somebody acts.
     pub needs_person: bool,
-    /// Its owner node afterwards.
+    /// The node that owns the role at the end.
     pub node: String,
 }
 
-/// What must not fail meanwhile.
+/// A further failure that the cluster would not survive unharmed.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct RiskV1 {
-    /// The failure, as a line of a script.
+    /// The failure, written as a line of a scenario script.
     pub fault: String,
     /// The nodes that are down or paused at that time.
     pub while_away: Vec<String>,
@@ -111,24 +112,24 @@ pub struct RiskV1 {
     pub offline: Vec<String>,
     /// The services that would come back with a wrong configuration.
     pub wrong: Vec<String>,
-    /// The roles whose availability groups could go on only with a possible loss of committed data.
+    /// The roles whose availability groups could fail over only with a possible loss of committed data.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<String>,
 }
 
-/// Rows of words for people.
+/// A table of display text.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
 pub struct TableV1 {
-    /// The headings; a timeline has none.
+    /// The column headings; empty for a timeline.
     pub columns: Vec<String>,
     /// The rows, the most important first.
     pub rows: Vec<Vec<String>>,
-    /// How many further rows the full result has.
+    /// The number of further rows in the full result.
     pub more: usize,
 }
 
 impl TableV1 {
-    /// The first of some rows.
+    /// Creates a table from the first `most` rows, and counts the rest.
     pub fn of(columns: &[&str], mut rows: Vec<Vec<String>>, most: usize) -> TableV1 {
         let more = rows.len().saturating_sub(most);
         rows.truncate(most);
@@ -137,25 +138,25 @@ impl TableV1 {
 }
 
 impl AnswerV1 {
-    /// An answer of one sentence.
+    /// Creates an answer that has only a headline.
     pub fn new(sentence: String) -> AnswerV1 {
         AnswerV1 { schema: "answer/1", sentences: vec![sentence], ..AnswerV1::default() }
     }
 
-    /// With further sentences.
+    /// Appends sentences to the answer.
     pub(crate) fn and(mut self, sentences: &[String]) -> AnswerV1 {
         self.sentences.extend_from_slice(sentences);
         self
     }
 }
 
-/// A result with its answer in front.
+/// The full result of a command, together with its short answer.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "{T}")]
 pub struct Answered<'a, T> {
-    /// The answer in short. Stored results may lack it.
+    /// The short answer. Stored results may lack it.
     pub answer: Option<&'a AnswerV1>,
-    /// The result in full.
+    /// The full result, whose fields are serialized at the top level.
     #[serde(flatten)]
     pub result: T,
 }

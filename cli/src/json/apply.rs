@@ -1,4 +1,4 @@
-//! `apply/1`: what came of a run of the change script.
+//! `apply/1`: the JSON output of `apply` and of the change script.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -6,29 +6,31 @@ use serde::{Deserialize, Serialize};
 use super::plan::{LineageV1, PlanV1};
 use crate::text::printable;
 
-/// What came of a run of the change script.
+/// The result of running the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct ApplyV1 {
-    /// `apply/1`.
+    /// Always `apply/1`.
     pub(crate) schema: String,
     /// The hash of the plan.
     pub(crate) plan: String,
     lineage: LineageV1,
-    /// 0 done; 1 failed; 2 wrong place; 3 another cluster or a stale plan; 3010 a person's turn.
+    /// The script's exit code: 0 done; 1 failed; 2 started in the wrong place; 3 another cluster or a stale
+    /// plan; 3010 waiting for a manual step.
     pub(crate) exit: u32,
     pub(crate) message: String,
-    /// In a preview: whether it would change something.
+    /// Whether the script changed the cluster; in a preview, whether it would.
     pub(crate) changed: bool,
     restart_required: bool,
-    /// Why somebody accepts the objections of the gate.
+    /// The reason given with `--override` for accepting the gate's objections.
     #[serde(rename = "override")]
     overridden: Option<String>,
-    pub(crate) differences: Vec<DifferenceV1>,
+    pub(crate) differences: Vec<SettingMismatchV1>,
     pub(crate) steps: Vec<AppliedStepV1>,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]
-pub(crate) struct DifferenceV1 {
+#[schemars(rename = "DifferenceV1")]
+pub(crate) struct SettingMismatchV1 {
     pub(crate) setting: String,
     pub(crate) expected: String,
     pub(crate) found: String,
@@ -37,7 +39,7 @@ pub(crate) struct DifferenceV1 {
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct AppliedStepV1 {
     id: usize,
-    /// `done`, `already`, `undone`, `failed`, `waiting` or `not-reached`.
+    /// The step's result: `done`, `already`, `undone`, `failed`, `waiting` or `not-reached`.
     pub(crate) outcome: String,
     before: Vec<String>,
     pub(crate) after: Vec<String>,
@@ -46,8 +48,9 @@ pub(crate) struct AppliedStepV1 {
 }
 
 impl ApplyV1 {
-    /// For a plan of which so many steps were done before, and none by this run.
-    pub(crate) fn untouched(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
+    /// Creates the result of a call that changed nothing. `done` is the number of steps that were already
+    /// complete.
+    pub(crate) fn unchanged(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
         ApplyV1 {
             schema: "apply/1".to_owned(),
             plan: plan.hash.clone(),

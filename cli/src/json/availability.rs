@@ -1,4 +1,4 @@
-//! Availability groups in an answer: data loss, and what clients of a listener notice.
+//! The JSON types for availability groups: data loss, downtime, and delays for listener clients.
 
 use callboard_sim::decisions::availability::listener::{ClientDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::model::availability_group::DataLoss;
@@ -12,20 +12,22 @@ use serde::Serialize;
 
 use super::reasons::cause_name;
 
-/// An availability group that fails over, or waits for a failover. Of several failovers, the one with the worst loss.
+/// An availability group that fails over, or waits for a failover. If there are several failovers, the one
+/// with the worst data loss.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct DataLossV1 {
-    /// Its role.
+    /// The role of the availability group.
     pub role: String,
     /// The node of the new primary.
     pub to: String,
-    /// `automatic`, `planned` or `forced`.
+    /// The kind of failover: `automatic`, `planned` or `forced`.
     pub failover: &'static str,
-    /// Whether it has happened; if not, it waits for a person.
+    /// Whether the failover has happened. If not, somebody must start it.
     pub done: bool,
     /// The loss of committed transactions: `none`, `possible` or `unknown`.
     pub loss: &'static str,
-    /// About how far the new primary is behind, if a loss is possible. It is no limit; null if it is unknown.
+    /// The estimated lag of the new primary, if a loss is possible. It is not an upper bound; null if
+    /// unknown.
     pub estimate_ms: Option<u64>,
     /// The databases of the group; null if they are unknown.
     pub databases: Option<Vec<String>>,
@@ -50,25 +52,25 @@ impl DataLossV1 {
     }
 }
 
-/// A listener that ends with another address, or with other addresses in DNS.
+/// A listener whose active address, or whose addresses in DNS, have changed at the end.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ListenerV1 {
-    /// Its network name resource.
+    /// The listener's network name resource.
     pub listener: String,
-    /// Its role.
+    /// The role that contains the listener.
     pub role: String,
-    /// What a client with `MultiSubnetFailover=True` notices.
+    /// The connection delay for clients with `MultiSubnetFailover=True`.
     pub with_multi_subnet_failover: ClientDelayV1,
-    /// What any other client notices.
+    /// The connection delay for all other clients.
     pub without_multi_subnet_failover: ClientDelayV1,
 }
 
-/// What keeps a client from a listener that is online.
+/// The delay before a client can connect to a listener that is online.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ClientDelayV1 {
-    /// `none`, `tries-offline-address` (at about every second connection) or `keeps-old-address`.
+    /// The cause: `none`, `tries-offline-address` (about every second connection) or `keeps-old-address`.
     pub delay: &'static str,
-    /// For how long. The time that DNS servers need among themselves comes on top of an old address.
+    /// The longest delay. For an old address, the replication time between DNS servers must be added.
     pub up_to_ms: u64,
 }
 
@@ -93,38 +95,38 @@ impl ListenerV1 {
     }
 }
 
-/// One way in which an availability group stays down in a sweep.
+/// A case, found by a sweep, in which an availability group stays down.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct DowntimeV1 {
-    /// Its role.
+    /// The role of the availability group.
     pub role: String,
-    /// The faults that lead to it. A pair is listed only if it is worse than each of its faults alone.
+    /// The fault sequences that cause it. A pair is listed only if it is worse than each of its faults alone.
     pub after: Vec<FaultSequenceV1>,
-    /// Whether another random choice ends better.
+    /// Whether the downtime happens only for some outcomes of a random choice.
     pub by_chance: bool,
-    /// The longest time until the cluster's own retry brings it back; null if a person must act.
+    /// The longest time until the cluster's own retry restores the group; null if somebody must act.
     pub offline_ms: Option<u64>,
     /// The reason, as in the `detail` of a `role-offline` reason.
     pub cause: &'static str,
-    /// The loss of going on without what has failed: `none`, `possible` or `unknown`.
+    /// The data loss of a failover away from the failed components: `none`, `possible` or `unknown`.
     pub loss: &'static str,
-    /// The failover that it waits for; null if it needs none, or no replica is left.
+    /// The failover that would restore the group; null if none is needed, or no replica is left.
     pub failover: Option<DataLossV1>,
-    /// What a person must do.
+    /// The advice for restoring the group.
     pub to_do: String,
 }
 
-/// One or two faults.
+/// A sequence of one or two faults.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct FaultSequenceV1 {
-    /// The faults, as lines of a script.
+    /// The faults, written as lines of a scenario script.
     pub faults: Vec<String>,
-    /// Whether two happen at the same moment, and not one after the cluster has become stable.
+    /// Whether two faults happen simultaneously. Otherwise the second follows when the cluster is stable.
     pub at_once: bool,
 }
 
 impl DowntimeV1 {
-    /// Without `to_do`, which is a sentence of the answer.
+    /// Converts a downtime to JSON. `to_do` is left empty for the `answer` module to fill in.
     pub(crate) fn of(estate: &Estate, downtime: &Downtime) -> DowntimeV1 {
         let sequence = |one: &FaultSequence| FaultSequenceV1 {
             faults: one.faults.iter().map(|fault| written::line(estate, fault)).collect(),

@@ -1,4 +1,4 @@
-//! `diff/1`.
+//! `diff/1`: the JSON output of `diff`.
 
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::settings::ChangedSetting;
@@ -8,28 +8,32 @@ use serde::Serialize;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
 use crate::analysis::difference::comparison::Comparison;
 
-/// What starts and what stops working between two estates or two runs.
+#[deprecated(note = "renamed to `OutageChangeV1`")]
+#[doc(hidden)]
+pub use OutageChangeV1 as AwayV1;
+
+/// The differences between two estates or two sets of runs.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub struct DiffV1 {
-    /// `diff/1`.
+    /// Always `diff/1`.
     pub schema: &'static str,
-    /// The first.
+    /// The path of the first file.
     pub a: String,
-    /// The second.
+    /// The path of the second file.
     pub b: String,
-    /// `estates`, compared over single faults, or `runs`.
+    /// The kind of input: `estates`, which are compared after each single fault, or `runs`.
     pub kind: &'static str,
-    /// How many cases both have: faults, or runs of one title.
+    /// The number of cases that both inputs have: faults, or runs with the same title.
     pub compared: usize,
-    /// How many of them are the same.
+    /// The number of compared cases without a difference.
     pub same: usize,
-    /// What only the first has: faults, runs, resources, clients.
+    /// The faults, runs, resources and clients that only the first input has.
     pub only_in_a: Vec<String>,
-    /// What only the second has.
+    /// The faults, runs, resources and clients that only the second input has.
     pub only_in_b: Vec<String>,
-    /// What differs; cases that differ in the same way stand together.
+    /// The differences. Cases that differ in the same way share one entry.
     pub differences: Vec<DifferenceV1>,
-    /// The faults of which not every random outcome was tried.
+    /// The faults for which some random outcomes were not simulated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub incomplete: Vec<String>,
     /// The settings that two estates state differently.
@@ -37,16 +41,16 @@ pub struct DiffV1 {
     pub settings: Vec<SettingV1>,
 }
 
-/// A setting that differs.
+/// A setting that differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SettingV1 {
-    /// What has it, such as `cluster` or `resource SSIS`.
+    /// The object that has the setting, such as `cluster` or `resource SSIS`.
     pub object: String,
-    /// Its key; null where only one estate has the object.
+    /// The setting's key; null if only one estate has the object.
     pub key: Option<String>,
-    /// In the first; null when it is not stated.
+    /// The value in the first estate; null if it is not stated.
     pub a: Option<String>,
-    /// In the second; null when it is not stated.
+    /// The value in the second estate; null if it is not stated.
     pub b: Option<String>,
 }
 
@@ -56,50 +60,52 @@ impl From<ChangedSetting> for SettingV1 {
     }
 }
 
-/// What differs after a fault, or in a run.
+/// The differences after a fault, or in a run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DifferenceV1 {
-    /// After which faults, or in which runs.
+    /// The faults or runs that have these differences.
     pub when: Vec<String>,
-    /// Resources that are online and as intended in the second only.
+    /// Resources that are online with the intended configuration only in the second input.
     pub starts_working: Vec<ChangeV1>,
-    /// Resources that are online and as intended in the first only.
+    /// Resources that are online with the intended configuration only in the first input.
     pub stops_working: Vec<ChangeV1>,
-    /// Resources whose state differs otherwise.
+    /// Resources whose state, node or configuration differs in any other way.
     pub changes: Vec<ChangeV1>,
-    /// Clients with another verdict.
+    /// Client requests that get a different verdict.
     pub clients: Vec<ChangeV1>,
-    /// Resources that are away for another time.
-    pub outages: Vec<AwayV1>,
-    /// Roles of availability groups with other data at risk: `none`, `unknown` or `possible`, with the estimate if there is one.
+    /// Resources whose total outage time differs.
+    pub outages: Vec<OutageChangeV1>,
+    /// Availability group roles whose data loss differs: `none`, `unknown` or `possible`, with the estimate
+    /// if there is one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<ChangeV1>,
 }
 
-/// Something that is otherwise.
+/// A resource, role or client request whose result differs.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ChangeV1 {
-    /// What.
+    /// The name of the resource, role or client request.
     pub object: String,
-    /// In the first.
+    /// The result in the first input.
     pub a: String,
-    /// In the second.
+    /// The result in the second input.
     pub b: String,
 }
 
-/// A resource that is away for another time.
+/// A resource whose total outage time differs.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct AwayV1 {
-    /// Which.
+#[schemars(rename = "AwayV1")]
+pub struct OutageChangeV1 {
+    /// The name of the resource.
     pub object: String,
-    /// In the first; null when it was not back at the end.
+    /// The outage time in the first input; null if the resource is still offline at the end.
     pub a_ms: Option<u64>,
-    /// In the second; null when it was not back at the end.
+    /// The outage time in the second input; null if the resource is still offline at the end.
     pub b_ms: Option<u64>,
 }
 
 impl DiffV1 {
-    /// What the comparison of two files found.
+    /// Converts the comparison of the files `a` and `b` to JSON.
     pub fn of(a: String, b: String, found: Comparison) -> Self {
         let differences = found.differences.into_iter();
         DiffV1 {
@@ -118,8 +124,8 @@ impl DiffV1 {
     }
 }
 
-/// `possible (4000 ms)`.
-fn loss(loss: DataLoss) -> String {
+/// Formats a data loss, such as `possible (4000 ms)`.
+fn format_loss(loss: DataLoss) -> String {
     match loss {
         DataLoss::Possible { estimate: Some(lag) } => format!("{} ({} ms)", loss.name(), lag.0),
         _ => loss.name().to_owned(),
@@ -127,11 +133,11 @@ fn loss(loss: DataLoss) -> String {
 }
 
 impl DifferenceV1 {
-    /// A difference with what it follows.
+    /// Converts a difference to JSON. `when` lists the faults or runs that have it.
     pub fn of(when: Vec<String>, difference: Difference) -> Self {
         let changes = |changes: Vec<Change>| {
-            let told = changes.into_iter().map(|Change { object, a, b, .. }| ChangeV1 { object, a, b });
-            told.collect()
+            let converted = changes.into_iter().map(|Change { object, a, b, .. }| ChangeV1 { object, a, b });
+            converted.collect()
         };
         let outages = difference.outages.into_iter();
         DifferenceV1 {
@@ -142,10 +148,12 @@ impl DifferenceV1 {
             data_loss: difference
                 .data_loss
                 .into_iter()
-                .map(|(object, [a, b])| ChangeV1 { object, a: loss(a), b: loss(b) })
+                .map(|(object, [a, b])| ChangeV1 { object, a: format_loss(a), b: format_loss(b) })
                 .collect(),
             clients: changes(difference.clients),
-            outages: outages.map(|Outage { object, a_ms, b_ms }| AwayV1 { object, a_ms, b_ms }).collect(),
+            outages: outages
+                .map(|Outage { object, a_ms, b_ms }| OutageChangeV1 { object, a_ms, b_ms })
+                .collect(),
         }
     }
 }

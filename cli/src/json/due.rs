@@ -1,4 +1,4 @@
-//! What is still to come, as `what-if/1` and `state/1` have it.
+//! Pending events in `what-if/1` and `state/1`.
 
 use callboard_sim::due::{self, Due};
 use callboard_sim::model::estate::Estate;
@@ -6,21 +6,21 @@ use callboard_sim::telling;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// Something that is due.
+/// An event that is still scheduled when the simulation ends.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DueV1 {
-    /// When.
+    /// The time at which the event will happen.
     pub at_ms: u64,
-    /// What it is about.
+    /// The name of the affected object.
     pub object: String,
-    /// What will be true.
+    /// A description of the event.
     pub text: String,
-    /// The rules that set the moment.
+    /// The ids of the rules that determine its time.
     pub rules: Vec<&'static str>,
 }
 
 impl DueV1 {
-    /// The same with names.
+    /// Converts a pending event to JSON, with ids resolved to names.
     pub fn of(estate: &Estate, due: &Due) -> DueV1 {
         DueV1 {
             at_ms: due.at.0,

@@ -1,93 +1,93 @@
-//! `findings/1`.
+//! `findings/1`: the JSON output of `validate`.
 
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use callboard_validator::source::{Place, Sources};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// What `validate` found.
+/// The result of `validate`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FindingsV1 {
-    /// `findings/1`.
+    /// Always `findings/1`.
     pub schema: &'static str,
-    /// The findings, by file and place.
+    /// The findings, sorted by file and position.
     pub findings: Vec<FindingV1>,
     /// Rules that were not checked, and why.
     pub not_checked: Vec<NotCheckedV1>,
-    /// How many of each severity.
+    /// The number of findings of each severity.
     pub summary: SummaryV1,
 }
 
-/// A finding.
+/// A problem or note that a rule reports.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct FindingV1 {
-    /// The rule's code.
+    /// The code of the rule, such as `SSIS001`.
     pub rule: &'static str,
-    /// `error`, `warning` or `info`.
+    /// The severity: `error`, `warning` or `info`.
     pub severity: &'static str,
-    /// The fact.
+    /// A description of the problem.
     pub message: String,
-    /// What it is about.
+    /// The name of the affected object, such as a resource or a file.
     pub object: String,
-    /// The file.
+    /// The path of the file that contains the problem.
     pub path: Option<String>,
-    /// Line, from 1.
+    /// The line number, from 1.
     pub line: Option<usize>,
-    /// Column in characters, from 1.
+    /// The column in characters, from 1.
     pub column: Option<usize>,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     pub help: Option<String>,
-    /// `documented`, `observed`, `derived`, `secondary` or `assumed`.
+    /// The strength of the evidence: `documented`, `observed`, `derived`, `secondary` or `assumed`.
     pub grade: &'static str,
-    /// Where it comes from.
+    /// The ids of the sources that the finding is based on.
     pub sources: Vec<&'static str>,
-    /// Other places that belong to it.
+    /// Other source locations that are relevant to the finding.
     pub related: Vec<RelatedV1>,
-    /// Why the owner accepts it, when an acknowledgement made information of a warning.
+    /// The reason from `[[acknowledge]]`, if that downgraded this warning to `info`.
     pub acknowledged: Option<String>,
-    /// Whether `validate --suggest` knows a correction.
+    /// Whether `validate --suggest` has an automatic fix.
     pub has_suggestion: bool,
 }
 
-/// Another place that belongs to a finding.
+/// A secondary source location of a finding.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct RelatedV1 {
-    /// The file.
+    /// The path of the file.
     pub path: String,
-    /// Line, from 1.
+    /// The line number, from 1.
     pub line: usize,
-    /// Column in characters, from 1.
+    /// The column in characters, from 1.
     pub column: usize,
-    /// What it has to do with it.
+    /// A note on how this location relates to the finding.
     pub label: String,
 }
 
 /// A rule that was not checked.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct NotCheckedV1 {
-    /// The rule's code.
+    /// The code of the rule, such as `SSIS001`.
     pub rule: &'static str,
-    /// What it would have been about.
+    /// The object that the rule would have checked.
     pub object: String,
-    /// `not-applicable`, `unknown` or `needs-an-estate`.
+    /// The reason: `not-applicable`, `unknown` or `needs-an-estate`.
     pub why: &'static str,
-    /// In words.
+    /// The reason in words, such as the missing fact.
     pub detail: String,
 }
 
-/// How many findings of each severity.
+/// The number of findings of each severity.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SummaryV1 {
-    /// Errors.
+    /// The number of errors.
     pub error: usize,
-    /// Warnings.
+    /// The number of warnings.
     pub warning: usize,
-    /// Infos.
+    /// The number of notes.
     pub info: usize,
 }
 
 impl FindingsV1 {
-    /// All reports of one call.
+    /// Combines the reports of all checked files.
     pub fn of(reports: &[Report]) -> Self {
         let count = |severity| reports.iter().map(|report| report.count(severity)).sum();
         FindingsV1 {
@@ -106,12 +106,12 @@ impl FindingsV1 {
     }
 }
 
-/// The findings of one report.
+/// Converts the findings of one report to JSON.
 pub fn findings(report: &Report) -> Vec<FindingV1> {
-    report.findings.iter().map(|one| finding(one, &report.sources)).collect()
+    report.findings.iter().map(|one| finding_to_json(one, &report.sources)).collect()
 }
 
-fn finding(finding: &Finding, sources: &Sources) -> FindingV1 {
+fn finding_to_json(finding: &Finding, sources: &Sources) -> FindingV1 {
     let position = finding.place.map(|place| sources.position(place));
     FindingV1 {
         rule: finding.code,
@@ -124,13 +124,17 @@ fn finding(finding: &Finding, sources: &Sources) -> FindingV1 {
         help: finding.help.clone(),
         grade: finding.grade.name(),
         sources: finding.sources.clone(),
-        related: finding.related.iter().map(|(place, label)| related(*place, label, sources)).collect(),
+        related: finding
+            .related
+            .iter()
+            .map(|(place, label)| related_to_json(*place, label, sources))
+            .collect(),
         acknowledged: finding.acknowledged.clone(),
         has_suggestion: !finding.suggestion.is_empty(),
     }
 }
 
-fn related(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
+fn related_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
     let position = sources.position(place);
     RelatedV1 {
         path: sources.get(place.source).name.clone(),

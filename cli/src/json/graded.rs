@@ -1,33 +1,35 @@
-//! Rules with how far they may be trusted.
+//! Rule ids together with the strength of their evidence.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::reference::coverage::Source;
 
-/// A rule of a sheet.
+/// A rule of cluster behavior, with the strength of its evidence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GradedV1 {
-    /// Its id with its sheet: `wsfc:W-PLC-05`.
+    /// The rule's id with its source prefix, such as `wsfc:W-PLC-05`.
     pub rule: &'static str,
-    /// `documented`, `observed`, `derived`, `secondary` or `assumed`; null where its sheet grades nothing.
+    /// The strength of the evidence: `documented`, `observed`, `derived`, `secondary` or `assumed`; null if
+    /// the rule has no grade.
     pub grade: Option<&'static str>,
 }
 
-/// Each rule with its grade.
+/// Looks up the evidence grade of each rule.
 pub fn graded(rules: &[&'static str]) -> Vec<GradedV1> {
     let grade = |rule: &str| Some(Source::named(rule)?.grade?.name());
     rules.iter().map(|rule| GradedV1 { rule, grade: grade(rule) }).collect()
 }
 
-/// `[wsfc:W-PLC-05 documented]`, with a space before; nothing without rules.
+/// Formats rules as `[wsfc:W-PLC-05 documented]` with a leading space. Returns an empty string if there are
+/// none.
 pub fn in_brackets(rules: &[GradedV1]) -> String {
-    let told = rules.iter().map(|known| match known.grade {
+    let texts = rules.iter().map(|known| match known.grade {
         Some(grade) => format!("{} {grade}", known.rule),
         None => known.rule.to_owned(),
     });
     match rules.is_empty() {
         true => String::new(),
-        false => format!(" [{}]", told.collect::<Vec<_>>().join(", ")),
+        false => format!(" [{}]", texts.collect::<Vec<_>>().join(", ")),
     }
 }

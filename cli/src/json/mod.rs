@@ -1,4 +1,5 @@
-//! Output contracts: structs of their own, so that internals are free to change. Additions only.
+//! The JSON output formats. They have their own types, so that internal types can change freely. Fields may
+//! be added, but never removed or renamed.
 
 pub mod answer;
 pub(crate) mod apply;

@@ -1,22 +1,22 @@
-//! When both sides of a split had a role.
+//! Split-brain periods, in which two nodes ran the same role.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::run::Overlap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// A node went on running a role that the cluster had on another node.
+/// A period in which an isolated node kept running a role that the cluster had moved to another node.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct OverlapV1 {
-    /// The role.
+    /// The name of the role.
     pub role: String,
     /// The node outside the running cluster.
     pub node: String,
-    /// Since when both took it for their own.
+    /// The time from which both nodes considered themselves the owner.
     pub from_ms: u64,
-    /// Since when it was online on both sides; null if it did not get that far.
+    /// The time from which the role was online on both nodes; null if that never happened.
     pub online_from_ms: Option<u64>,
-    /// When it ended; null if it had not at the end.
+    /// The time at which the overlap ended; null if it lasts to the end of the run.
     pub to_ms: Option<u64>,
 }
 

@@ -1,4 +1,4 @@
-//! The reasons of a verdict, for programs.
+//! The machine-readable reasons for a verdict.
 
 use callboard_sim::model::decision::Site;
 use callboard_sim::model::estate::Estate;
@@ -16,53 +16,54 @@ use serde::Serialize;
 pub struct ReasonV1 {
     /// The kind of reason.
     pub kind: ReasonKind,
-    /// A fixed word for the cause or the case, such as `failover-threshold`; the name of an assumption; the key of a fact.
+    /// A keyword for the cause, such as `failover-threshold`, or the name of an assumption, or the key of a
+    /// missing fact.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<&'static str>,
-    /// The role that it is about.
+    /// The affected role.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
-    /// The resource that it is about.
+    /// The affected resource.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resource: Option<String>,
-    /// The node that it is about.
+    /// The affected node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The client or network that it is about.
+    /// The affected client or network.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub object: Option<String>,
-    /// The number of the error with which SQL Server refuses an order.
+    /// The error number with which SQL Server refuses an action.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sql_error: Option<u16>,
 }
 
-/// The kind of a reason.
+/// The category of a reason for a verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReasonKind {
     /// The whole cluster stops: `lasting` or `temporary`.
     ClusterStops,
-    /// The cluster runs, and can't be reached by its name.
+    /// The cluster runs, but can't be reached by its name.
     ClusterNameOffline,
-    /// A forced failover has happened that can have lost committed data.
+    /// A forced failover has happened and may have lost committed data.
     DataLoss,
     /// A role is offline at the end.
     RoleOffline,
     /// A service comes online with a wrong configuration.
     WrongConfiguration,
-    /// An order is refused or has no effect.
+    /// An administrator's action is refused or has no effect.
     OrderFailed,
-    /// A client is refused.
+    /// A client's request is refused.
     AccessLost,
     /// The load of a node exceeds its capacity.
     Overload,
-    /// A random choice decides: `placement` or `tie-breaker-vote`.
+    /// The result depends on a random choice: `placement` or `tie-breaker-vote`.
     RandomChoice,
-    /// A fact that was not read decides.
+    /// The result depends on a fact that is missing from the estate.
     MissingFact,
-    /// The simulation can't show a part of the result.
+    /// A part of the result is not simulated.
     NotSimulated,
-    /// An assumption decided something.
+    /// An assumed value influenced the result.
     Assumption,
 }
 
@@ -94,7 +95,7 @@ impl ReasonV1 {
         self
     }
 
-    /// The reasons of an assessment, the worst first.
+    /// Lists the reasons for an assessment's verdict, the worst first.
     pub(crate) fn all(estate: &Estate, assessment: &Assessment) -> Vec<ReasonV1> {
         use ReasonKind::*;
         let effects = &assessment.effects;

@@ -1,27 +1,27 @@
-//! `redact/1`.
+//! `redact/1`: the JSON output of `redact`.
 
 use callboard_validator::redact::Redaction;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// What `redact` wrote. It has no name from the estate.
+/// A summary of the redacted copy. It contains no names from the estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct RedactV1 {
-    /// `redact/1`.
+    /// Always `redact/1`.
     pub(crate) schema: &'static str,
     /// The folder of the copy.
     pub(crate) folder: String,
-    /// The files in it.
+    /// The names of the files in the copy.
     pub(crate) files: Vec<String>,
-    /// The file that translates an answer back.
+    /// The path of the private file that maps the replacement names back to the originals.
     pub(crate) private_list: String,
-    /// How many names it has.
+    /// The number of names that were replaced.
     pub(crate) replaced: usize,
-    /// How many findings the original has.
+    /// The number of findings in the original estate.
     pub(crate) findings: usize,
     /// The rules whose findings differ in the copy.
     pub(crate) rules_that_differ: Vec<&'static str>,
-    /// Whether the names sort as in the original, which decides ties in a run.
+    /// Whether the new names sort like the original ones. That order breaks ties in a simulation.
     pub(crate) same_order: bool,
 }
 

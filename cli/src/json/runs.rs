@@ -1,10 +1,10 @@
-//! `runs/1`.
+//! `runs/1`: the JSON output of `run`.
 
 use std::collections::BTreeMap;
 
 use super::availability::DataLossV1;
 use super::overlaps::OverlapV1;
-use crate::analysis::outcome::{Course, Outcome};
+use crate::analysis::outcome::{Outcome, SimulationResult};
 use callboard_sim::clients::Answer;
 use callboard_sim::impact;
 use callboard_sim::judge::Judgement;
@@ -23,65 +23,65 @@ use serde::Serialize;
 use super::findings::FindingV1;
 use super::status::StatusV1;
 
-/// What `run` simulated.
+/// The results of all scenarios that `run` simulated.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RunsV1<'a> {
-    /// `runs/1`.
+    /// Always `runs/1`.
     pub schema: &'static str,
-    /// Every run.
+    /// The result of each scenario.
     pub runs: Vec<RunV1<'a>>,
-    /// How many passed.
+    /// The number of scenarios that passed.
     pub passed: usize,
-    /// How many did not.
+    /// The number of scenarios that failed or could not be simulated.
     pub failed: usize,
-    /// Why there is no run, where `--show-harm` has none.
+    /// The explanation if `--show-harm` has no scenario for a rule.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// One run.
+/// The result of simulating one scenario.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub struct RunV1<'a> {
-    /// The scenario's title.
+    /// The title from the scenario file.
     pub title: String,
-    /// The scenario's file.
+    /// The path of the scenario file.
     pub path: String,
-    /// `pass`, `fail` or `unknown`.
+    /// The overall result: `pass`, `fail` or `unknown`.
     pub verdict: &'static str,
-    /// Whether there was a run; false where Windows clustering would refuse the estate, or `findings` say why the
-    /// scenario can't be read.
+    /// Whether the scenario was simulated. False if Windows would reject the cluster, or if `findings` says
+    /// why the file can't be read.
     pub played: bool,
-    /// What validation found before the run.
+    /// The findings of the validation that precedes the simulation.
     pub findings: Vec<FindingV1>,
-    /// What was expected, and whether it held.
+    /// The scenario's expectations, each with its result.
     pub expectations: Vec<ExpectationV1>,
-    /// The state at the end.
+    /// The state of the cluster at the end.
     #[serde(rename = "final")]
     pub last: StatusV1<'a>,
-    /// Answers to clients.
+    /// The requests that clients made, with their results.
     pub clients: Vec<ClientV1>,
-    /// Interruptions of resources.
+    /// The periods in which resources were offline.
     pub outages: Vec<OutageV1>,
-    /// When clients could not use a role, or one of its services.
+    /// The periods in which clients could not use a role, or one of its services.
     #[serde(default)]
     pub role_outages: Vec<RoleOutageV1>,
-    /// Packages lost while they ran.
+    /// The SSIS packages that were aborted while they ran.
     pub lost_work: Vec<LostWorkV1>,
-    /// Named choices that influenced this run.
+    /// The assumptions that influenced this run.
     pub assumptions: Vec<AssumptionV1>,
-    /// Every fact.
+    /// Every event of the simulation, in order.
     pub trace: Vec<RecordV1>,
-    /// What the model leaves out.
+    /// The topics that the simulation does not cover.
     pub not_modelled: Vec<String>,
-    /// How what is intended was found, per SSIS resource.
+    /// For each SSIS resource, how its intended configuration was determined.
     pub intended: BTreeMap<String, String>,
-    /// The scenario's short name.
+    /// The scenario's short id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<&'a str>,
-    /// What the scenario teaches.
+    /// The scenario's note on what it teaches.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<&'a str>,
-    /// When both sides of a split had a role.
+    /// The periods in which both sides of a split cluster ran the same role.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub overlaps: Vec<OverlapV1>,
     /// The availability groups that fail over or wait for a failover, with the data that each can lose.
@@ -89,139 +89,139 @@ pub struct RunV1<'a> {
     pub data_loss: Vec<DataLossV1>,
 }
 
-/// An expectation.
+/// An expectation of a scenario, with its result.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ExpectationV1 {
-    /// As the file words it.
+    /// The expectation as the scenario file states it.
     pub text: String,
-    /// Whether it held.
+    /// Whether the expectation was met.
     pub held: bool,
-    /// When it was decided.
+    /// The simulated time at which the result was decided.
     pub at_ms: Option<u64>,
-    /// What was seen.
+    /// A description of the observed state.
     pub detail: String,
 }
 
-/// An answer to a client.
+/// A client's request to an SSIS package store, with its result.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ClientV1 {
-    /// When.
+    /// The simulated time of the request.
     pub at_ms: u64,
-    /// Who.
+    /// The name of the client.
     pub client: String,
-    /// `list`, `load` or `save`.
+    /// The kind of request: `list`, `load` or `save`.
     pub action: &'static str,
-    /// The store, with the location in force.
+    /// The package store, and the location that it resolved to.
     pub target: String,
-    /// `ok`, `denied-dcom` or `unavailable`.
+    /// The result of connecting to SSIS: `ok`, `denied-dcom` or `unavailable`.
     pub connect: &'static str,
-    /// The verdict of the documented rules.
+    /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
-    /// What a KDC of Windows would do; null where it is not asked.
+    /// The expected answer of a Windows Kerberos KDC; null if none is involved.
     pub kdc: Option<String>,
-    /// Microsoft's statement about delegation by this service, where it matters.
+    /// Microsoft's statement about delegation by this service, if it is relevant.
     pub vendor: Option<&'static str>,
-    /// The protocol by which the last exchange goes: `kerberos`, `ntlm` or `local`.
+    /// The authentication protocol of the last hop: `kerberos`, `ntlm` or `local`.
     pub protocol: Option<&'static str>,
-    /// Whom the store sees.
+    /// The account that the package store sees.
     pub seen_as: Option<String>,
-    /// The rules that decided.
+    /// The ids of the rules that determined the verdict.
     pub rules: Vec<&'static str>,
-    /// Why, in words.
+    /// The reason for the verdict, in words.
     pub detail: &'static str,
 }
 
-/// An interruption.
+/// A period in which a resource was offline.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct OutageV1 {
-    /// Of which resource.
+    /// The name of the resource.
     pub object: String,
-    /// From when.
+    /// The start of the outage.
     pub from_ms: u64,
-    /// Until when; null when it had not ended.
+    /// The end of the outage; null if it lasts to the end of the run.
     pub to_ms: Option<u64>,
 }
 
-/// An interruption of a role.
+/// A period in which clients could not use a role.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RoleOutageV1 {
-    /// Of which role.
+    /// The name of the role.
     pub role: String,
-    /// Its services that were hit.
+    /// The services of the role that were interrupted.
     pub resources: Vec<String>,
-    /// From when.
+    /// The start of the outage.
     pub from_ms: u64,
-    /// Until when; null when it had not ended.
+    /// The end of the outage; null if it lasts to the end of the run.
     pub to_ms: Option<u64>,
 }
 
-/// A package lost while it ran.
+/// An SSIS package that was aborted while it ran.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct LostWorkV1 {
-    /// Which.
+    /// The name of the package.
     pub package: String,
-    /// On which node.
+    /// The node that ran the package.
     pub node: Option<String>,
-    /// When it had started.
+    /// The time at which the package started.
     pub started_ms: u64,
-    /// When it was lost.
+    /// The time at which the package was aborted.
     pub lost_ms: u64,
 }
 
-/// A named choice.
+/// A value that callboard assumes because Microsoft does not document it.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AssumptionV1 {
     /// The name of the assumption.
     pub name: &'static str,
-    /// Its value in this run.
+    /// The value used in this run.
     pub value: String,
 }
 
-/// A fact.
+/// One event in the trace of a simulation.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RecordV1 {
-    /// When.
+    /// The simulated time of the event.
     pub t_ms: u64,
-    /// What kind of fact.
+    /// The keyword for the kind of event.
     pub kind: &'static str,
-    /// What it is about.
+    /// The name of the affected object.
     pub object: String,
-    /// Where it happened.
+    /// The node on which the event happened.
     pub node: Option<String>,
-    /// Before.
+    /// The state or value before the event.
     pub from: Option<String>,
-    /// After.
+    /// The state or value after the event.
     pub to: Option<String>,
-    /// Why.
+    /// The cause of the event, in words.
     pub reason: String,
-    /// The rules that decided.
+    /// The ids of the rules that caused the event.
     pub rules: Vec<&'static str>,
-    /// What Windows would log.
+    /// The entries that Windows would write to its event logs.
     pub events: Vec<EventV1>,
 }
 
 /// An entry of a Windows event log.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct EventV1 {
-    /// Its source.
+    /// The event source.
     pub source: &'static str,
-    /// Its id.
+    /// The event ID.
     pub id: u16,
-    /// The node that logs it.
+    /// The node that logs the event.
     pub node: String,
 }
 
-/// What the model leaves out of every run.
-/// What no run simulates.
+/// The topics that no simulation covers.
 pub const NOT_MODELLED: [&str; 4] = [
     "forest trusts, Kerberos ticket lifetimes",
     "permissions inside msdb, firewalls, certificate checks",
-    "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an isolated node)",
+    "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an \
+     isolated node)",
     "the time user databases need to recover after SQL Server is online",
 ];
 
 impl<'a> RunsV1<'a> {
-    /// All runs of one call.
+    /// Converts the outcomes of all scenarios to JSON.
     pub fn of(outcomes: &'a [Outcome]) -> Self {
         let passed = outcomes.iter().filter(|one| one.passed()).count();
         RunsV1 {
@@ -233,7 +233,7 @@ impl<'a> RunsV1<'a> {
         }
     }
 
-    /// The same with the scenarios that can't be simulated, each with its report.
+    /// Adds the scenarios that could not be read, as failed runs with their findings.
     pub fn with_unreadable(mut self, unreadable: &[(String, Report)]) -> Self {
         self.failed += unreadable.len();
         self.runs.extend(unreadable.iter().map(|(path, report)| RunV1 {
@@ -254,24 +254,30 @@ fn run(outcome: &Outcome) -> RunV1<'_> {
         verdict: outcome.verdict(),
         id: outcome.id(),
         lesson: outcome.lesson(),
-        played: matches!(outcome.course, Course::Played(_)),
+        played: matches!(outcome.course, SimulationResult::Played(_)),
         findings: super::findings::findings(&outcome.report),
-        expectations: outcome.judgements().iter().map(expectation).collect(),
+        expectations: outcome.judgements().iter().map(expectation_to_json).collect(),
         ..RunV1::default()
     };
     match &outcome.course {
-        Course::Played(played) => run.with_course(&played.rehearsal.scenario, &played.run),
-        Course::Refused(_) => run,
+        SimulationResult::Played(played) => run.with_simulation(&played.rehearsal.scenario, &played.run),
+        SimulationResult::Refused(_) => run,
     }
 }
 
 impl<'a> RunV1<'a> {
-    /// The same with what happened.
+    #[deprecated(note = "renamed to `with_simulation`")]
+    #[doc(hidden)]
     pub fn with_course(self, scenario: &'a Scenario, run: &Run) -> Self {
+        self.with_simulation(scenario, run)
+    }
+
+    /// Fills in the fields that describe the simulation: trace, outages and final state.
+    pub fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
         let estate = &scenario.estate;
         RunV1 {
             last: StatusV1::of(scenario.in_force(run.last.estate), &run.last),
-            clients: run.trace.iter().filter_map(|record| client(estate, record)).collect(),
+            clients: run.trace.iter().filter_map(|record| client_request(estate, record)).collect(),
             data_loss: worst_failovers(run).iter().map(|failover| DataLossV1::of(estate, failover)).collect(),
             overlaps: run.overlaps.iter().map(|overlap| OverlapV1::of(estate, overlap)).collect(),
             outages: run
@@ -303,7 +309,10 @@ impl<'a> RunV1<'a> {
             assumptions: run
                 .assumptions
                 .iter()
-                .map(|knob| AssumptionV1 { name: knob.name(), value: estate.assumptions.text(*knob) })
+                .map(|assumption| AssumptionV1 {
+                    name: assumption.name(),
+                    value: estate.assumptions.text(*assumption),
+                })
                 .collect(),
             trace: run.trace.iter().map(|one| record(estate, one)).collect(),
             not_modelled: not_modelled(estate, run),
@@ -319,17 +328,17 @@ impl<'a> RunV1<'a> {
     }
 }
 
-/// What the model leaves out, and what the estate does not state.
+/// Lists the topics that are never simulated, and the DCOM permissions that this run had to assume.
 pub fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
     let mut lines: Vec<String> = NOT_MODELLED.iter().map(|line| (*line).to_owned()).collect();
-    let doors = run.trace.iter().filter_map(|record| match &record.what {
+    let nodes = run.trace.iter().filter_map(|record| match &record.what {
         RecordKind::ClientAnswered { answer, .. } if answer.dcom_not_stated => answer.node,
         _ => None,
     });
-    let mut doors: Vec<NodeId> = doors.collect();
-    doors.sort();
-    doors.dedup();
-    lines.extend(doors.into_iter().map(|node| {
+    let mut nodes: Vec<NodeId> = nodes.collect();
+    nodes.sort();
+    nodes.dedup();
+    lines.extend(nodes.into_iter().map(|node| {
         format!(
             "DCOM permissions on {}: not stated, so callboard assumes that every user has access",
             estate.cluster.nodes[node].name
@@ -338,7 +347,7 @@ pub fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
     lines
 }
 
-fn expectation(judgement: &Judgement) -> ExpectationV1 {
+fn expectation_to_json(judgement: &Judgement) -> ExpectationV1 {
     ExpectationV1 {
         text: judgement.text.clone(),
         held: judgement.held,
@@ -347,7 +356,7 @@ fn expectation(judgement: &Judgement) -> ExpectationV1 {
     }
 }
 
-fn client(estate: &Estate, record: &Record) -> Option<ClientV1> {
+fn client_request(estate: &Estate, record: &Record) -> Option<ClientV1> {
     let RecordKind::ClientAnswered { answer, way } = &record.what else { return None };
     Some(ClientV1 {
         at_ms: record.at.0,
@@ -386,17 +395,17 @@ fn lost_work(estate: &Estate, record: &Record, package: PackageId, started_ms: u
     }
 }
 
-/// A fact, with names.
+/// Converts a trace record to JSON, with ids resolved to names.
 pub fn record(estate: &Estate, record: &Record) -> RecordV1 {
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.clone();
-    let told = telling::describe(estate, record);
+    let text = telling::describe(estate, record);
     RecordV1 {
         t_ms: record.at.0,
-        kind: told.kind,
-        object: told.object,
+        kind: text.kind,
+        object: text.object,
         node: record.node.map(node_name),
-        from: told.from,
-        to: told.to,
+        from: text.from,
+        to: text.to,
         reason: record.reason.to_string(),
         rules: record.rules().to_vec(),
         events: record

@@ -1,4 +1,4 @@
-//! `sample/1`.
+//! `sample/1`, `rare/1` and `life/1`: the JSON outputs of `sample` and `merge`.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
@@ -12,88 +12,96 @@ use serde::Serialize;
 use crate::json::runs::{NOT_MODELLED, RecordV1, record};
 use crate::json::shard::StudyV1;
 
+#[deprecated(note = "renamed to `SingleRunV1`")]
+#[doc(hidden)]
+pub use SingleRunV1 as LifeV1;
+
+#[deprecated(note = "renamed to `SingleRunPackageV1`")]
+#[doc(hidden)]
+pub use SingleRunPackageV1 as LifePackageV1;
+
 const YEAR: Millis = Millis::hours(24 * 365);
 
-/// The statistics of all runs.
+/// Availability statistics over all runs of a sample.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SampleV1 {
-    /// `sample/1`.
+    /// Always `sample/1`.
     pub schema: &'static str,
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// The estate's name.
+    /// The name of the estate.
     pub estate: String,
-    /// What counts as available.
+    /// The roles or resources whose availability was measured.
     pub of: String,
-    /// Runs that were simulated.
+    /// The number of simulated runs.
     pub runs: u64,
-    /// Whether all that was asked for was simulated, or the precision was reached.
+    /// Whether all requested runs were simulated, or the requested precision was reached.
     pub complete: bool,
-    /// The length of a run.
+    /// The simulated duration of each run.
     pub length_ms: u64,
-    /// The seed.
+    /// The seed for random times and choices.
     pub seed: u64,
-    /// The share of time in which it is available.
+    /// The fraction of time in which the subject is available.
     pub availability: IntervalV1,
-    /// The share of time in which it is not.
+    /// The fraction of time in which the subject is unavailable.
     pub unavailability: IntervalV1,
-    /// The share of runs with an interruption (Wilson's interval).
+    /// The fraction of runs that have an outage, with a Wilson score interval.
     pub runs_with_an_outage: IntervalV1,
-    /// Interruptions in a year, on average.
+    /// The mean number of outages per year.
     pub outages_per_year: f64,
-    /// The share of time in which everything looks well and is not: green, with another configuration than intended.
+    /// The fraction of time in which everything is online, but SSIS has a wrong configuration.
     pub looks_well: f64,
-    /// How long interruptions last; classes are at most a hundredth wide, `max` is exact. Nothing when there was none.
+    /// Outage length percentiles, accurate to 1 %, and the exact maximum. Null if there was no outage.
     pub outage_ms: Option<OutageV1>,
-    /// What interruptions came of, the greatest loss first.
+    /// The causes of outages, sorted by their share of the downtime.
     pub causes: Vec<CauseV1>,
-    /// What became of the packages that run again and again, in the order of the estate's file.
+    /// Statistics for each recurring SSIS package, in the order of the estate file.
     pub packages: Vec<PackageV1>,
-    /// Steps of the engine.
+    /// The total number of simulation steps, as a decimal string.
     pub steps: String,
-    /// What the model leaves out.
+    /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
 }
 
-/// What hastened cycles have shown.
+/// The result of `sample --rare`, which estimates rare outages by simulating with raised failure rates.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RareV1 {
-    /// `rare/1`.
+    /// Always `rare/1`.
     pub schema: &'static str,
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// The estate's name.
+    /// The name of the estate.
     pub estate: String,
-    /// What counts as available.
+    /// The roles or resources whose availability was measured.
     pub of: String,
-    /// Runs of cycles from whole to whole.
+    /// The number of simulated runs. Each is a batch of failure-and-repair cycles.
     pub runs: u64,
-    /// Whether all that was asked for was simulated, or the precision was reached.
+    /// Whether all requested runs were simulated, or the requested precision was reached.
     pub complete: bool,
-    /// The seed.
+    /// The seed for random times and choices.
     pub seed: u64,
-    /// The cycles.
+    /// The total number of failure-and-repair cycles.
     pub cycles: u64,
-    /// Hastened cycles in which service was lost.
+    /// The number of accelerated cycles that had an outage.
     pub hits: u64,
-    /// Cycles that did not end and were given up: with any of them the figures are not to be relied on.
+    /// The number of cycles that were aborted because they did not end. Unless it is 0, the figures are
+    /// unreliable.
     pub given_up: u64,
-    /// The share of time in which it is available.
+    /// The fraction of time in which the subject is available.
     pub availability: IntervalV1,
-    /// The share of time in which it is not.
+    /// The fraction of time in which the subject is unavailable.
     pub unavailability: IntervalV1,
-    /// What the model leaves out.
+    /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
 }
 
 impl RareV1 {
-    /// What sums say. `None` of fewer than two runs.
+    /// Computes the estimates from the totals. Returns `None` for fewer than two runs.
     pub fn of(study: &StudyV1, confidence: Confidence, tally: &RareTally, complete: bool) -> Option<RareV1> {
         let (mean, error) = tally.share(study.parts)?;
-        // Cycles without an outage do not show that there is none.
+        // Seeing no outage does not prove that there is none, so the interval is unbounded.
         let half = if tally.hits == 0 { 1.0 } else { confidence.student(tally.runs as f64 - 1.0) * error };
         let down = Interval { mean, low: (mean - half).max(0.0), high: (mean + half).min(1.0) };
-        let up = Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low };
         Some(RareV1 {
             schema: "rare/1",
             path: study.path.clone(),
@@ -105,69 +113,72 @@ impl RareV1 {
             cycles: tally.cycles,
             hits: tally.hits,
             given_up: tally.given_up,
-            availability: interval(up, confidence),
+            availability: availability(down, confidence),
             unavailability: interval(down, confidence),
             not_modelled: NOT_MODELLED.to_vec(),
         })
     }
 }
 
-/// One run.
+/// A single run of a sample, as `sample --run` shows it.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct LifeV1 {
-    /// `life/1`.
+#[schemars(rename = "LifeV1")]
+pub struct SingleRunV1 {
+    /// Always `life/1`.
     pub schema: &'static str,
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// What counts as available.
+    /// The roles or resources whose availability was measured.
     pub of: String,
-    /// The seed.
+    /// The seed for random times and choices.
     pub seed: u64,
-    /// The number of the run.
+    /// The number of the run within the sample.
     pub run: u64,
-    /// Its length.
+    /// The simulated duration of the run.
     pub length_ms: u64,
-    /// How long what is watched was lacking, times how many parts of it were.
+    /// The total downtime. With `--of nodes`, the sum over all nodes.
     pub down_ms: u64,
-    /// The interruptions, in order.
+    /// The outages, in order.
     pub outages: Vec<InterruptionV1>,
-    /// What became of the packages that run again and again.
-    pub packages: Vec<LifePackageV1>,
-    /// Everything that happened.
+    /// Statistics for each recurring SSIS package.
+    pub packages: Vec<SingleRunPackageV1>,
+    /// Every event of the run, in order.
     pub trace: Vec<RecordV1>,
-    /// False when the run was interrupted or had too many records; `length_ms` is then how far it got.
+    /// False if the run was interrupted or had too many records; `length_ms` is then the time that it
+    /// reached.
     pub complete: bool,
 }
 
-/// An interruption of a run.
+/// One outage in a single run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct InterruptionV1 {
-    /// How long it lasted.
+    /// The length of the outage.
     pub length_ms: u64,
-    /// The failure that came last before it.
+    /// The last failure before the outage.
     pub failure: Option<String>,
 }
 
-/// What became of a package in one run.
+/// The executions of a recurring SSIS package in one run.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct LifePackageV1 {
-    /// The package.
+#[schemars(rename = "LifePackageV1")]
+pub struct SingleRunPackageV1 {
+    /// The name of the package.
     pub package: String,
-    /// The resource or service through which it runs.
+    /// The resource or service that runs the package.
     pub through: String,
-    /// Runs that started.
+    /// The number of executions that started.
     pub started: u64,
-    /// Runs that found no service.
+    /// The number of executions that could not start because the service was offline.
     pub refused: u64,
-    /// Runs that were lost with the service.
+    /// The number of executions that were aborted when the service stopped.
     pub lost: u64,
-    /// How long those had run.
+    /// The total time that the aborted executions had run.
     pub lost_ms: u64,
 }
 
-impl LifePackageV1 {
-    fn of(([package, through], work): (&[String; 2], &LifeWork)) -> LifePackageV1 {
-        LifePackageV1 {
+impl SingleRunPackageV1 {
+    fn of(([package, through], work): (&[String; 2], &LifeWork)) -> SingleRunPackageV1 {
+        SingleRunPackageV1 {
             package: package.clone(),
             through: through.clone(),
             started: work.started,
@@ -178,14 +189,20 @@ impl LifePackageV1 {
     }
 }
 
-impl LifeV1 {
-    /// One run in detail.
-    pub fn of(study: &StudyV1, number: u64, estate: &Estate, life: &LifeTally, trace: &[Record]) -> LifeV1 {
+impl SingleRunV1 {
+    /// Converts a single run and its trace to JSON.
+    pub fn of(
+        study: &StudyV1,
+        number: u64,
+        estate: &Estate,
+        tally: &LifeTally,
+        trace: &[Record],
+    ) -> SingleRunV1 {
         let interruption = |(length, cause): &(Millis, Option<u32>)| InterruptionV1 {
             length_ms: length.0,
             failure: cause.map(|failure| study.failures[failure as usize].clone()),
         };
-        LifeV1 {
+        SingleRunV1 {
             schema: "life/1",
             complete: true,
             path: study.path.clone(),
@@ -193,77 +210,76 @@ impl LifeV1 {
             seed: study.seed,
             run: number,
             length_ms: study.length_ms,
-            down_ms: life.down,
-            outages: life.outages.iter().map(interruption).collect(),
-            packages: study.packages.iter().zip(&life.work).map(LifePackageV1::of).collect(),
+            down_ms: tally.down,
+            outages: tally.outages.iter().map(interruption).collect(),
+            packages: study.packages.iter().zip(&tally.work).map(SingleRunPackageV1::of).collect(),
             trace: trace.iter().map(|fact| record(estate, fact)).collect(),
         }
     }
 }
 
-/// A share with its interval.
+/// An estimate with its confidence interval.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct IntervalV1 {
-    /// The mean.
+    /// The estimated value.
     pub mean: f64,
-    /// The lower end.
+    /// The lower bound of the interval.
     pub low: f64,
-    /// The upper end.
+    /// The upper bound of the interval.
     pub high: f64,
-    /// How surely the interval holds the truth.
+    /// The confidence level, such as 0.95.
     pub confidence: f64,
 }
 
-/// Lengths of interruptions in milliseconds.
+/// The distribution of outage lengths, in milliseconds.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct OutageV1 {
-    /// Half are no longer.
+    /// The median.
     pub p50: u64,
-    /// 95 of 100 are no longer.
+    /// The 95th percentile.
     pub p95: u64,
-    /// 99 of 100 are no longer.
+    /// The 99th percentile.
     pub p99: u64,
-    /// The longest.
+    /// The longest outage.
     pub max: u64,
 }
 
-/// What interruptions came of: the failure that came last before them.
+/// A cause of outages. Each outage is attributed to the last failure before it.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct CauseV1 {
-    /// The failure; nothing where none came before.
+    /// The name of the failure; null for outages that no failure preceded.
     pub failure: Option<String>,
-    /// Interruptions.
+    /// The number of outages with this cause.
     pub outages: u64,
-    /// Its share of all the time that was lost in interruptions.
+    /// This cause's fraction of the total outage time.
     pub share: f64,
-    /// How long one lasts on average.
+    /// The mean length of these outages.
     pub mean_ms: u64,
 }
 
-/// What became of a package that runs again and again.
+/// Yearly statistics for a recurring SSIS package.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct PackageV1 {
-    /// The package.
+    /// The name of the package.
     pub package: String,
-    /// The resource or service through which it runs.
+    /// The resource or service that runs the package.
     pub through: String,
-    /// Runs a year that started, on average.
+    /// The mean number of executions per year that started.
     pub started_per_year: f64,
-    /// Runs a year that found no service, on average.
+    /// The mean number of executions per year that could not start because the service was offline.
     pub refused_per_year: f64,
-    /// Runs a year that were lost with the service; nothing restarts them.
+    /// The executions per year that were aborted when the service stopped. Nothing restarts them.
     pub lost_per_year: IntervalV1,
-    /// How long those had run, in a year, on average.
+    /// The mean time per year that the aborted executions had run.
     pub lost_ms_per_year: f64,
 }
 
 impl SampleV1 {
-    /// What sums say. `None` where there is no run.
+    /// Computes the statistics from the totals. Returns `None` if there are no runs.
     pub fn of(study: &StudyV1, confidence: Confidence, tally: &Tally, complete: bool) -> Option<SampleV1> {
         let length = Millis(study.length_ms);
         let down = estimate::unavailability(tally, length, study.parts, confidence)?;
-        let up = Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low };
-        let lived = tally.lives as f64 * length.0 as f64;
+        let simulated_ms = tally.lives as f64 * length.0 as f64;
         Some(SampleV1 {
             schema: "sample/1",
             path: study.path.clone(),
@@ -273,14 +289,14 @@ impl SampleV1 {
             complete,
             length_ms: length.0,
             seed: study.seed,
-            availability: interval(up, confidence),
+            availability: availability(down, confidence),
             unavailability: interval(down, confidence),
             runs_with_an_outage: interval(estimate::flawed(tally, confidence)?, confidence),
-            outages_per_year: tally.outages.total() as f64 / lived * YEAR.0 as f64,
-            looks_well: tally.looked_well as f64 / lived,
-            outage_ms: outage(tally),
-            causes: causes(study, tally),
-            packages: packages(study, tally, confidence),
+            outages_per_year: tally.outages.total() as f64 / simulated_ms * YEAR.0 as f64,
+            looks_well: tally.looked_well as f64 / simulated_ms,
+            outage_ms: outage_percentiles(tally),
+            causes: outage_causes(study, tally),
+            packages: package_statistics(study, tally, confidence),
             steps: tally.steps.to_string(),
             not_modelled: NOT_MODELLED.to_vec(),
         })
@@ -291,12 +307,17 @@ fn interval(found: Interval, confidence: Confidence) -> IntervalV1 {
     IntervalV1 { mean: found.mean, low: found.low, high: found.high, confidence: confidence.share() }
 }
 
-fn outage(tally: &Tally) -> Option<OutageV1> {
+/// Converts an interval of unavailability to the complementary interval of availability.
+fn availability(down: Interval, confidence: Confidence) -> IntervalV1 {
+    interval(Interval { mean: 1.0 - down.mean, low: 1.0 - down.high, high: 1.0 - down.low }, confidence)
+}
+
+fn outage_percentiles(tally: &Tally) -> Option<OutageV1> {
     let of = |per_mille| tally.outages.quantile(per_mille).map(|length| length.0);
     Some(OutageV1 { p50: of(500)?, p95: of(950)?, p99: of(990)?, max: tally.outages.longest().0 })
 }
 
-fn packages(study: &StudyV1, tally: &Tally, confidence: Confidence) -> Vec<PackageV1> {
+fn package_statistics(study: &StudyV1, tally: &Tally, confidence: Confidence) -> Vec<PackageV1> {
     let years = tally.lives as f64 * study.length_ms as f64 / YEAR.0 as f64;
     let package = |([package, through], work): (&[String; 2], &WorkTally)| {
         let lost = estimate::lost_runs(tally, work, (Millis(study.length_ms), YEAR), confidence);
@@ -312,7 +333,7 @@ fn packages(study: &StudyV1, tally: &Tally, confidence: Confidence) -> Vec<Packa
     study.packages.iter().zip(&tally.work).map(package).collect()
 }
 
-fn causes(study: &StudyV1, tally: &Tally) -> Vec<CauseV1> {
+fn outage_causes(study: &StudyV1, tally: &Tally) -> Vec<CauseV1> {
     let whole: u128 = tally.causes.iter().map(|(_, together)| together).sum();
     let names = study.failures.iter().cloned().map(Some).chain([None]);
     let mut causes: Vec<(u128, CauseV1)> = names

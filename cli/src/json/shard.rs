@@ -1,5 +1,5 @@
-//! What one process hands to `merge`: a line of JSON with everything it has added up. Sums that may not fit a number
-//! of JSON are text.
+//! `shard/1`: the totals of one process, as one line of JSON for `merge`. Sums that may overflow a JSON
+//! number are decimal strings.
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::sample::estimate::Confidence;
@@ -9,56 +9,56 @@ use callboard_sim::sample::tally::{Tally, WorkTally};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The name of this form.
+/// The value of the `schema` field.
 pub const SCHEMA: &str = "shard/1";
 
-/// One shard.
+/// The totals of one part of a sample that is split over several processes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ShardV1 {
-    /// `shard/1`.
+    /// Always `shard/1`.
     pub schema: String,
-    /// What was sampled; shards of different studies are not merged.
+    /// The parameters of the sample. Only shards with equal parameters can be merged.
     pub study: StudyV1,
-    /// Which shard of how many, from 0.
+    /// The shard's index, from 0, and the number of shards.
     pub shard: [u64; 2],
     /// Whether every run of the shard was simulated.
     pub complete: bool,
-    /// The runs.
+    /// The number of simulated runs.
     pub lives: u64,
-    /// Those without an interruption.
+    /// The number of runs without an outage.
     pub flawless: u64,
-    /// Milliseconds lost.
+    /// The total downtime in milliseconds.
     pub down: String,
-    /// The sum of their squares.
+    /// The sum of the squared downtime of each run.
     pub down_squares: String,
-    /// Milliseconds in which everything looked well and was not.
+    /// The milliseconds in which everything was online, but SSIS had a wrong configuration.
     pub looked_well: String,
-    /// Steps of the engine.
+    /// The total number of simulation steps.
     pub steps: String,
-    /// The longest interruption in milliseconds.
+    /// The longest outage in milliseconds.
     pub longest: u64,
-    /// Classes of interruptions with their counts.
+    /// The histogram of outage lengths, as pairs of bucket index and count.
     pub outages: Vec<(u16, u64)>,
-    /// Interruptions and milliseconds of each cause.
+    /// The number of outages and their total milliseconds, for each cause.
     pub causes: Vec<(u64, String)>,
-    /// What became of each package.
+    /// The totals for each recurring SSIS package.
     pub work: Vec<WorkLineV1>,
 }
 
-/// What became of one package.
+/// The totals for one recurring SSIS package.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WorkLineV1 {
-    /// Runs that started.
+    /// The number of executions that started.
     pub started: String,
-    /// Runs that found no service.
+    /// The number of executions that could not start because the service was offline.
     pub refused: String,
-    /// Runs that were lost.
+    /// The number of executions that were aborted.
     pub lost: String,
-    /// The sum of their squares.
+    /// The sum of the squared number of aborted executions in each run.
     pub lost_squares: String,
-    /// Milliseconds that those had run.
+    /// The total milliseconds that the aborted executions had run.
     pub lost_time: String,
 }
 
@@ -77,62 +77,62 @@ impl WorkLineV1 {
         Some(WorkTally {
             started: self.started.parse().ok()?,
             refused: self.refused.parse().ok()?,
-            lost: moments(&self.lost, &self.lost_squares)?,
+            lost: parse_moments(&self.lost, &self.lost_squares)?,
             lost_time: self.lost_time.parse().ok()?,
         })
     }
 }
 
-fn moments(sum: &str, squares: &str) -> Option<Moments> {
+fn parse_moments(sum: &str, squares: &str) -> Option<Moments> {
     Some(Moments { sum: sum.parse().ok()?, squares: squares.parse().ok()? })
 }
 
-/// What is sampled.
+/// The parameters of a sample, which all its shards share.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StudyV1 {
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// The estate's name.
+    /// The name of the estate.
     pub estate: String,
-    /// A number made of the whole estate: the same estate, the same number.
+    /// A hash of the estate's content.
     pub fingerprint: String,
-    /// What counts as available.
+    /// The roles or resources whose availability is measured.
     pub of: String,
-    /// All runs, of every shard.
+    /// The number of runs in all shards together.
     pub runs: u64,
     /// The length of a run in milliseconds.
     pub length_ms: u64,
-    /// The seed.
+    /// The seed for random times and choices.
     pub seed: u64,
-    /// How sure intervals are, in per mille.
+    /// The confidence level in thousandths, such as 950.
     pub confidence: u32,
-    /// The parts that can lack.
+    /// The number of components that downtime is summed over: the node count with `--of nodes`, otherwise 1.
     pub parts: u16,
-    /// What fails, in the order of causes.
+    /// The names of the possible failures, in the order of `causes`.
     pub failures: Vec<String>,
-    /// Packages that run again and again, and through what.
+    /// Each recurring SSIS package, with the resource or service that runs it.
     pub packages: Vec<[String; 2]>,
-    /// What is wrong or unknown in the estate, and so in the result.
+    /// The estate's errors and missing facts, which also affect the result.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub caveats: Vec<String>,
 }
 
 impl StudyV1 {
-    /// How sure intervals are.
+    /// Returns the confidence level, or `None` if it is not a supported one.
     pub fn confidence(&self) -> Option<Confidence> {
         use Confidence::{P90, P95, P99, P999};
         [P90, P95, P99, P999].into_iter().find(|confidence| per_mille(*confidence) == self.confidence)
     }
 }
 
-/// A confidence as whole per mille.
+/// Converts a confidence level to thousandths.
 pub fn per_mille(confidence: Confidence) -> u32 {
     (confidence.share() * 1000.0).round() as u32
 }
 
 impl ShardV1 {
-    /// What a process has added up.
+    /// Converts the totals of one process to JSON.
     pub fn of(study: StudyV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
         ShardV1 {
             schema: SCHEMA.to_owned(),
@@ -152,7 +152,7 @@ impl ShardV1 {
         }
     }
 
-    /// The sums; `None` where the line makes no sense.
+    /// Parses the totals. Returns `None` if the fields are malformed or inconsistent.
     pub fn tally(&self) -> Option<Tally> {
         let causes = self.causes.iter().map(|(count, together)| Some((*count, together.parse().ok()?)));
         let fits = self.schema == SCHEMA
@@ -163,7 +163,7 @@ impl ShardV1 {
         fits.then_some(Tally {
             lives: self.lives,
             flawless: self.flawless,
-            down: moments(&self.down, &self.down_squares)?,
+            down: parse_moments(&self.down, &self.down_squares)?,
             looked_well: self.looked_well.parse().ok()?,
             outages: Histogram::of(self.outages.iter().copied(), Millis(self.longest))?,
             causes: causes.collect::<Option<Vec<_>>>()?,

@@ -1,4 +1,4 @@
-//! The state of an estate at one moment, as `runs/1` and `what-if/1` have it. It borrows every name.
+//! The state of a cluster at one moment, in `runs/1` and `what-if/1`. All names are borrowed from the estate.
 
 use std::collections::BTreeMap;
 
@@ -12,51 +12,53 @@ use callboard_sim::{ssis, telling};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// The state of everything.
+/// The state of every role, resource and node at one moment.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct StatusV1<'a> {
-    /// Groups by name.
+    /// The state of each role (resource group), by name.
     pub groups: BTreeMap<&'a str, GroupV1<'a>>,
-    /// Resources by name.
+    /// The state of each resource, by name.
     pub resources: BTreeMap<&'a str, ResourceV1<'a>>,
-    /// Nodes by name.
+    /// The state of each node, by name.
     pub nodes: BTreeMap<&'a str, NodeV1>,
-    /// The votes.
+    /// The state of the quorum.
     pub quorum: QuorumV1,
 }
 
-/// A group.
+/// The state of a role (resource group).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GroupV1<'a> {
-    /// Its state.
+    /// The role's state, such as `Online`.
     pub state: &'static str,
-    /// Its owner.
+    /// The node that owns the role.
     pub owner: &'a str,
-    /// The bits of its StatusInformation that are set: `queued for move`, `waiting to start`, `anti-affinity conflict`.
+    /// The `StatusInformation` flags that are set: `queued for move`, `waiting to start`,
+    /// `anti-affinity conflict`.
     pub status: Vec<&'static str>,
 }
 
-/// A resource.
+/// The state of a cluster resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct ResourceV1<'a> {
-    /// Its state.
+    /// The resource's state, such as `Online`.
     pub state: &'static str,
-    /// The node its group is on.
+    /// The node that owns the resource's role.
     pub node: &'a str,
-    /// What of `StatusInformation` is set: `locked`.
+    /// The `StatusInformation` flags that are set: `locked`.
     pub status: Vec<&'static str>,
-    /// For an SSIS service that is Online: `as-intended`, `wrong-file`, `wrong-values`, `defaults` or `default-file`.
+    /// The configuration that an online SSIS service has loaded: `as-intended`, `wrong-file`, `wrong-values`,
+    /// `defaults` or `default-file`.
     pub effective: Option<&'static str>,
-    /// Whether a restart would read something else.
+    /// Whether a restart of the SSIS service would load a different configuration.
     pub stale: Option<bool>,
-    /// The values in force.
+    /// The configuration values that the SSIS service is using.
     pub in_force: Option<InForceV1<'a>>,
 }
 
-/// The configuration a service works with.
+/// The configuration that a running SSIS service has loaded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct InForceV1<'a> {
-    /// Where it came from.
+    /// The file or default that the configuration was loaded from.
     pub source: String,
     /// Every `ServerName`, as written.
     pub server_names: Vec<&'a str>,
@@ -64,41 +66,42 @@ pub struct InForceV1<'a> {
     pub store_paths: Vec<&'a str>,
 }
 
-/// A node.
+/// The state of a cluster node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct NodeV1 {
-    /// Its state.
+    /// The node's state, such as `Up`.
     pub state: &'static str,
-    /// Its vote now.
+    /// The node's current quorum vote: 0 or 1.
     pub vote: u8,
-    /// Its second axis: `Normal`, `DrainInProgress`, `DrainCompleted`, `DrainFailed` or another of Microsoft's names.
+    /// The node's `StatusInformation`, such as `Normal`, `DrainInProgress`, `DrainCompleted` or
+    /// `DrainFailed`.
     pub status: &'static str,
 }
 
-/// The votes.
+/// The state of the cluster's quorum.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct QuorumV1 {
-    /// Whether there is a cluster.
+    /// Whether the cluster has quorum and is running.
     pub held: bool,
-    /// The votes its members hold.
+    /// The number of votes that the running cluster holds.
     pub votes: u32,
-    /// The majority.
+    /// The number of votes needed for a majority.
     pub needed: u32,
 }
 
 impl<'a> StatusV1<'a> {
-    /// The state of everything.
+    /// Captures the state of every role, resource and node in `world`.
     pub fn of(estate: &'a Estate, world: &World) -> Self {
         let groups = estate.groups.pairs();
         let resources = estate.resources.pairs();
         let nodes = estate.cluster.nodes.pairs();
         let holds = quorum::holds_witness(estate, world, world.view);
         StatusV1 {
-            groups: groups.map(|(id, info)| (info.name.as_str(), group(estate, world, id))).collect(),
+            groups: groups.map(|(id, info)| (info.name.as_str(), group_status(estate, world, id))).collect(),
             resources: resources
-                .map(|(id, info)| (info.name.as_str(), resource(estate, world, id)))
+                .map(|(id, info)| (info.name.as_str(), resource_status(estate, world, id)))
                 .collect(),
-            nodes: nodes.map(|(id, info)| (info.name.as_str(), node(world, id))).collect(),
+            nodes: nodes.map(|(id, info)| (info.name.as_str(), node_status(world, id))).collect(),
             quorum: QuorumV1 {
                 held: !world.view.is_empty(),
                 votes: world.votes.held_by(world.view, holds),
@@ -107,9 +110,9 @@ impl<'a> StatusV1<'a> {
         }
     }
 
-    /// What is not the same in `other`; the votes are always there.
+    /// Returns only the entries that differ from `other`. The quorum is always included.
     pub fn differing_from(&self, other: &StatusV1<'a>) -> StatusV1<'a> {
-        fn different<'k, V: Clone + PartialEq>(
+        fn differing_entries<'k, V: Clone + PartialEq>(
             ours: &BTreeMap<&'k str, V>,
             theirs: &BTreeMap<&'k str, V>,
         ) -> BTreeMap<&'k str, V> {
@@ -117,9 +120,9 @@ impl<'a> StatusV1<'a> {
             ours.iter().filter(differs).map(|(name, value)| (*name, value.clone())).collect()
         }
         StatusV1 {
-            groups: different(&self.groups, &other.groups),
-            resources: different(&self.resources, &other.resources),
-            nodes: different(&self.nodes, &other.nodes),
+            groups: differing_entries(&self.groups, &other.groups),
+            resources: differing_entries(&self.resources, &other.resources),
+            nodes: differing_entries(&self.nodes, &other.nodes),
             quorum: self.quorum.clone(),
         }
     }
@@ -129,7 +132,7 @@ fn node_name(estate: &Estate, node: NodeId) -> &str {
     &estate.cluster.nodes[node].name
 }
 
-fn group<'a>(estate: &'a Estate, world: &World, group: GroupId) -> GroupV1<'a> {
+fn group_status<'a>(estate: &'a Estate, world: &World, group: GroupId) -> GroupV1<'a> {
     GroupV1 {
         state: world.group_state(estate, group).name(),
         owner: node_name(estate, world.groups[group].owner),
@@ -137,18 +140,19 @@ fn group<'a>(estate: &'a Estate, world: &World, group: GroupId) -> GroupV1<'a> {
     }
 }
 
-fn resource<'a>(estate: &'a Estate, world: &World, resource: ResourceId) -> ResourceV1<'a> {
+fn resource_status<'a>(estate: &'a Estate, world: &World, resource: ResourceId) -> ResourceV1<'a> {
     ResourceV1 {
         state: world.resources[resource].state.name(),
         node: node_name(estate, world.owner_of(estate, resource)),
         status: if estate.resources[resource].locked { vec!["locked"] } else { Vec::new() },
         effective: ssis::effective(estate, world, resource).map(ssis::Effective::name),
         stale: ssis::stale(estate, world, resource),
-        in_force: ssis::running(estate, world, resource).map(|(_, loaded)| in_force(estate, loaded)),
+        in_force: ssis::running(estate, world, resource)
+            .map(|(_, loaded)| loaded_configuration(estate, loaded)),
     }
 }
 
-fn node(world: &World, node: NodeId) -> NodeV1 {
+fn node_status(world: &World, node: NodeId) -> NodeV1 {
     NodeV1 {
         state: world.node_state(node).name(),
         vote: u8::from(world.votes.nodes.contains(node)),
@@ -156,7 +160,7 @@ fn node(world: &World, node: NodeId) -> NodeV1 {
     }
 }
 
-fn in_force(estate: &Estate, loaded: Loaded) -> InForceV1<'_> {
+fn loaded_configuration(estate: &Estate, loaded: Loaded) -> InForceV1<'_> {
     let folders = &estate.configuration(loaded.content).folders;
     let server_names = folders.iter().filter_map(|folder| match &folder.store {
         FolderStore::SqlServer { server_name, .. } => Some(server_name.as_str()),

@@ -1,4 +1,4 @@
-//! `sweep/1`.
+//! `sweep/1`: the JSON output of `sweep`.
 
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::promise::Promise;
@@ -14,166 +14,168 @@ use super::availability::DowntimeV1;
 use super::runs::{NOT_MODELLED, RecordV1, record};
 use crate::analysis::sweep::SweepResult;
 
-/// What `sweep` found.
+/// The weak points and broken promises that `sweep` found.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SweepV1 {
-    /// `sweep/1`.
+    /// Always `sweep/1`.
     pub schema: &'static str,
-    /// The estate's file.
+    /// The path of the estate file.
     pub path: String,
-    /// The most faults of a sequence.
+    /// The maximum number of faults in a sequence.
     pub faults: usize,
-    /// `settled`, `stormy` or `both`.
+    /// When further faults were injected: `settled` (after recovery), `stormy` (during recovery) or `both`.
     pub mode: &'static str,
     /// Whether only typical times and choices were used.
     pub textbook: bool,
     /// The classes of faults that were tried.
     pub classes: Vec<&'static str>,
-    /// How many different faults there are.
+    /// The number of distinct single faults.
     pub vocabulary: usize,
-    /// Sequences of faults that were simulated; those that lead to a state that was met before are not told apart.
+    /// The number of simulated fault sequences. Sequences that reach an already visited state are not
+    /// continued.
     pub sequences: u64,
-    /// Runs that were simulated after them, one for each random outcome.
+    /// The number of simulated runs: one for each random outcome of each sequence.
     pub courses: u64,
-    /// States at which faults were tried, each visited once.
+    /// The number of distinct states in which faults were injected.
     pub states: usize,
-    /// How often a state was met that had been visited.
+    /// The number of times that an already visited state was reached again.
     pub merged: u64,
-    /// Faults that an interchangeable one stands for.
+    /// The number of faults that were skipped because an equivalent one was tried.
     pub folded: u64,
-    /// What the visited states take of memory.
+    /// The memory used to store the visited states.
     pub memory_bytes: usize,
-    /// Whether nothing was left out.
+    /// Whether the search covered everything.
     pub complete: bool,
-    /// What was left out.
+    /// Descriptions of the parts of the search that were skipped.
     pub not_visited: Vec<String>,
-    /// The coupled roles whose random outcomes had too many combinations.
+    /// The interdependent roles whose random outcomes had too many combinations.
     pub coupled_roles: Vec<String>,
-    /// The promises.
+    /// The result for each promise of the estate.
     pub promises: Vec<PromiseV1>,
-    /// What single faults cost, the worst first.
+    /// The outages that single faults cause, the worst first.
     pub points_of_failure: Vec<PointV1>,
-    /// The ways in which availability groups with replicas stay down, after single faults first.
+    /// The cases in which availability groups with replicas stay down, those with a single fault first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub availability_groups: Vec<DowntimeV1>,
-    /// Named choices that decided something.
+    /// The assumptions that influenced the sweep.
     pub assumptions: Vec<&'static str>,
-    /// Those of which another value changes a verdict; null when that was not asked for.
+    /// The assumptions for which another value changes a promise's result; null without `--assumptions`.
     pub assumptions_that_matter: Option<Vec<&'static str>>,
-    /// Combinations of assumptions that were simulated, and left out; null when that was not asked for.
+    /// How many combinations of assumptions were simulated and skipped; null without `--assumptions`.
     pub combinations: Option<CombinationsV1>,
-    /// What the model leaves out.
+    /// The topics that the simulation does not cover.
     pub not_modelled: Vec<String>,
 }
 
-/// A promise.
+/// A recovery promise of the estate, with its test result.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct PromiseV1 {
-    /// What is promised.
+    /// The text of the promise.
     pub promise: String,
-    /// Whether it held; null when it was not broken and not everything that it covers was tried or is known.
+    /// Whether the promise was kept; null if it was not broken, but could not be fully tested.
     pub held: Option<bool>,
-    /// Up to how many faults it was tried.
+    /// The length of the longest fault sequences that the promise was tested with.
     pub tried: usize,
-    /// The shortest sequence that breaks it.
+    /// The shortest fault sequence that breaks the promise.
     pub counterexample: Option<CounterExampleV1>,
 }
 
-/// How a promise is broken.
+/// A fault sequence that breaks a promise.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CounterExampleV1 {
-    /// The faults.
+    /// The injected faults, in order.
     pub faults: Vec<FaultV1>,
-    /// When it is broken.
+    /// The simulated time at which the promise is broken.
     pub broken_at_ms: u64,
-    /// What was there instead.
+    /// A description of the state found instead of the promised one.
     pub instead: String,
-    /// What happened from the first fault on.
+    /// The events from the first fault until the promise is broken.
     pub facts: Vec<RecordV1>,
-    /// The scenario, as a file.
+    /// The text of a scenario file that reproduces the sequence.
     pub scenario: String,
 }
 
-/// A fault.
+/// One fault of a counter-example.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FaultV1 {
-    /// When.
+    /// The simulated time at which the fault is injected.
     pub at_ms: u64,
-    /// As a line of a script.
+    /// The fault, written as a line of a scenario script.
     pub fault: String,
-    /// The rules that say what it is.
+    /// The ids of the rules that define the fault.
     pub rules: Vec<&'static str>,
 }
 
-/// What a single fault costs a resource.
+/// The effect of a single fault on one resource.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct PointV1 {
-    /// The fault.
+    /// The fault, written as a line of a scenario script.
     pub fault: String,
-    /// The resource.
+    /// The name of the affected resource.
     pub resource: String,
-    /// The longest interruption; null when it does not recover.
+    /// The longest outage; null if the resource does not recover.
     pub outage_ms: Option<u64>,
-    /// Where `outage_ms` is null: the interruption until a later retry brings it back; null if none does.
+    /// If `outage_ms` is null, the outage until a later retry restores the resource; null if none does.
     pub until_retry_ms: Option<u64>,
-    /// The configuration it then works with, green and wrong: `wrong-file`, `wrong-values`, `defaults` or `default-file`.
+    /// The wrong configuration that the resource comes online with, if any: `wrong-file`, `wrong-values`,
+    /// `defaults` or `default-file`.
     pub wrong: Option<&'static str>,
-    /// How many interchangeable faults this one stands for, itself included.
+    /// The number of equivalent faults that this one represents, including itself.
     pub alike: usize,
-    /// The rules that say what the fault is.
+    /// The ids of the rules that define the fault.
     pub rules: Vec<&'static str>,
 }
 
-/// How many combinations of assumptions.
+/// The number of combinations of assumption values.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CombinationsV1 {
-    /// That were simulated.
+    /// The number of combinations that were simulated.
     pub played: usize,
-    /// That were left out.
+    /// The number of combinations that were skipped.
     pub left_out: usize,
 }
 
 impl SweepV1 {
-    /// Of what was found.
-    pub fn of(swept: &SweepResult) -> Self {
-        let found = &swept.found;
+    /// Converts the result of a sweep to JSON.
+    pub fn of(sweep: &SweepResult) -> Self {
+        let found = &sweep.found;
         SweepV1 {
             schema: "sweep/1",
-            path: swept.path.clone(),
-            faults: swept.settings.faults,
-            mode: mode(swept.settings.mode),
-            textbook: swept.settings.textbook,
-            classes: swept.classes.iter().map(|class| class.name()).collect(),
-            vocabulary: swept.vocabulary.script.len() + swept.idle_paths,
+            path: sweep.path.clone(),
+            faults: sweep.settings.faults,
+            mode: mode_name(sweep.settings.mode),
+            textbook: sweep.settings.textbook,
+            classes: sweep.classes.iter().map(|class| class.name()).collect(),
+            vocabulary: sweep.vocabulary.script.len() + sweep.idle_paths,
             sequences: found.sequences,
             courses: found.courses,
             states: found.states,
             merged: found.merged,
-            folded: found.folded + swept.idle_paths as u64,
+            folded: found.folded + sweep.idle_paths as u64,
             memory_bytes: found.memory,
             complete: found.is_complete(),
-            not_visited: not_visited(swept),
+            not_visited: not_visited(sweep),
             coupled_roles: found
                 .coupled
                 .iter()
-                .map(|role| swept.vocabulary.estate.groups[*role].name.clone())
+                .map(|role| sweep.vocabulary.estate.groups[*role].name.clone())
                 .collect(),
-            promises: (0..swept.vocabulary.estate.promises.len())
-                .map(|index| promise(swept, index))
+            promises: (0..sweep.vocabulary.estate.promises.len())
+                .map(|index| promise_result(sweep, index))
                 .collect(),
-            points_of_failure: points(swept),
-            availability_groups: swept
+            points_of_failure: weak_points(sweep),
+            availability_groups: sweep
                 .groups
                 .downtimes
                 .iter()
-                .map(|one| DowntimeV1::of(&swept.vocabulary.estate, one))
+                .map(|one| DowntimeV1::of(&sweep.vocabulary.estate, one))
                 .collect(),
-            assumptions: found.knobs.iter().map(|knob| knob.name()).collect(),
-            assumptions_that_matter: swept
+            assumptions: found.knobs.iter().map(|assumption| assumption.name()).collect(),
+            assumptions_that_matter: sweep
                 .varied
                 .as_ref()
-                .map(|varied| varied.that_matter.iter().map(|knob| knob.name()).collect()),
-            combinations: swept
+                .map(|varied| varied.that_matter.iter().map(|assumption| assumption.name()).collect()),
+            combinations: sweep
                 .varied
                 .as_ref()
                 .map(|varied| CombinationsV1 { played: varied.played.len(), left_out: varied.left_out }),
@@ -182,7 +184,7 @@ impl SweepV1 {
     }
 }
 
-fn mode(mode: Mode) -> &'static str {
+fn mode_name(mode: Mode) -> &'static str {
     match mode {
         Mode::Settled => "settled",
         Mode::Stormy => "stormy",
@@ -190,44 +192,45 @@ fn mode(mode: Mode) -> &'static str {
     }
 }
 
-fn not_visited(swept: &SweepResult) -> Vec<String> {
-    let found = &swept.found;
+fn not_visited(sweep: &SweepResult) -> Vec<String> {
+    let found = &sweep.found;
     let counted = [
         (found.unvisited, "states or faults beyond the limit"),
         (found.cut, "faults with random outcomes that were skipped"),
         (found.restless, "runs that were stopped because the cluster never became stable"),
     ];
-    let told = counted.into_iter().filter(|(count, _)| *count > 0);
-    let told = told.map(|(count, what)| format!("{count} {what}"));
+    let items = counted.into_iter().filter(|(count, _)| *count > 0);
+    let items = items.map(|(count, what)| format!("{count} {what}"));
     let interrupted = found.interrupted.then(|| "everything after the interruption".to_owned());
-    told.chain(interrupted).collect()
+    items.chain(interrupted).collect()
 }
 
-/// Up to how many faults a promise was tried; none where no fault that it covers is in the vocabulary.
-fn tried(swept: &SweepResult, promise: &Promise) -> usize {
-    let covered = swept.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
+/// Returns the length of the longest fault sequences that a promise was tested with; 0 if none of the tried
+/// faults applies to it.
+fn faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
+    let covered = sweep.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
         Some(FaultClass::Sites) => promise.after.site_loss,
         class => promise.after.covers(1, class == Some(FaultClass::Nodes)),
     });
-    let most = promise.after.most.unwrap_or(swept.settings.faults);
-    if covered { most.min(swept.settings.faults) } else { 0 }
+    let most = promise.after.most.unwrap_or(sweep.settings.faults);
+    if covered { most.min(sweep.settings.faults) } else { 0 }
 }
 
-fn promise(swept: &SweepResult, index: usize) -> PromiseV1 {
-    let stated = &swept.vocabulary.estate.promises[index];
-    let tried = tried(swept, stated);
-    let whole = tried > 0 && stated.after.most.is_none_or(|most| tried == most) && swept.found.is_complete();
-    let broken = swept.found.broken.iter().position(|broken| broken.breach.promise == index);
+fn promise_result(sweep: &SweepResult, index: usize) -> PromiseV1 {
+    let stated = &sweep.vocabulary.estate.promises[index];
+    let tried = faults_tried(sweep, stated);
+    let whole = tried > 0 && stated.after.most.is_none_or(|most| tried == most) && sweep.found.is_complete();
+    let broken = sweep.found.broken.iter().position(|broken| broken.breach.promise == index);
     PromiseV1 {
         promise: stated.text.clone(),
         held: match broken {
             Some(_) => Some(false),
-            None if swept.evidence.open_promises.contains(&index) => None,
-            None if swept.share_site.promises.contains(&index) => None,
+            None if sweep.evidence.open_promises.contains(&index) => None,
+            None if sweep.share_site.promises.contains(&index) => None,
             None => whole.then_some(true),
         },
         tried,
-        counterexample: broken.map(|found| counter_example(&swept.examples[found], &swept.scenarios[found])),
+        counterexample: broken.map(|found| counter_example(&sweep.examples[found], &sweep.scenarios[found])),
     }
 }
 
@@ -251,22 +254,23 @@ fn counter_example(example: &CounterExample, scenario: &str) -> CounterExampleV1
     }
 }
 
-/// What happened from the first fault to the breach, as far as a rule says so; the faults stand beside it.
+/// Returns the rule-driven records from the first fault until the promise is broken, without the injected
+/// faults themselves.
 pub fn facts(example: &CounterExample) -> impl Iterator<Item = &Record> {
     let first = example.scenario.script.first().map(|step| step.at);
-    let is_told = move |record: &&Record| {
+    let is_shown = move |record: &&Record| {
         Some(record.at) >= first
             && record.at <= example.broken_at
             && !record.rules().is_empty()
             && !matches!(record.what, RecordKind::Injected { .. })
     };
-    example.run.trace.iter().filter(is_told)
+    example.run.trace.iter().filter(is_shown)
 }
 
-fn points(swept: &SweepResult) -> Vec<PointV1> {
-    let estate = &swept.vocabulary.estate;
-    let told = swept.found.weak_points.iter().map(|point| {
-        let action = &swept.vocabulary.script[usize::from(point.fault)].action;
+fn weak_points(sweep: &SweepResult) -> Vec<PointV1> {
+    let estate = &sweep.vocabulary.estate;
+    let items = sweep.found.weak_points.iter().map(|point| {
+        let action = &sweep.vocabulary.script[usize::from(point.fault)].action;
         PointV1 {
             fault: written::line(estate, action),
             resource: estate.resources[point.resource].name.clone(),
@@ -277,5 +281,5 @@ fn points(swept: &SweepResult) -> Vec<PointV1> {
             rules: FaultClass::rules(action).to_vec(),
         }
     });
-    told.collect()
+    items.collect()
 }

@@ -1,4 +1,4 @@
-//! `what-if/1`.
+//! `what-if/1`: the JSON output of `what-if`.
 
 use callboard_sim::chain::{Chain, ChainOutcome, Start};
 use callboard_sim::due;
@@ -12,88 +12,95 @@ use super::runs::RunV1;
 use super::status::StatusV1;
 use crate::text::quoted_words;
 
-/// What `what-if` simulated.
+#[deprecated(note = "renamed to `RequestedActionV1`")]
+#[doc(hidden)]
+pub use RequestedActionV1 as AskedV1;
+
+/// The result of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct WhatIfV1<'a> {
-    /// `what-if/1`.
+    /// Always `what-if/1`.
     pub schema: &'static str,
-    /// What was asked for, in its order.
-    pub asked: Vec<AskedV1>,
-    /// The state just before the first of it; with `--diff` only what differs from the state after.
+    /// The requested faults and actions, in order.
+    pub asked: Vec<RequestedActionV1>,
+    /// The state just before the first action. With `--diff`, only the entries that differ from `after`.
     pub before: StatusV1<'a>,
-    /// The run, as `runs/1` has it.
+    /// The simulated run, in the format of `runs/1`.
     pub run: RunV1<'a>,
-    /// The state at the end; with `--diff` only what differs from the state before.
+    /// The state at the end. With `--diff`, only the entries that differ from `before`.
     pub after: StatusV1<'a>,
-    /// When it ended, and how.
+    /// The end time, and whether the cluster was stable by then.
     pub end: EndV1,
 }
 
-/// A verb with its targets and arguments.
+/// A requested fault or action.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct AskedV1 {
-    /// As it was given.
+#[schemars(rename = "AskedV1")]
+pub struct RequestedActionV1 {
+    /// The verb with its targets and arguments, as given on the command line.
     pub text: String,
-    /// When it was simulated; null where the cluster did not settle in time.
+    /// The simulated start time; null if it was skipped because the cluster did not become stable in time.
     pub at_ms: Option<u64>,
-    /// Whether it waited until the cluster had settled.
+    /// Whether the action waited until the cluster was stable.
     pub once_settled: bool,
 }
 
-/// How a what-if ended.
+/// The end of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct EndV1 {
-    /// When the last thing happened.
+    /// The time of the last event.
     pub at_ms: u64,
-    /// `settled` (nothing is due), `waiting` (only what waits for a time of its own) or `under-way`.
+    /// The cluster's activity: `settled` (nothing is pending), `waiting` (only timers are pending) or
+    /// `under-way` (still changing).
     pub rest: &'static str,
-    /// What is still due, soonest first.
+    /// The pending events, soonest first.
     pub due: Vec<DueV1>,
 }
 
 impl<'a> WhatIfV1<'a> {
-    /// What was asked, and what came of it.
+    /// Converts a what-if and its result to JSON. With `differences`, the two states keep only the entries
+    /// that differ.
     pub fn of(
         path: &str,
         asked: &[RequestedAction],
         chain: &'a Chain,
-        played: &ChainOutcome,
+        outcome: &ChainOutcome,
         differences: bool,
     ) -> Self {
         let scenario = &chain.scenario;
         let (first, last) =
-            (scenario.in_force(played.before.estate), scenario.in_force(played.run.last.estate));
-        let (before, after) = (StatusV1::of(first, &played.before), StatusV1::of(last, &played.run.last));
-        let asked = self::asked(asked, chain, played);
+            (scenario.in_force(outcome.before.estate), scenario.in_force(outcome.run.last.estate));
+        let (before, after) = (StatusV1::of(first, &outcome.before), StatusV1::of(last, &outcome.run.last));
+        let asked = self::asked(asked, chain, outcome);
         let title = asked.iter().map(|asked| asked.text.as_str()).collect::<Vec<_>>().join(", then ");
-        let verdict = if played.run.given_up { "unknown" } else { "pass" };
+        let verdict = if outcome.run.given_up { "unknown" } else { "pass" };
         let run = RunV1 { title, path: path.to_owned(), verdict, played: true, ..RunV1::default() };
         let (before, after) = match differences {
             true => (before.differing_from(&after), after.differing_from(&before)),
             false => (before, after),
         };
-        let run = run.with_course(scenario, &played.run);
-        WhatIfV1 { schema: "what-if/1", asked, before, run, after, end: end(chain, played) }
+        let run = run.with_simulation(scenario, &outcome.run);
+        WhatIfV1 { schema: "what-if/1", asked, before, run, after, end: end_summary(chain, outcome) }
     }
 }
 
-/// What was asked for, with the moments that came of it.
-pub fn asked(asked: &[RequestedAction], chain: &Chain, played: &ChainOutcome) -> Vec<AskedV1> {
+/// Pairs each requested action with the time at which it was simulated.
+pub fn asked(asked: &[RequestedAction], chain: &Chain, outcome: &ChainOutcome) -> Vec<RequestedActionV1> {
     let turns = asked.iter().zip(&chain.turns).enumerate();
-    let told = turns.map(|(index, (asked, turn))| AskedV1 {
+    let actions = turns.map(|(index, (asked, turn))| RequestedActionV1 {
         text: quoted_words(&asked.words),
-        at_ms: played.starts.get(index).map(|at| at.0),
+        at_ms: outcome.starts.get(index).map(|at| at.0),
         once_settled: turn.start == Start::Settled,
     });
-    told.collect()
+    actions.collect()
 }
 
-fn end(chain: &Chain, played: &ChainOutcome) -> EndV1 {
-    let estate = chain.scenario.in_force(played.run.last.estate);
-    let due = due::all(estate, &played.run.last);
+fn end_summary(chain: &Chain, outcome: &ChainOutcome) -> EndV1 {
+    let estate = chain.scenario.in_force(outcome.run.last.estate);
+    let due = due::all(estate, &outcome.run.last);
     EndV1 {
-        at_ms: played.run.last.now.0,
-        rest: match played.rest {
+        at_ms: outcome.run.last.now.0,
+        rest: match outcome.rest {
             Quiescence::Settled => "settled",
             Quiescence::Waiting => "waiting",
             Quiescence::UnderWay => "under-way",

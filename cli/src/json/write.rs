@@ -7,31 +7,31 @@ use serde::Serialize;
 use crate::error::Error;
 use crate::text::{begins_command, is_hidden};
 
-/// Writes one JSON document.
+/// Writes a value as pretty-printed JSON.
 pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
-    document(out, &|out| serde_json::to_writer_pretty(out, value))
+    write_document(out, &|out| serde_json::to_writer_pretty(out, value))
 }
 
-/// The same on one line.
+/// Writes a value as one line of JSON.
 pub(crate) fn write_json_line(value: &impl Serialize, out: &mut dyn Write) -> Result<(), Error> {
-    document(out, &|out| serde_json::to_writer(out, value))
+    write_document(out, &|out| serde_json::to_writer(out, value))
 }
 
-fn document(
+fn write_document(
     out: &mut dyn Write,
     write: &dyn Fn(&mut dyn Write) -> serde_json::Result<()>,
 ) -> Result<(), Error> {
-    let mut out = Escaping(BufWriter::with_capacity(1 << 16, out));
+    let mut out = EscapingWriter(BufWriter::with_capacity(1 << 16, out));
     write(&mut out).map_err(io::Error::from)?;
     writeln!(out)?;
     Ok(out.flush()?)
 }
 
-/// Escapes what JSON allows in a string and [`crate::text::printable`] does not. `serde_json` hands over each run of
-/// characters between two of its own escapes in one piece.
-struct Escaping<W>(W);
+/// A writer that escapes the characters that JSON allows in strings but [`crate::text::printable`] does not.
+/// It relies on `serde_json` writing each unescaped run of characters in one call.
+struct EscapingWriter<W>(W);
 
-impl<W: Write> Write for Escaping<W> {
+impl<W: Write> Write for EscapingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut done = 0;
         if bytes.iter().any(|byte| *byte == b'#' || *byte > b'~') {

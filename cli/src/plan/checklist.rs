@@ -1,18 +1,20 @@
-//! `checklist.md`: the steps of a plan for people, each with its menu path and its command.
+//! Generates `checklist.md`: the steps of a plan for people, each with its menu path and its command.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::json::plan::{ByHandV1, ChangeV1, FactV1, PlanV1, StepV1, WarningV1};
+use crate::json::plan::{ByHandV1, FactV1, PlanChangeV1, PlanV1, RehearsedStepV1, WarningV1};
 use crate::text::phrases::agree;
 use crate::text::printable;
 
-/// The words of Microsoft's page for its steps. It describes Cluster Administrator; today's program is Failover Cluster Manager.
-const DOCUMENTED: [(&str, &str); 6] = [
+/// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
+/// predecessor of Failover Cluster Manager.
+const MICROSOFT_STEPS: [(&str, &str); 6] = [
     (
         "B1",
-        "in **Cluster Administrator**, **Groups**, the role, then **File**, **New**, **Resource**. In **New Resource** type the name, choose Generic Service as \
-**Service Type**, leave **Group** as it is, **Next**. Choose the **Possible Owners**. In **Dependencies** pick from **Available resources**, **Add**. \
-In **Generic Service Parameters** type the name of the service.",
+        "in **Cluster Administrator**, **Groups**, the role, then **File**, **New**, **Resource**. In \
+         **New Resource** type the name, choose Generic Service as **Service Type**, leave **Group** as it \
+         is, **Next**. Choose the **Possible Owners**. In **Dependencies** pick from **Available \
+         resources**, **Add**. In **Generic Service Parameters** type the name of the service.",
     ),
     ("B9", "**Registry Replication**, **Add**, type the key as **Registry Key**, **OK**, **Finish**."),
     ("C1", "copy MsDtsSrvr.ini.xml to the shared disk, and set its ServerName and StorePath."),
@@ -21,8 +23,8 @@ In **Generic Service Parameters** type the name of the service.",
     ("D1", "right-click the resource, **Bring Online**."),
 ];
 
-/// Text that no viewer takes for a link, a tag or emphasis.
-fn plain(text: &str) -> String {
+/// Escapes Markdown, so that no viewer renders the text as a link, a tag or emphasis.
+fn escape_markdown(text: &str) -> String {
     let (text, mut plain) = (printable(text), String::new());
     for (at, character) in text.char_indices() {
         let escapes_next = character == '\\' && !text[at + 1..].starts_with(char::is_alphanumeric);
@@ -35,16 +37,16 @@ fn plain(text: &str) -> String {
 }
 
 fn bullets(mark: &str, texts: Vec<String>) -> String {
-    texts.into_iter().map(|text| format!("- {mark}{}", plain(&text))).collect::<Vec<_>>().join("\n")
+    texts.into_iter().map(|text| format!("- {mark}{}", escape_markdown(&text))).collect::<Vec<_>>().join("\n")
 }
 
 pub(crate) fn checklist(plan: &PlanV1) -> String {
     let cluster = if plan.lineage.cluster.is_empty() {
         String::new()
     } else {
-        format!("Cluster {}. ", plain(&plan.lineage.cluster))
+        format!("Cluster {}. ", escape_markdown(&plan.lineage.cluster))
     };
-    let mut blocks = vec![format!("# {}", plain(&plan.title))];
+    let mut blocks = vec![format!("# {}", escape_markdown(&plan.title))];
     let mut section = |heading: &str, body: String| {
         if !body.is_empty() {
             blocks.extend([format!("## {heading}"), body]);
@@ -58,12 +60,13 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
         return blocks.join("\n\n") + "\n";
     }
     section("Outage", bullets("", plan.interruption_lines()));
-    section("Risks", bullets("", risks(plan)));
-    section("The way back", bullets("", way_back(plan)) + " The commands are at the end of this list.");
+    section("Risks", bullets("", risk_lines(plan)));
+    section("The way back", bullets("", undo_notes(plan)) + " The commands are at the end of this list.");
     section(
         "Approval",
         format!(
-            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It goes on, or back, from any step that was done by hand.",
+            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It goes on, or back, \
+             from any step that was done by hand.",
             plan.hash
         ),
     );
@@ -93,7 +96,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
                 .collect(),
         ),
     );
-    section("Steps", plan.steps.iter().flat_map(step).collect::<Vec<_>>().join("\n\n"));
+    section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
     section(
         "Is it right?",
         bullets("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
@@ -101,12 +104,12 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     section("Not included", bullets("[ ] ", plan.not_included.clone()));
     section(
         "The undo, step by step",
-        plan.steps.iter().rev().flat_map(undo).collect::<Vec<_>>().join("\n\n"),
+        plan.steps.iter().rev().flat_map(undo_section).collect::<Vec<_>>().join("\n\n"),
     );
     blocks.join("\n\n") + "\n"
 }
 
-pub(crate) fn risks(plan: &PlanV1) -> Vec<String> {
+pub(crate) fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
     let older = plan.older_errors.iter().map(|one| format!("Older error {}", one.line()));
     let warnings = plan.warnings.iter().map(WarningV1::line).chain(older).map(|line| line.replace('`', "\""));
@@ -123,7 +126,7 @@ pub(crate) fn risks(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-pub(crate) fn way_back(plan: &PlanV1) -> Vec<String> {
+pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
     let mut by_cause: BTreeMap<&String, Vec<String>> = BTreeMap::new();
     for step in &plan.steps {
         if let Some(why) = &step.no_way_back {
@@ -145,21 +148,25 @@ pub(crate) fn way_back(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn facts(label: &str, facts: &[FactV1]) -> Vec<String> {
+fn fact_lines(label: &str, facts: &[FactV1]) -> Vec<String> {
     facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
 }
 
-fn step(step: &StepV1) -> Vec<String> {
-    let changes = step.changes.iter().filter(|change| change.to.is_some()).map(ChangeV1::line).collect();
+fn step_section(step: &RehearsedStepV1) -> Vec<String> {
+    let changes = step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::line).collect();
     let mut blocks = vec![
-        format!("### {}. {}", step.id, plain(&step.title)),
+        format!("### {}. {}", step.id, escape_markdown(&step.title)),
         bullets(
             "[ ] ",
-            [facts("Check first. ", &step.requires), changes, facts("Check afterwards. ", &step.results)]
-                .concat(),
+            [
+                fact_lines("Check first. ", &step.requires),
+                changes,
+                fact_lines("Check afterwards. ", &step.results),
+            ]
+            .concat(),
         ),
     ];
-    let on_the_page = DOCUMENTED.iter().filter(|(number, _)| step.documented.contains(number));
+    let on_the_page = MICROSOFT_STEPS.iter().filter(|(number, _)| step.documented.contains(number));
     blocks.extend(
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
@@ -179,13 +186,13 @@ fn step(step: &StepV1) -> Vec<String> {
     blocks
 }
 
-fn undo(step: &StepV1) -> Vec<String> {
+fn undo_section(step: &RehearsedStepV1) -> Vec<String> {
     let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
     [
-        vec![format!("### Undo step {}: {}", step.id, plain(&step.undo))],
+        vec![format!("### Undo step {}: {}", step.id, escape_markdown(&step.undo))],
         Vec::from_iter(
             (!step.undo_requires.is_empty())
-                .then(|| bullets("[ ] ", facts("Check first. ", &step.undo_requires))),
+                .then(|| bullets("[ ] ", fact_lines("Check first. ", &step.undo_requires))),
         ),
         by_hand(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
     ]
@@ -193,8 +200,11 @@ fn undo(step: &StepV1) -> Vec<String> {
 }
 
 fn by_hand(ways: &[&ByHandV1]) -> Vec<String> {
-    let mut words: Vec<String> =
-        ways.iter().flat_map(|way| way.task.iter().chain(&way.menu)).map(|text| plain(text)).collect();
+    let mut words: Vec<String> = ways
+        .iter()
+        .flat_map(|way| way.task.iter().chain(&way.menu))
+        .map(|text| escape_markdown(text))
+        .collect();
     words.dedup();
     let commands: Vec<&str> = ways.iter().filter_map(|way| way.command.as_deref()).collect();
     words.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));

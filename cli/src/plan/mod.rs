@@ -1,7 +1,8 @@
 //! Change plans: from two estates to rehearsed steps, a script and a check list.
 //!
-//! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document` combines both into
-//! `plan/1`. `script` and `checklist` are rendered from `plan/1` alone. `stored` reads it back from a file.
+//! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document`
+//! combines both into `plan/1`. `script` and `checklist` are rendered from `plan/1` alone. `stored` reads it
+//! back from a file.
 
 pub(crate) mod checklist;
 mod commands;

@@ -1,29 +1,29 @@
-//! `apply.ps1`, which is the runner with one plan in it, and the Ansible task that starts it.
+//! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
-use crate::json::plan::{ChangeV1, FactV1, PlanV1, StepV1};
+use crate::json::plan::{FactV1, PlanChangeV1, PlanV1, RehearsedStepV1};
 use crate::text::powershell::{comment, literal};
 
-const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");
-const SETTINGS: &str = include_str!("../../powershell/apply/settings.ps1");
-const ANSIBLE: &str = include_str!("../../powershell/apply/ansible.yml");
+const RUNNER_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
+const SETTINGS_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
+const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn script(plan: &PlanV1) -> String {
     let mut lines = header(plan);
-    for line in RUNNER.lines() {
+    for line in RUNNER_TEMPLATE.lines() {
         match line {
-            "#PLAN#" => lines.extend(data(plan)),
-            "#SETTINGS#" => lines.push(SETTINGS.to_owned()),
+            "#PLAN#" => lines.extend(plan_literal(plan)),
+            "#SETTINGS#" => lines.push(SETTINGS_FUNCTIONS.to_owned()),
             _ => lines.push(line.to_owned()),
         }
     }
-    // Notepad of Windows Server 2016 needs these line ends.
+    // Notepad on Windows Server 2016 needs CRLF line endings.
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
 }
 
 pub(crate) fn ansible(plan: &PlanV1) -> String {
     let comments =
         [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.override_line());
-    comments.map(|line| format!("# {}\n", comment(&line))).chain([ANSIBLE.to_owned()]).collect()
+    comments.map(|line| format!("# {}\n", comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
 fn header(plan: &PlanV1) -> Vec<String> {
@@ -71,7 +71,7 @@ fn header(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn data(plan: &PlanV1) -> Vec<String> {
+fn plan_literal(plan: &PlanV1) -> Vec<String> {
     let mut lines = vec!["$Plan = @{".to_owned()];
     let texts = [
         ("Id", &plan.hash),
@@ -92,16 +92,16 @@ fn data(plan: &PlanV1) -> Vec<String> {
     ));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)] {
         lines.push(format!("    {key:9} = @("));
-        lines.extend(facts.iter().map(fact));
+        lines.extend(facts.iter().map(fact_literal));
         lines.push("    )".to_owned());
     }
     lines.push("}\n\n$Steps = @(".to_owned());
-    lines.extend(plan.steps.iter().flat_map(step));
+    lines.extend(plan.steps.iter().flat_map(step_literal));
     lines.push(")".to_owned());
     lines
 }
 
-fn fact(fact: &FactV1) -> String {
+fn fact_literal(fact: &FactV1) -> String {
     format!(
         "        @{{ What = {}; Is = {}; Read = {{ {} }}{} }}",
         literal(&fact.what),
@@ -111,7 +111,7 @@ fn fact(fact: &FactV1) -> String {
     )
 }
 
-fn step(step: &StepV1) -> Vec<String> {
+fn step_literal(step: &RehearsedStepV1) -> Vec<String> {
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
@@ -125,17 +125,17 @@ fn step(step: &StepV1) -> Vec<String> {
     {
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
-            lines.extend(facts.iter().map(|one| format!("    {}", fact(one))));
+            lines.extend(facts.iter().map(|one| format!("    {}", fact_literal(one))));
             lines.push("        )".to_owned());
         }
     }
     lines.push("        Changes = @(".to_owned());
-    lines.extend(step.changes.iter().map(change));
+    lines.extend(step.changes.iter().map(change_literal));
     lines.push("        )\n    }".to_owned());
     lines
 }
 
-fn change(change: &ChangeV1) -> String {
+fn change_literal(change: &PlanChangeV1) -> String {
     let values = [("From", &change.from), ("To", &change.to)]
         .into_iter()
         .filter_map(|(key, text)| Some(format!("{key} = {}", literal(text.as_ref()?))));

@@ -1,7 +1,8 @@
-//! A plan in a file: its hash, and whether this version would run the same commands.
+//! Verifies a stored plan: its hash, and whether this version would run the same commands.
 //!
-//! The hash shows that the file is as it was approved. Its commands are then compared with those of a new rehearsal of the
-//! estates that it carries. Everything else, such as sentences, times and checks, comes from that rehearsal.
+//! The hash proves that the file is unchanged since its approval. Its commands are then compared with those
+//! of a new rehearsal of the embedded estates. Everything else, such as texts, times and checks, comes from
+//! that rehearsal.
 
 use std::fmt;
 
@@ -13,19 +14,19 @@ use crate::json::answer::AnswerV1;
 use crate::json::plan::{Call, OriginV1, PlanV1};
 use crate::text::sha256;
 
-/// Why a file is not accepted as a plan.
+/// The reason why a file is rejected as a plan.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Defect {
+pub(crate) enum PlanFileError {
     NotAPlan,
     NoEstates,
     Edited,
 }
 
-/// The parts of `plan/1` that every version reads.
+/// The fields of `plan/1` that are read back from a file of any version.
 #[derive(Deserialize)]
 pub(crate) struct StoredPlan {
     pub(crate) hash: String,
-    /// Missing before 0.1.2.
+    /// The version of callboard that wrote the plan. Missing before 0.1.2.
     pub(crate) version: Option<String>,
     pub(crate) origin: OriginV1,
     pub(crate) gate: StoredGate,
@@ -59,43 +60,44 @@ struct StoredChange {
     sensitive: bool,
 }
 
-/// A `do` or an `undo`, with its place in a plan.
-pub(crate) struct Command<'a> {
+/// A `do` or `undo` command of a plan, with the step that it belongs to.
+pub(crate) struct PlanCommand<'a> {
     pub(crate) step: usize,
     pub(crate) title: &'a str,
     pub(crate) is_undo: bool,
-    /// The call may hold a password.
+    /// Whether the call may contain a password.
     pub(crate) sensitive: bool,
     pub(crate) call: &'a Call,
     read: &'a Call,
 }
 
-/// The first command in which two plans differ. One of them may have ended.
-pub(crate) struct Deviation<'a> {
-    pub(crate) stored: Option<Command<'a>>,
-    pub(crate) planned: Option<Command<'a>>,
+/// The first command that differs between a stored plan and its new rehearsal. `None` means that this plan
+/// has no further command.
+pub(crate) struct CommandMismatch<'a> {
+    pub(crate) stored: Option<PlanCommand<'a>>,
+    pub(crate) planned: Option<PlanCommand<'a>>,
 }
 
 impl StoredPlan {
-    pub(crate) fn parse(text: &str) -> Result<StoredPlan, Defect> {
+    pub(crate) fn parse(text: &str) -> Result<StoredPlan, PlanFileError> {
         let file: Json = serde_json::from_str(text).unwrap_or_default();
         if file["schema"] != "plan/1" {
-            return Err(Defect::NotAPlan);
+            return Err(PlanFileError::NotAPlan);
         }
-        OriginV1::deserialize(&file["origin"]).map_err(|_| Defect::NoEstates)?;
-        let stored = StoredPlan::deserialize(&file).map_err(|_| Defect::Edited)?;
-        // Plans before 0.1.2 have no hash of their answer. Nothing is read from it.
+        OriginV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEstates)?;
+        let stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::Edited)?;
+        // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
         let answer_fits = file["answer"].is_null()
             || file["answer_hash"]
                 .as_str()
                 .is_none_or(|hash| hash == answer_hash(&file["answer"], &stored.hash));
         let content_fits =
             stored.hash == hash(file) || Some(&stored.hash) == hash_in_file_order(text).as_ref();
-        if answer_fits && content_fits { Ok(stored) } else { Err(Defect::Edited) }
+        if answer_fits && content_fits { Ok(stored) } else { Err(PlanFileError::Edited) }
     }
 
-    /// Compares the commands in their order. Titles, and how commands are grouped into steps, do not count.
-    pub(crate) fn deviation<'a>(&'a self, planned: &'a PlanV1) -> Option<Deviation<'a>> {
+    /// Returns the first differing command, if any. Titles and the grouping into steps are ignored.
+    pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<CommandMismatch<'a>> {
         let of_stored = (1..).zip(&self.steps).flat_map(|(id, step)| {
             step.changes.iter().flat_map(move |one| {
                 commands(id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
@@ -111,7 +113,7 @@ impl StoredPlan {
             match (of_stored.next(), of_planned.next()) {
                 (None, None) => return None,
                 (Some(one), Some(other)) if one.identity() == other.identity() => {}
-                (stored, planned) => return Some(Deviation { stored, planned }),
+                (stored, planned) => return Some(CommandMismatch { stored, planned }),
             }
         }
     }
@@ -123,14 +125,15 @@ fn commands<'a>(
     sensitive: bool,
     read: &'a Call,
     calls: [&'a Option<Call>; 2],
-) -> impl Iterator<Item = Command<'a>> {
+) -> impl Iterator<Item = PlanCommand<'a>> {
     [false, true].into_iter().zip(calls).filter_map(move |(is_undo, call)| {
-        Some(Command { step, title, is_undo, sensitive, call: call.as_ref()?, read })
+        Some(PlanCommand { step, title, is_undo, sensitive, call: call.as_ref()?, read })
     })
 }
 
-impl Command<'_> {
-    /// A request to a person is identified by the object that is read afterwards, because its sentence may be reworded.
+impl PlanCommand<'_> {
+    /// Returns the key for comparing commands. A manual task is identified by the object that is verified
+    /// afterwards, because its text may be reworded.
     fn identity(&self) -> (bool, Json) {
         let mut call = to_json(self.call);
         if self.call.task().is_some() {
@@ -143,7 +146,7 @@ impl Command<'_> {
 }
 
 impl PlanV1 {
-    /// Sets both hashes. `answer` must have been made while `hash` was empty.
+    /// Computes both hashes. `answer` must have been built while `hash` was still empty.
     pub(crate) fn seal(&mut self, answer: &AnswerV1) {
         self.answer_hash = answer_hash(&to_json(answer), "");
         self.hash = hash(to_json(self));
@@ -154,7 +157,8 @@ fn to_json(value: &impl Serialize) -> Json {
     serde_json::to_value(value).expect("a plan is JSON")
 }
 
-/// With sorted keys, so that a tool that reorders them changes nothing.
+/// Hashes a plan without its `hash` and `answer`. Keys are sorted, so that a tool that reorders them does not
+/// change the hash.
 fn hash(mut plan: Json) -> String {
     plan["hash"] = "".into();
     if let Some(fields) = plan.as_object_mut() {
@@ -164,7 +168,8 @@ fn hash(mut plan: Json) -> String {
     sha256(plan.to_string().as_bytes())
 }
 
-/// Leaves out the hash of the plan, which the answer quotes, and `to_do`, which names the file.
+/// Hashes an answer without the plan hash, which it quotes, and without `to_do`, which contains the file
+/// name.
 fn answer_hash(answer: &Json, plan_hash: &str) -> String {
     let mut answer = answer.clone();
     if let Some(fields) = answer.as_object_mut() {
@@ -174,7 +179,7 @@ fn answer_hash(answer: &Json, plan_hash: &str) -> String {
     sha256(answer.to_string().replace(plan_hash, "").as_bytes())
 }
 
-/// The hash of versions before 0.1.2.
+/// Hashes a plan as versions before 0.1.2 did, with the keys in file order.
 fn hash_in_file_order(text: &str) -> Option<String> {
     let mut plan: OrderedObject = serde_json::from_str(text).ok()?;
     plan.0.retain(|(key, _)| key != "answer");

@@ -1,6 +1,6 @@
-//! What real clusters were seen to do. Each observation is a shipped scenario.
+//! Behavior observed on real clusters. Each observation is a built-in scenario.
 
-/// The id and the title of the observation that a source such as `observed:O-004` names.
+/// Returns the id and title of the observation for a source such as `observed:O-004`.
 pub(super) fn named(source: &str) -> Option<(&'static str, &'static str)> {
     let start = format!("observed/o-{}-", source.to_lowercase().strip_prefix("observed:o-")?);
     let file = callboard_scenarios::files().into_iter().find(|file| file.path.starts_with(&start))?;

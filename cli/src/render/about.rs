@@ -1,4 +1,4 @@
-//! Where the rules come from.
+//! Renders `rules --about`, which says where the rules come from.
 
 use std::io::{self, Write};
 
@@ -15,7 +15,7 @@ const GRADES: [(Grade, &str); 5] = [
     (Grade::Assumed, "Microsoft does not document it, so callboard assumes it"),
 ];
 
-const SHEETS: [(&str, &str); 5] = [
+const SOURCE_PREFIXES: [(&str, &str); 5] = [
     ("seed", "the numbered statements of that Microsoft page"),
     ("tension", "conflicts in that page, and what callboard does about them (rules --coverage)"),
     ("ssis", "requirements of that page (S-), facts from other pages (D-) and from practice (F-)"),
@@ -23,7 +23,7 @@ const SHEETS: [(&str, &str); 5] = [
     ("delegation", "rules of Kerberos delegation"),
 ];
 
-/// Title, tags and grades.
+/// Prints the source page's metadata, the source prefixes, and the number of rules per evidence grade.
 pub fn render(out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "rules derived from   {}", source_page::TITLE)?;
     writeln!(out, "asset id             {}", source_page::ASSET)?;
@@ -35,10 +35,11 @@ pub fn render(out: &mut dyn Write) -> io::Result<()> {
     )?;
     writeln!(
         out,
-        "profiles             seed-strict expects the names on that page, sql2005 to sql2025 those of each release"
+        "profiles             seed-strict expects the names on that page, sql2005 to sql2025 those of \
+         each release"
     )?;
     writeln!(out, "\nsources")?;
-    for (sheet, what) in SHEETS {
+    for (sheet, what) in SOURCE_PREFIXES {
         writeln!(out, "  {sheet:<12} {what}")?;
     }
     writeln!(out, "\ngrades")?;

@@ -1,4 +1,4 @@
-//! The answer as text for people, and as `--format brief` for programs and assistants.
+//! Renders a short answer as text, and as `--format brief` for programs and assistants.
 
 use std::io::{self, Write};
 
@@ -9,22 +9,25 @@ use crate::json::answer::{AnswerV1, TableV1, Verdict};
 use crate::text::phrases::cut;
 use crate::text::plural;
 
-const MOST_UNKNOWN: usize = 3;
-/// What a short text fits into, where rows of its table can make room.
-const SCREEN: usize = 25;
-const FEWEST_ROWS: usize = 6;
+const MAX_UNKNOWN_FACTS: usize = 3;
+/// The number of lines that an answer should fit into. Table rows are dropped to get there.
+const SCREEN_LINES: usize = 25;
+const MIN_ROWS: usize = 6;
 const BRIEF_LINES: usize = 30;
 const BRIEF_CHARACTERS: usize = 2_000;
 
-/// The answer and what to do, then its table, then what it rests on. `sections` are those that `--show` has.
+/// Prints the sentences, the advice, the table and the closing line. `sections` are the names to suggest for
+/// `--show`.
 pub(crate) fn text(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
     sentences(answer, layout)?;
     to_do(answer, layout)?;
     if !answer.table.rows.is_empty() {
-        // Two empty lines, the headings, the count of further rows, and the two last lines.
-        let taken = answer.sentences.len() + answer.to_do.len() + answer.unknown.len().min(MOST_UNKNOWN) + 6;
+        // The 6 other lines are two empty ones, the headings, the count of further rows, and two closing
+        // lines.
+        let taken =
+            answer.sentences.len() + answer.to_do.len() + answer.unknown.len().min(MAX_UNKNOWN_FACTS) + 6;
         writeln!(layout.out)?;
-        table(&answer.table, SCREEN.saturating_sub(taken).max(FEWEST_ROWS), layout)?;
+        table(&answer.table, SCREEN_LINES.saturating_sub(taken).max(MIN_ROWS), layout)?;
     }
     writeln!(layout.out)?;
     basis(answer, sections, layout)
@@ -50,7 +53,7 @@ pub(super) fn to_do(answer: &AnswerV1, layout: &mut Layout<'_>) -> io::Result<()
     answer
         .unknown
         .iter()
-        .take(MOST_UNKNOWN)
+        .take(MAX_UNKNOWN_FACTS)
         .try_for_each(|fact| layout.paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
@@ -68,7 +71,7 @@ pub(super) fn table(table: &TableV1, most: usize, layout: &mut Layout<'_>) -> io
 pub(super) fn basis(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_>) -> io::Result<()> {
     let counts = [
         ("Assumed", answer.assumed.len(), "value"),
-        ("Unknown", answer.unknown.len().saturating_sub(MOST_UNKNOWN), "more fact"),
+        ("Unknown", answer.unknown.len().saturating_sub(MAX_UNKNOWN_FACTS), "more fact"),
     ];
     let counts: String = counts
         .into_iter()
@@ -85,7 +88,8 @@ pub(super) fn basis(answer: &AnswerV1, sections: &[&str], layout: &mut Layout<'_
     layout.paragraph("", Style::new().dimmed(), &format!("{}{counts}", answer.basis))
 }
 
-/// The answer alone, with its verdict in front. Rows give way until it fits, then the ends of long sentences.
+/// Prints the answer with its verdict in front. To fit the size limits, it drops table rows and then
+/// truncates long lines.
 pub(crate) fn brief(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
     let mut answer = answer.clone();
     if let Some(verdict) = answer.verdict {

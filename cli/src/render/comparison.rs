@@ -1,4 +1,4 @@
-//! How each cell of the comparison was measured.
+//! Renders the detailed measurements behind each cell of `compare`.
 
 use std::io::{self, Write};
 
@@ -8,13 +8,13 @@ use crate::json::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
 use crate::text::phrases::duration;
 use crate::text::printable;
 
-/// More figures of one run than this are in the JSON only.
-const MOST_PARTS: usize = 16;
+/// Maximum number of measurements printed per run. The rest are only in the JSON.
+const MAX_PARTS: usize = 16;
 
-/// What `--show` can name.
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["measurements", "limits"];
 
-/// Every section.
+/// Prints all sections of a comparison.
 pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
     super::sections(SECTIONS, &|name, out| section(table, name, out), out)
 }
@@ -39,58 +39,59 @@ pub(crate) fn section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> 
     for row in &table.rows {
         writeln!(out, "\n{} {}", row.row, row.title)?;
         for (column, cell) in row.cells.named() {
-            self::cell(column, cell, out)?;
+            print_cell(column, cell, out)?;
         }
     }
     Ok(())
 }
 
-fn cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "  {column:<10}  {}: {}", headline(cell), printable(&cell.detail))?;
-    let mut told = vec![cell.detail.as_str()];
+    let mut printed = vec![cell.detail.as_str()];
     for parts in cell.parts.chunk_by(|one, next| one.when == next.when) {
         let when = &parts[0].when;
         let parts: Vec<String> = parts
             .chunk_by(|one, next| one.what == next.what)
-            .take(MOST_PARTS)
-            .map(|parts| measurement(parts, &mut told))
-            .chain((parts.len() > MOST_PARTS).then(|| "more with `--format json`".to_owned()))
+            .take(MAX_PARTS)
+            .map(|parts| format_measurement(parts, &mut printed))
+            .chain((parts.len() > MAX_PARTS).then(|| "more with `--format json`".to_owned()))
             .collect();
         writeln!(out, "              {}: {}", printable(when), printable(&parts.join("; ")))?;
     }
     for condition in &cell.conditions {
         writeln!(out, "    - {}", printable(condition))?;
     }
-    let inputs: Vec<String> = cell.inputs.iter().map(input).collect();
+    let inputs: Vec<String> = cell.inputs.iter().map(format_input).collect();
     if !inputs.is_empty() {
         writeln!(out, "    made with {}", printable(&inputs.join("; ")))?;
     }
     Ok(())
 }
 
-/// Figures of one thing, with what belongs to them unless it was said before.
-fn measurement<'a>(parts: &'a [PartV1], told: &mut Vec<&'a str>) -> String {
-    let values: Vec<String> = parts.iter().map(|part| figure(&part.value, part.of, part.unit)).collect();
+/// Formats the values measured for one object. Its explanation is added unless it is already in `printed`.
+fn format_measurement<'a>(parts: &'a [PartV1], printed: &mut Vec<&'a str>) -> String {
+    let values: Vec<String> =
+        parts.iter().map(|part| format_value(&part.value, part.of, part.unit)).collect();
     let detail = parts[0].detail.as_str();
-    let is_new = !detail.is_empty() && !told.contains(&detail);
-    told.push(detail);
+    let is_new = !detail.is_empty() && !printed.contains(&detail);
+    printed.push(detail);
     let detail = if is_new { format!(" ({detail})") } else { String::new() };
     format!("{} {}{detail}", parts[0].what, values.join(", "))
 }
 
-fn input(input: &InputV1) -> String {
+fn format_input(input: &InputV1) -> String {
     let assumed = if input.assumed { " (assumed)" } else { "" };
     format!("{} = {}{assumed}", input.name, input.value)
 }
 
-/// The value of a cell, and whether it was made with figures that nobody stated.
+/// Formats a cell's value, and marks it if it depends on assumed inputs.
 fn headline(cell: &CellV1) -> String {
     let assumed = if cell.assumed { " (assumed)" } else { "" };
-    format!("{}{assumed}", figure(&cell.value, None, cell.unit))
+    format!("{}{assumed}", format_value(&cell.value, None, cell.unit))
 }
 
-/// Times as an operator says them, words as they are, other numbers with their unit.
-fn figure(value: &ValueV1, of: Option<u64>, unit: &str) -> String {
+/// Formats a value: a time as a duration, another number with its unit, and a keyword unchanged.
+fn format_value(value: &ValueV1, of: Option<u64>, unit: &str) -> String {
     match value {
         ValueV1::Number(number) if unit == "ms" => duration(Millis(*number)),
         ValueV1::Number(number) => {

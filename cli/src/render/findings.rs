@@ -1,4 +1,4 @@
-//! Findings with the line of the user's file and the place marked.
+//! Renders findings as text, and as diagnostics with annotated source lines.
 
 use std::io::{self, Write};
 use std::ops::Range;
@@ -9,23 +9,25 @@ use callboard_validator::source::{Place, Source};
 use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::Layout;
-use crate::answer::findings::{self as short, Listed, in_order, label};
+use crate::answer::findings::{self as short, ListedFinding, label, sorted_findings};
 use crate::io::Io;
 use crate::text::printable;
 use crate::text::{is_hidden, without_commands};
 
-/// Longer lines are named, not shown.
-const LONGEST_SHOWN_LINE: usize = 2000;
-const WIDTH: usize = 140;
+/// Maximum length of a source line in a snippet. For longer lines only the position is printed.
+const MAX_SNIPPET_LINE: usize = 2000;
+const DIAGNOSTIC_WIDTH: usize = 140;
 
-/// What `--show` can name.
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
 
-/// The sum, then each finding with its fix, the worst first.
+/// Prints the totals, then each finding with its fix, the worst first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
     let (answer, layout) = (short::of(names, reports), &mut Layout::of(io));
     super::answer::sentences(&answer, layout)?;
-    for (number, Listed { place, finding, more }) in short::grouped(reports).into_iter().enumerate() {
+    for (number, ListedFinding { place, finding, more }) in
+        short::listed_findings(reports).into_iter().enumerate()
+    {
         let color = match finding.severity {
             Severity::Error => AnsiColor::Red,
             Severity::Warning => AnsiColor::Yellow,
@@ -52,9 +54,9 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
 pub(crate) fn section(reports: &[Report], colour: bool, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match name {
         "skipped" => reports.iter().try_for_each(|report| not_checked(report, out)),
-        _ => in_order(reports)
+        _ => sorted_findings(reports)
             .into_iter()
-            .try_for_each(|(_, finding, report)| diagnostic(finding, report, colour, out)),
+            .try_for_each(|(_, finding, report)| print_diagnostic(finding, report, colour, out)),
     }
 }
 
@@ -70,31 +72,32 @@ fn not_checked(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out)
 }
 
-/// The findings at or above a severity.
+/// Prints the findings of severity `from` or above, with source snippets.
 pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn Write) -> io::Result<()> {
-    let mut shown =
-        in_order(std::slice::from_ref(report)).into_iter().filter(|(_, finding, _)| finding.severity >= from);
-    shown.try_for_each(|(_, finding, report)| diagnostic(finding, report, colour, out))
+    let mut shown = sorted_findings(std::slice::from_ref(report))
+        .into_iter()
+        .filter(|(_, finding, _)| finding.severity >= from);
+    shown.try_for_each(|(_, finding, report)| print_diagnostic(finding, report, colour, out))
 }
 
-fn diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
-    let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(WIDTH);
-    writeln!(out, "{}\n", without_commands(&renderer.render(&groups(finding, report))))
+fn print_diagnostic(finding: &Finding, report: &Report, colour: bool, out: &mut dyn Write) -> io::Result<()> {
+    let renderer = if colour { Renderer::styled() } else { Renderer::plain() }.term_width(DIAGNOSTIC_WIDTH);
+    writeln!(out, "{}\n", without_commands(&renderer.render(&diagnostic_groups(finding, report))))
 }
 
-fn groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
+fn diagnostic_groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
         Severity::Info => Level::INFO,
     };
     let mut group = Group::with_title(level.primary_title(printable(&finding.message)).id(finding.code));
-    let places = places(finding);
+    let places = snippet_places(finding);
     for place in places.iter().copied() {
         let source = report.sources.get(place.source);
-        group = match shown(source, finding, &places, place) {
+        group = match snippet_at(source, finding, &places, place) {
             Some(snippet) => group.element(snippet),
-            None => group.element(origin(source, place)),
+            None => group.element(position_without_snippet(source, place)),
         };
     }
     if let Some(help) = &finding.help {
@@ -109,40 +112,40 @@ fn groups<'a>(finding: &'a Finding, report: &'a Report) -> Vec<Group<'a>> {
     vec![group.element(Level::NOTE.message(trust))]
 }
 
-/// Places in one file that lie further apart are drawn apart.
-const DRAWN_TOGETHER: usize = 16 * 1024;
+/// Maximum distance in bytes between two locations that share a snippet.
+const MAX_SNIPPET_DISTANCE: usize = 16 * 1024;
 
-/// One place per piece of a file: what lies near it is drawn with it.
-fn places(finding: &Finding) -> Vec<Place> {
+/// Returns one location per snippet. Nearby locations are merged into the same snippet.
+fn snippet_places(finding: &Finding) -> Vec<Place> {
     let mut places: Vec<Place> = finding.place.into_iter().collect();
     for (place, _) in &finding.related {
-        if !places.iter().any(|known| are_drawn_together(*known, *place)) {
+        if !places.iter().any(|known| share_a_snippet(*known, *place)) {
             places.push(*place);
         }
     }
     places
 }
 
-fn are_drawn_together(one: Place, other: Place) -> bool {
+fn share_a_snippet(one: Place, other: Place) -> bool {
     let apart = one.start.abs_diff(other.start).max(one.end.abs_diff(other.end));
-    one.source == other.source && apart as usize <= DRAWN_TOGETHER
+    one.source == other.source && apart as usize <= MAX_SNIPPET_DISTANCE
 }
 
-fn origin<'a>(source: &'a Source, place: Place) -> Origin<'a> {
+fn position_without_snippet<'a>(source: &'a Source, place: Place) -> Origin<'a> {
     let position = source.position(place.start as usize);
     Origin::path(printable(&source.name)).line(position.line).char_column(position.column)
 }
 
-/// The lines around every annotation of a finding near a place; `None` when there is no line worth showing.
-fn shown<'a>(
+/// Builds the annotated snippet around `place`; `None` if its lines are empty or too long.
+fn snippet_at<'a>(
     source: &'a Source,
     finding: &'a Finding,
     places: &[Place],
     place: Place,
 ) -> Option<Snippet<'a, Annotation<'a>>> {
-    let primary = finding.place.filter(|primary| are_drawn_together(place, *primary));
+    let primary = finding.place.filter(|primary| share_a_snippet(place, *primary));
     let is_here =
-        |related: &Place| places.iter().find(|known| are_drawn_together(**known, *related)) == Some(&place);
+        |related: &Place| places.iter().find(|known| share_a_snippet(**known, *related)) == Some(&place);
     let related: Vec<&(Place, String)> =
         finding.related.iter().filter(|(related, _)| is_here(related)).collect();
     let spans: Vec<Range<usize>> =
@@ -153,15 +156,15 @@ fn shown<'a>(
         spans.iter().map(|span| span.end).max()?,
     );
     let text = source.text.get(whole.clone())?;
-    if text.trim().is_empty() || text.lines().any(|line| line.len() > LONGEST_SHOWN_LINE) {
+    if text.trim().is_empty() || text.lines().any(|line| line.len() > MAX_SNIPPET_LINE) {
         return None;
     }
-    let drawn = drawn(text);
+    let drawn = sanitize(text);
     let drawn = drawn.trim_end_matches('\r');
     let within = |span: Range<usize>| {
         let byte = |byte: usize| {
             let before = text.get(..byte.clamp(whole.start, whole.end) - whole.start).unwrap_or(text);
-            self::drawn(before).len().min(drawn.len())
+            sanitize(before).len().min(drawn.len())
         };
         let (start, end) = (byte(span.start), byte(span.end));
         start..end.max(start)
@@ -179,8 +182,9 @@ fn shown<'a>(
     Some(snippet)
 }
 
-/// Lines as they are drawn: with line feeds alone, and without the control characters that the renderer lets through.
-fn drawn(text: &str) -> String {
+/// Prepares source text for a snippet: normalizes line endings, and replaces the invisible characters that
+/// the renderer would print.
+fn sanitize(text: &str) -> String {
     let commands = |c: char| !c.is_ascii() && is_hidden(c);
     text.replace("\r\n", "\n").replace(commands, "\u{fffd}")
 }

@@ -1,4 +1,5 @@
-//! Lines and tables that fit a terminal. In a pipe nothing is wrapped or cut, and color only repeats what words say.
+//! Wraps lines and tables to the terminal's width. In a pipe nothing is wrapped or cut, and color never
+//! carries information of its own.
 
 use std::io::{self, Write};
 
@@ -10,11 +11,11 @@ use crate::json::answer::TableV1;
 use crate::text::printable;
 use crate::text::prose::wrapped;
 
-/// A narrower column is harder to read than a line that is too long.
-const NARROWEST: usize = 12;
-const GAP: &str = "  ";
+/// Minimum column width. A narrower column is harder to read than an overlong line.
+const MIN_COLUMN_WIDTH: usize = 12;
+const COLUMN_GAP: &str = "  ";
 
-/// Where text goes, and what is known of it. Everything that passes is made printable.
+/// A writer that knows the terminal's width and color support, and escapes all text that it prints.
 pub(crate) struct Layout<'a> {
     pub(crate) out: &'a mut dyn Write,
     width: Option<usize>,
@@ -34,11 +35,14 @@ impl<'a> Layout<'a> {
         if self.color { style } else { Style::new() }
     }
 
-    /// A text behind a label; further lines begin below its start. The style is the label's, or without one the text's.
+    /// Prints a label followed by wrapped text with a hanging indent. The style applies to the label, or to
+    /// the text if the label is empty.
     pub(crate) fn paragraph(&mut self, label: &str, style: Style, text: &str) -> io::Result<()> {
         let (style, indent) = (self.style(style), label.width());
         for (at, line) in
-            fitted(&printable(text), self.width.map(|width| width.saturating_sub(indent))).iter().enumerate()
+            wrap_to_width(&printable(text), self.width.map(|width| width.saturating_sub(indent)))
+                .iter()
+                .enumerate()
         {
             match (label, at) {
                 ("", _) => writeln!(self.out, "{style}{line}{style:#}")?,
@@ -49,7 +53,7 @@ impl<'a> Layout<'a> {
         Ok(())
     }
 
-    /// A table; without headings a timeline, whose times are aligned to the right.
+    /// Prints a table. One without headings is a timeline, whose first column is right-aligned.
     pub(crate) fn table(&mut self, table: &TableV1) -> io::Result<()> {
         let is_timeline = table.columns.is_empty();
         let rows = [&table.columns].into_iter().filter(|_| !is_timeline).chain(&table.rows);
@@ -61,30 +65,38 @@ impl<'a> Layout<'a> {
                 })
                 .collect()
         };
-        let widths = self.narrowed(
+        let widths = self.fit_widths(
             widest(str::width),
-            &widest(|cell| cell.split(' ').map(str::width).fold(NARROWEST, usize::max)),
+            &widest(|cell| cell.split(' ').map(str::width).fold(MIN_COLUMN_WIDTH, usize::max)),
         );
         for (number, row) in rows.iter().enumerate() {
             let style =
                 self.style(if number == 0 && !is_timeline { Style::new().dimmed() } else { Style::new() });
             let cells: Vec<Vec<String>> =
-                row.iter().zip(&widths).map(|(cell, width)| fitted(cell, Some(*width))).collect();
+                row.iter().zip(&widths).map(|(cell, width)| wrap_to_width(cell, Some(*width))).collect();
             for at in 0..cells.iter().map(Vec::len).max().unwrap_or_default() {
                 let padded = cells.iter().zip(&widths).enumerate().map(|(column, (cell, width))| {
                     let text = cell.get(at).map_or("", String::as_str);
                     let blanks = " ".repeat(width.saturating_sub(text.width()));
                     if is_timeline && column == 0 { blanks + text } else { format!("{text}{blanks}") }
                 });
-                writeln!(self.out, "{style}{}{style:#}", padded.collect::<Vec<_>>().join(GAP).trim_end())?;
+                writeln!(
+                    self.out,
+                    "{style}{}{style:#}",
+                    padded.collect::<Vec<_>>().join(COLUMN_GAP).trim_end()
+                )?;
             }
         }
         Ok(())
     }
 
-    /// Takes from the widest columns until all fit.
-    fn narrowed(&self, mut widths: Vec<usize>, least: &[usize]) -> Vec<usize> {
-        let total = widths.iter().map(|width| width + GAP.len()).sum::<usize>().saturating_sub(GAP.len());
+    /// Shrinks the widest columns until the table fits the terminal, but not below `least`.
+    fn fit_widths(&self, mut widths: Vec<usize>, least: &[usize]) -> Vec<usize> {
+        let total = widths
+            .iter()
+            .map(|width| width + COLUMN_GAP.len())
+            .sum::<usize>()
+            .saturating_sub(COLUMN_GAP.len());
         for _ in self.width.unwrap_or(total)..total {
             if let Some((widest, _)) =
                 widths.iter_mut().zip(least).filter(|(width, least)| **width > **least).max()
@@ -96,9 +108,9 @@ impl<'a> Layout<'a> {
     }
 }
 
-fn fitted(text: &str, width: Option<usize>) -> Vec<String> {
+fn wrap_to_width(text: &str, width: Option<usize>) -> Vec<String> {
     match width {
-        Some(width) if text.width() > width => wrapped(text, width.max(NARROWEST)),
+        Some(width) if text.width() > width => wrapped(text, width.max(MIN_COLUMN_WIDTH)),
         _ => vec![text.to_owned()],
     }
 }

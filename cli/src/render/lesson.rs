@@ -6,7 +6,7 @@ use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
 use super::in_brackets;
 use crate::analysis::lessons::{Answer, Fact, Situation, cited, letter};
-use crate::library::asked_for;
+use crate::library::shipped_name;
 use crate::text::printable;
 use crate::text::prose::{paragraphs, wrapped};
 
@@ -72,7 +72,7 @@ pub fn answer(question: &Question, answer: &Answer, out: &mut dyn Write) -> io::
     let right = format!("{}) {}", letter(answer.choice), question.choices[answer.choice].text);
     indented(&wrapped(&right, WIDTH - MARGIN), out)?;
     writeln!(out)?;
-    hanging("file    ", &printable(&format!("{} ({})", asked_for(&answer.played), answer.title)), out)?;
+    hanging("file    ", &printable(&format!("{} ({})", shipped_name(&answer.played), answer.title)), out)?;
     hanging("result  ", &printable(&answer.result), out)?;
     writeln!(out)?;
     timeline(&answer.timeline, out)?;

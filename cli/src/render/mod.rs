@@ -1,4 +1,4 @@
-//! What people read. Renderers only read; they decide nothing.
+//! Text output for people. Renderers only format results; they decide nothing.
 
 pub mod about;
 pub(crate) mod answer;
@@ -30,15 +30,15 @@ use std::io::{self, Write};
 
 pub use crate::text::{printable, printable_lines, prose};
 
-/// The rules behind a fact in brackets, with a space before; nothing where there are none.
+/// Formats rule ids in brackets with a leading space. Returns an empty string if there are none.
 fn in_brackets(rules: &[&str]) -> String {
     if rules.is_empty() { String::new() } else { format!(" [{}]", rules.join(" ")) }
 }
 
-/// Writes one part of a result in full, given the name that `--show` has for it.
+/// A function that writes one detailed section of a result, given its `--show` name.
 pub(crate) type Section<'a> = &'a dyn Fn(&str, &mut dyn Write) -> io::Result<()>;
 
-/// Writes the sections of these names, with an empty line between those that have anything.
+/// Writes the named sections, with an empty line between the non-empty ones.
 pub(crate) fn sections(names: &[&str], section: Section<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut gap = "";
     for name in names {
@@ -52,7 +52,7 @@ pub(crate) fn sections(names: &[&str], section: Section<'_>, out: &mut dyn Write
     Ok(())
 }
 
-/// What the simulation leaves out.
+/// Prints the list of topics that the simulation does not cover.
 fn not_simulated(topics: &[impl AsRef<str>], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nnot simulated")?;
     topics.iter().try_for_each(|topic| writeln!(out, "  {}", printable(topic.as_ref())))

@@ -1,4 +1,4 @@
-//! A rule's page.
+//! Renders the documentation page of a validation rule.
 
 use std::io::{self, Write};
 
@@ -6,16 +6,16 @@ use callboard_validator::rule::{Harm, Rule};
 
 use crate::reference::{ABOUT_COMMANDS, source_page};
 
-/// The part of a page that follows the fix and its commands.
-const AFTER_THE_FIX: &str = "**What people see.**";
+/// The heading that follows the fix and its commands on a rule's page.
+const HEADING_AFTER_FIX: &str = "**What people see.**";
 
-/// Shows the page, which starts with the answer, and then what the table of rules knows.
+/// Prints the rule's page, followed by its summary, severity and sources.
 pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for line in rule.page.trim_end().lines() {
-        if line.starts_with(AFTER_THE_FIX) && rule.page.contains("```powershell") {
+        if line.starts_with(HEADING_AFTER_FIX) && rule.page.contains("```powershell") {
             writeln!(out, "{ABOUT_COMMANDS}\n")?;
         }
-        writeln!(out, "{}", without_test_words(line))?;
+        writeln!(out, "{}", strip_test_directives(line))?;
     }
     writeln!(out, "\nrule      {}", rule.summary)?;
     writeln!(out, "severity  {}", rule.severity.name())?;
@@ -35,7 +35,7 @@ pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// The first word of a fence says what the block is; the others are for the tests that execute the page.
-fn without_test_words(line: &str) -> &str {
+/// Strips the test directives from the opening line of a code fence, and keeps the language.
+fn strip_test_directives(line: &str) -> &str {
     if line.starts_with("```") { line.split(' ').next().unwrap_or(line) } else { line }
 }

@@ -4,14 +4,14 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::SimTime;
 
-use crate::answer::wording::states;
+use crate::answer::wording::spell_out_states;
 use crate::json::graded::in_brackets;
 use crate::json::placement::{ConsideredV1, OtherwiseV1, PlacementV1};
 use crate::text::printable;
 
 /// The nodes, what made their order, and what would be otherwise.
 pub fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
-    let (group, state) = (printable(&answer.group), states(&printable(&answer.state)));
+    let (group, state) = (printable(&answer.group), spell_out_states(&printable(&answer.state)));
     writeln!(out, "{group} at {}: {state}", SimTime(answer.at_ms).spoken())?;
     writeln!(out, "\nnext owner when {}{}", answer.cause, in_brackets(&answer.order))?;
     answer.nodes.iter().try_for_each(|node| considered(node, out))?;

@@ -1,15 +1,15 @@
-//! The sections of `plan`.
+//! Renders the detailed sections of `plan`.
 
 use std::io::{self, Write};
 
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{ChangeV1, PlanV1, StepV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1};
 use crate::text::printable;
 
 pub(crate) const SECTIONS: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
 pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
-    let by_step = |lines: fn(&StepV1) -> Vec<String>| -> Vec<String> {
+    let by_step = |lines: fn(&RehearsedStepV1) -> Vec<String>| -> Vec<String> {
         plan.steps
             .iter()
             .flat_map(|step| {
@@ -20,8 +20,8 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
             .collect()
     };
     let lines = match name {
-        "steps" => by_step(changes),
-        "failures" => by_step(failures),
+        "steps" => by_step(change_lines),
+        "failures" => by_step(failure_lines),
         "order" => plan
             .other_orders
             .iter()
@@ -50,11 +50,11 @@ pub(crate) fn section(plan: &PlanV1, answer: &AnswerV1, name: &str, out: &mut dy
     lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
 }
 
-fn changes(step: &StepV1) -> Vec<String> {
+fn change_lines(step: &RehearsedStepV1) -> Vec<String> {
     let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
     step.changes
         .iter()
-        .map(ChangeV1::line)
+        .map(PlanChangeV1::line)
         .chain(tasks)
         .chain([format!(
             "Interrupts{} {}. Undo: {}.",
@@ -65,7 +65,7 @@ fn changes(step: &StepV1) -> Vec<String> {
         .collect()
 }
 
-fn failures(step: &StepV1) -> Vec<String> {
+fn failure_lines(step: &RehearsedStepV1) -> Vec<String> {
     [format!("Usual cause of a failure: {}", step.risk)]
         .into_iter()
         .chain(step.failures.iter().cloned())

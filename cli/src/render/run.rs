@@ -1,10 +1,11 @@
-//! One run for people: status before, what happened, status after, expectations, assumptions, limits.
+//! Renders the detailed sections of one run: findings, states before and after, timeline, expectations and
+//! limits.
 
 use std::io::{self, Write};
 
-use crate::analysis::outcome::{Course, Outcome};
+use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::wording;
-use crate::answer::wording::states;
+use crate::answer::wording::spell_out_states;
 use crate::text::phrases::duration;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
@@ -14,16 +15,16 @@ use callboard_sim::run::Run;
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Grade, Severity};
 
-use super::status::{setting, status};
+use super::status::{estate_summary, status};
 use super::trace;
 use crate::io::Io;
 use crate::json::runs::not_modelled;
 use crate::text::printable;
 
-/// What `--show` can name.
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["findings", "before", "timeline", "after", "expectations", "limits"];
 
-/// Every section of one run.
+/// Prints the verdict and all sections of one run.
 pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
     writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
     super::sections(SECTIONS, &|name, out| section(outcome, name, out), io.out)
@@ -31,17 +32,17 @@ pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
 
 pub(crate) fn section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match (name, &outcome.course) {
-        ("findings", _) => findings(outcome, out),
-        ("expectations", _) => expectations(outcome, out),
-        (_, Course::Played(played)) => {
-            let scenario = &played.rehearsal.scenario;
-            section_of_run(scenario, &World::new(scenario), &played.run, name, out)
+        ("findings", _) => print_findings(outcome, out),
+        ("expectations", _) => print_expectations(outcome, out),
+        (_, SimulationResult::Played(simulated)) => {
+            let scenario = &simulated.rehearsal.scenario;
+            section_of_run(scenario, &World::new(scenario), &simulated.run, name, out)
         }
-        (_, Course::Refused(_)) => Ok(()),
+        (_, SimulationResult::Refused(_)) => Ok(()),
     }
 }
 
-/// The sections that a scenario and a what-if share.
+/// Prints one of the sections that `run` and `what-if` have in common.
 pub(super) fn section_of_run(
     scenario: &Scenario,
     before: &World,
@@ -52,7 +53,7 @@ pub(super) fn section_of_run(
     let estate = &scenario.estate;
     match name {
         "before" => {
-            setting(estate, out)?;
+            estate_summary(estate, out)?;
             writeln!(out, "\nbefore")?;
             status(scenario.in_force(before.estate), before, out)
         }
@@ -63,17 +64,17 @@ pub(super) fn section_of_run(
         "after" => {
             writeln!(out, "after")?;
             status(scenario.in_force(run.last.estate), &run.last, out)?;
-            outages(estate, run, out)
+            print_outages(estate, run, out)
         }
         _ => {
-            assumptions(estate, run, out)?;
+            print_assumptions(estate, run, out)?;
             super::not_simulated(&not_modelled(estate, run), out)
         }
     }
 }
 
-/// What the run is about; information is counted, `validate` shows it, except where the scenario expects it.
-fn findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
+/// Prints the scenario's findings. Notes are only counted, unless they are expected or acknowledged.
+fn print_findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     let is_shown = |finding: &&Finding| {
         finding.severity > Severity::Info || finding.acknowledged.is_some() || outcome.expects(finding.code)
     };
@@ -97,8 +98,8 @@ fn findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// How long services were not there, and what was lost with them.
-pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+/// Prints the service outages, split-brain periods and aborted packages of a run.
+pub(super) fn print_outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let of_service =
         |resource: ResourceId| impact::services(estate, estate.resources[resource].group).contains(&resource);
     for outage in run.outages.iter().filter(|outage| of_service(outage.resource)) {
@@ -139,26 +140,26 @@ pub(super) fn outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Re
     Ok(())
 }
 
-fn expectations(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
+fn print_expectations(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "expectations")?;
     for judgement in outcome.judgements() {
         let mark = if judgement.held { "met    " } else { "NOT MET" };
         let detail = if judgement.held { String::new() } else { format!(" ({})", judgement.detail) };
-        writeln!(out, "  {mark} {}", states(&printable(&format!("{}{detail}", judgement.text))))?;
+        writeln!(out, "  {mark} {}", spell_out_states(&printable(&format!("{}{detail}", judgement.text))))?;
     }
     Ok(())
 }
 
-/// The named choices that decided something.
-pub(super) fn assumptions(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+/// Prints the assumptions that influenced the run.
+pub(super) fn print_assumptions(estate: &Estate, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let untimed = wording::assumed_times(estate, run);
     if run.assumptions.is_empty() && untimed.is_empty() {
         return Ok(());
     }
     writeln!(out, "\nassumed")?;
-    for knob in &run.assumptions {
-        let assumed = wording::assumption(estate, *knob);
-        writeln!(out, "  {assumed}: {} [{}]", knob.info().meaning, knob.info().rule)?;
+    for assumption in &run.assumptions {
+        let assumed = wording::assumption(estate, *assumption);
+        writeln!(out, "  {assumed}: {} [{}]", assumption.info().meaning, assumption.info().rule)?;
     }
     untimed.iter().try_for_each(|times| writeln!(out, "  {times}: state yours in [timings]"))
 }

@@ -1,4 +1,4 @@
-//! What the runs of a sample have shown, as people read it.
+//! Renders the detailed sections of `sample` and `merge`.
 
 use std::io::{self, Write};
 
@@ -12,32 +12,36 @@ use crate::json::shard::StudyV1;
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 
-/// What `--show` can name.
+#[deprecated(note = "renamed to `single_run`")]
+#[doc(hidden)]
+pub use single_run as life;
+
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
-/// Every section of a sample.
+/// Prints all sections of a sample.
 pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     super::sections(SECTIONS, &|name, out| section(sample, name, out), out)
 }
 
 pub(crate) fn section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match name {
-        "statistics" => statistics(sample, out),
-        "causes" => causes(sample, out),
-        "packages" => packages(sample, out),
+        "statistics" => print_statistics(sample, out),
+        "causes" => print_causes(sample, out),
+        "packages" => print_packages(sample, out),
         "limits" => super::not_simulated(&sample.not_modelled, out),
         _ => Ok(()),
     }
 }
 
-fn statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     let years = sample.length_ms as f64 / Millis::hours(24 * 365).0 as f64;
     writeln!(out, "{} ({}): {}", printable(&sample.estate), printable(&sample.path), printable(&sample.of))?;
     writeln!(
         out,
         "{} of {} each, seed {}",
         plural(usize::try_from(sample.runs).unwrap_or(usize::MAX), "run"),
-        in_years(years),
+        format_years(years),
         sample.seed
     )?;
     if !sample.complete {
@@ -45,23 +49,23 @@ fn statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     }
     let confidence = sample.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
-    share("available", &sample.availability, out)?;
-    figure("unavailable", &sample.unavailability, out)?;
-    share("runs with an outage", &sample.runs_with_an_outage, out)?;
-    writeln!(out, "{:<22} {}", "outages a year", short(sample.outages_per_year))?;
-    writeln!(out, "{:<22} {}", "downtime per year", lost_a_year(sample.unavailability.mean))?;
+    percent_row("available", &sample.availability, out)?;
+    number_row("unavailable", &sample.unavailability, out)?;
+    percent_row("runs with an outage", &sample.runs_with_an_outage, out)?;
+    writeln!(out, "{:<22} {}", "outages a year", format_number(sample.outages_per_year))?;
+    writeln!(out, "{:<22} {}", "downtime per year", downtime_per_year(sample.unavailability.mean))?;
     if sample.looks_well > 0.0 {
         writeln!(
             out,
             "{:<22} {} of the time: online with the wrong configuration",
             "wrong configuration",
-            short(sample.looks_well)
+            format_number(sample.looks_well)
         )?;
     }
-    outages(sample, out)
+    print_outages(sample, out)
 }
 
-/// Renders cycles whose failures were made more frequent.
+/// Prints the statistics of `sample --rare`.
 pub fn rare(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&rare.estate), printable(&rare.path), printable(&rare.of))?;
     writeln!(
@@ -77,17 +81,17 @@ pub fn rare(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
     }
     let confidence = rare.availability.confidence * 100.0;
     writeln!(out, "\n{:<22} {:<14} {confidence} % between", "", "mean")?;
-    figure("unavailable", &rare.unavailability, out)?;
-    writeln!(out, "{:<22} {}", "downtime per year", lost_a_year(rare.unavailability.mean))?;
+    number_row("unavailable", &rare.unavailability, out)?;
+    writeln!(out, "{:<22} {}", "downtime per year", downtime_per_year(rare.unavailability.mean))?;
     super::not_simulated(&rare.not_modelled, out)
 }
 
-/// Renders one run.
-pub fn life(
+/// Prints the timeline and totals of the single run that `sample --run` selects.
+pub fn single_run(
     study: &StudyV1,
     number: u64,
     estate: &Estate,
-    (life, trace): (&LifeTally, &[Record]),
+    (tally, trace): (&LifeTally, &[Record]),
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
@@ -96,10 +100,10 @@ pub fn life(
     writeln!(
         out,
         "\ndowntime {} in {}",
-        duration(Millis(life.down / u64::from(study.parts))),
-        plural(life.outages.len(), "outage")
+        duration(Millis(tally.down / u64::from(study.parts))),
+        plural(tally.outages.len(), "outage")
     )?;
-    for ([package, through], work) in study.packages.iter().zip(&life.work) {
+    for ([package, through], work) in study.packages.iter().zip(&tally.work) {
         writeln!(
             out,
             "{} through {}: {} started, {} could not start, {} aborted after {} of work",
@@ -114,7 +118,7 @@ pub fn life(
     Ok(())
 }
 
-fn outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     let Some(outage) = &sample.outage_ms else { return writeln!(out, "\nno outage was seen") };
     let shown = |length: u64| duration(Millis(length));
     writeln!(
@@ -127,7 +131,7 @@ fn outages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     )
 }
 
-fn causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     if sample.causes.is_empty() {
         return Ok(());
     }
@@ -145,7 +149,7 @@ fn causes(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     if sample.packages.is_empty() {
         return Ok(());
     }
@@ -153,32 +157,39 @@ fn packages(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npackage runs per year; nothing restarts an aborted package:")?;
     for package in &sample.packages {
         let (name, through) = (printable(&package.package), printable(&package.through));
-        let (started, refused) = (short(package.started_per_year), short(package.refused_per_year));
+        let (started, refused) =
+            (format_number(package.started_per_year), format_number(package.refused_per_year));
         writeln!(out, "  {name} through {through}: {started} runs; {refused} more could not start")?;
         let lost = &package.lost_per_year;
         writeln!(
             out,
             "    aborted: {} runs ({confidence} % between {} and {}), after {} of work",
-            short(lost.mean),
-            short(lost.low),
-            short(lost.high),
+            format_number(lost.mean),
+            format_number(lost.low),
+            format_number(lost.high),
             duration(Millis(package.lost_ms_per_year.round() as u64))
         )?;
     }
     Ok(())
 }
 
-fn share(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
+fn percent_row(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
     let percent = |share: f64| format!("{:.6} %", share * 100.0);
     writeln!(out, "{name:<22} {:<14} {} and {}", percent(found.mean), percent(found.low), percent(found.high))
 }
 
-fn figure(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "{name:<22} {:<14} {} and {}", short(found.mean), short(found.low), short(found.high))
+fn number_row(name: &str, found: &IntervalV1, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "{name:<22} {:<14} {} and {}",
+        format_number(found.mean),
+        format_number(found.low),
+        format_number(found.high)
+    )
 }
 
-/// Four digits that matter.
-fn short(figure: f64) -> String {
+/// Formats a number with four decimals, or in scientific notation if it is very small or large.
+fn format_number(figure: f64) -> String {
     match figure {
         0.0 => "0".to_owned(),
         _ if (1e-3..1e6).contains(&figure) => format!("{figure:.4}"),
@@ -186,11 +197,11 @@ fn short(figure: f64) -> String {
     }
 }
 
-fn in_years(years: f64) -> String {
+fn format_years(years: f64) -> String {
     if years == 1.0 { "a year".to_owned() } else { format!("{years} years") }
 }
 
-fn lost_a_year(share: f64) -> String {
+fn downtime_per_year(share: f64) -> String {
     let lost = share * Millis::hours(24 * 365).0 as f64;
     duration(Millis(lost.round() as u64))
 }

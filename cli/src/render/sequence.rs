@@ -1,4 +1,4 @@
-//! A way as a Mermaid sequence diagram.
+//! Renders the authentication steps of a double hop as a Mermaid sequence diagram.
 
 use std::io::{self, Write};
 
@@ -23,7 +23,7 @@ pub(crate) fn render_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<(
 fn draw(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "sequenceDiagram")?;
     let mut names: Vec<&str> = Vec::new();
-    for name in steps.iter().flat_map(|step| [step.from.as_str(), asked(step)]) {
+    for name in steps.iter().flat_map(|step| [step.from.as_str(), recipient(step)]) {
         if !names.contains(&name) {
             names.push(name);
         }
@@ -34,7 +34,7 @@ fn draw(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<(
     }
     let number_of = |name: &str| names.iter().position(|known| *known == name).unwrap_or_default();
     for step in steps {
-        let (from, to) = (number_of(&step.from), number_of(asked(step)));
+        let (from, to) = (number_of(&step.from), number_of(recipient(step)));
         let arrow = if step.allowed { "->>" } else { "-x" };
         writeln!(out, "    P{from}{arrow}P{to}: {}", escaped(&label(step)))?;
     }
@@ -46,20 +46,21 @@ fn draw(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<(
 
 const KDC: &str = "krbtgt";
 
-/// Who gets the message: a ticket is asked of the KDC, whomever it is for.
-fn asked(step: &StepV1) -> &str {
+/// Returns the participant that receives a step's message. Ticket requests go to the KDC, not to the target
+/// service.
+fn recipient(step: &StepV1) -> &str {
     const FOR_TICKETS: [&str; 6] =
         ["client-tgs", "client-forward", "forwarded-tgs", "front-tgs", "s4u2self", "s4u2proxy"];
     if FOR_TICKETS.contains(&step.step) { KDC } else { &step.to }
 }
 
 fn label(step: &StepV1) -> String {
-    let of = if asked(step) == step.to { String::new() } else { format!(" for {}", step.to) };
+    let of = if recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
     let end = step.error.as_ref().map(|error| format!(" - {error}")).unwrap_or_default();
     format!("{}{of}, {} as {}{end} ({})", step.exchange, step.protocol, step.acting_as, step.rules.join(", "))
 }
 
-/// A text that ends no statement and starts no markup.
+/// Escapes the characters that would end a Mermaid statement or start markup.
 fn escaped(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.chars() {

@@ -1,4 +1,4 @@
-//! A source of rules: what it says, and what rests on it.
+//! Renders a source that rules cite, for `explain`.
 
 use std::io::{self, Write};
 
@@ -7,7 +7,7 @@ use super::message::cause_and_fix;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
 
-/// Shows the statement, any advice on it, and the rules that name it.
+/// Prints the source's statement, any advice on it, and the rules that cite it.
 pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {

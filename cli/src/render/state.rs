@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use callboard_sim::model::time::SimTime;
 
 use super::in_brackets;
-use crate::answer::wording::states;
+use crate::answer::wording::spell_out_states;
 use crate::json::graded;
 use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;
@@ -14,7 +14,7 @@ use crate::text::printable;
 pub fn render(told: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
     for (index, state) in told.states.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
-        let (name, is) = (printable(&state.name), states(&printable(&state.state)));
+        let (name, is) = (printable(&state.name), spell_out_states(&printable(&state.state)));
         writeln!(
             out,
             "{gap}{} {name} at {}: {is}",

@@ -1,4 +1,4 @@
-//! An estate at one moment, for people.
+//! Renders the state of a cluster at one moment.
 
 use std::io::{self, Write};
 
@@ -10,11 +10,11 @@ use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
 use callboard_sim::{ssis, telling};
 
-use crate::answer::wording::states;
+use crate::answer::wording::spell_out_states;
 use crate::text::printable;
 
-/// The estate, and the intended configuration of each service.
-pub(super) fn setting(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
+/// Prints the estate's name and releases, and the intended configuration of each SSIS service.
+pub(super) fn estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     let sql = estate.sql_server.map_or(String::new(), |version| format!(", SQL Server {version}"));
     writeln!(out, "estate {}: Windows Server {}{sql}", printable(&estate.name), estate.cluster.windows)?;
     for intended in &estate.intended {
@@ -24,7 +24,7 @@ pub(super) fn setting(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Nodes, votes, groups, and the services that can be online with a wrong configuration.
+/// Prints the state of the nodes, the quorum, the roles and the SSIS services.
 pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io::Result<()> {
     let nodes: Vec<String> = estate
         .cluster
@@ -45,16 +45,16 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
     }
     for group in estate.groups.ids() {
         let name = printable(&estate.groups[group].name);
-        let state = states(&printable(&state_text(estate, world, Subject::Group(group))));
+        let state = spell_out_states(&printable(&state_text(estate, world, Subject::Group(group))));
         writeln!(out, "  role    {name} {state}{}", printable(&not_online(estate, world, group)))?;
     }
     for intended in &estate.intended {
-        service(estate, world, intended.resource, out)?;
+        print_service(estate, world, intended.resource, out)?;
     }
     Ok(())
 }
 
-/// The resources that keep a group from being Online, when some of it is.
+/// Lists the resources that are not online, for a role that is neither fully online nor offline.
 fn not_online(estate: &Estate, world: &World, group: GroupId) -> String {
     if matches!(world.group_state(estate, group), GroupState::Online | GroupState::Offline) {
         return String::new();
@@ -68,10 +68,15 @@ fn not_online(estate: &Estate, world: &World, group: GroupId) -> String {
     format!(": {}", named.join(", "))
 }
 
-/// What the SSIS service works with, which its resource state does not tell.
-fn service(estate: &Estate, world: &World, resource: ResourceId, out: &mut dyn Write) -> io::Result<()> {
+/// Prints an SSIS service's state and its loaded configuration, which the resource state does not show.
+fn print_service(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let name = printable(&estate.resources[resource].name).into_owned();
-    let state = states(&printable(&state_text(estate, world, Subject::Resource(resource))));
+    let state = spell_out_states(&printable(&state_text(estate, world, Subject::Resource(resource))));
     let stale = if ssis::stale(estate, world, resource) == Some(true) {
         "; a restart loads a different configuration"
     } else {

@@ -1,14 +1,14 @@
-//! A suite for people: one line each, failures once more at the end.
+//! Renders the results of several scenarios.
 
 use std::io;
 
-use crate::analysis::outcome::{Course, Outcome};
+use crate::analysis::outcome::{Outcome, SimulationResult};
 use callboard_validator::finding::Report;
 
 use crate::io::Io;
 use crate::text::{plural, printable};
 
-/// Renders a suite.
+/// Prints one line per scenario, then the details of the failures and a total.
 pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io<'_>) -> io::Result<()> {
     section(outcomes, unreadable, io.out)
 }
@@ -31,10 +31,10 @@ pub(crate) fn section(
     }
     for one in &failed {
         writeln!(out, "  {}", printable(&one.path))?;
-        if let Course::Played(played) = &one.course
-            && played.run.given_up
+        if let SimulationResult::Played(simulated) = &one.course
+            && simulated.run.given_up
         {
-            let limit = callboard_sim::run::step_limit(played.run.last.resources.len());
+            let limit = callboard_sim::run::step_limit(simulated.run.last.resources.len());
             writeln!(out, "    stopped after {limit} steps: the cluster keeps changing state")?;
         }
         for judgement in one.judgements().iter().filter(|judgement| !judgement.held) {

@@ -1,4 +1,4 @@
-//! What a sweep found, for people, and line by line.
+//! Renders the detailed sections of `sweep`, and its `--format lines`.
 
 use std::io::{self, Write};
 
@@ -13,50 +13,50 @@ use crate::json::sweep::{CounterExampleV1, PointV1, PromiseV1, SweepV1, facts};
 use crate::text::phrases::duration;
 use crate::text::{plural, printable};
 
-/// What `--show` can name.
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits", "groups"];
 
-/// Those that a result has: the last one is about availability groups with replicas.
-pub(crate) fn sections_of(swept: &SweepResult) -> &'static [&'static str] {
-    &SECTIONS[..SECTIONS.len() - usize::from(swept.vocabulary.estate.replicas.is_empty())]
+/// Returns the sections that apply to a result. `groups` is omitted if the estate has no replicas.
+pub(crate) fn sections_of(sweep: &SweepResult) -> &'static [&'static str] {
+    &SECTIONS[..SECTIONS.len() - usize::from(sweep.vocabulary.estate.replicas.is_empty())]
 }
 
-/// Every section.
-pub fn render(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
-    let result = SweepV1::of(swept);
-    super::sections(sections_of(swept), &|name, out| section(swept, &result, name, out), out)
+/// Prints all sections of a sweep.
+pub fn render(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
+    let result = SweepV1::of(sweep);
+    super::sections(sections_of(sweep), &|name, out| section(sweep, &result, name, out), out)
 }
 
 pub(crate) fn section(
-    swept: &SweepResult,
+    sweep: &SweepResult,
     result: &SweepV1,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match name {
-        "promises" => promises(swept, result, out),
-        "outages" => points(result, out),
+        "promises" => print_promises(sweep, result, out),
+        "outages" => weak_points(result, out),
         "groups" => {
             writeln!(out, "\navailability groups")?;
-            let lines = availability::sweep::in_full(&swept.vocabulary.estate, &swept.groups);
+            let lines = availability::sweep::detail_lines(&sweep.vocabulary.estate, &sweep.groups);
             lines.iter().try_for_each(|line| writeln!(out, "{line}"))
         }
-        "search" => heading(swept, result, out),
+        "search" => search_statistics(sweep, result, out),
         _ => {
-            assumptions(swept, result, out)?;
+            print_assumptions(sweep, result, out)?;
             super::not_simulated(&result.not_modelled, out)
         }
     }
 }
 
-fn promises(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npromises")?;
     if answer.promises.is_empty() {
         writeln!(out, "  no promises to test: add [[promise]] to the file")?;
     }
-    let mut examples = swept.examples.iter();
+    let mut examples = sweep.examples.iter();
     for promise in &answer.promises {
-        writeln!(out, "  {} {}", verdict(promise), printable(&promise.promise))?;
+        writeln!(out, "  {} {}", promise_label(promise), printable(&promise.promise))?;
         if let Some(counterexample) = &promise.counterexample {
             let example = examples.next().expect("there is one for each broken promise");
             counter_example(counterexample, example, out)?;
@@ -65,14 +65,14 @@ fn promises(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::R
     Ok(())
 }
 
-fn heading(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     let when = match answer.mode {
         "settled" => "after each recovery",
         "stormy" => "during each recovery",
         _ => "during each recovery and after it",
     };
     let chance = if answer.textbook { "typical times and choices" } else { "every random outcome" };
-    let name = printable(&swept.vocabulary.estate.name);
+    let name = printable(&sweep.vocabulary.estate.name);
     writeln!(out, "estate {name}: every sequence of up to {}", plural(answer.faults, "fault"))?;
     writeln!(out, "  timing    {when}, with {chance}")?;
     writeln!(out, "  faults    {}, of {}", answer.vocabulary, answer.classes.join(", "))?;
@@ -89,7 +89,7 @@ fn heading(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Re
     }
 }
 
-fn verdict(promise: &PromiseV1) -> String {
+fn promise_label(promise: &PromiseV1) -> String {
     match (promise.held, promise.tried) {
         (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),
@@ -98,7 +98,7 @@ fn verdict(promise: &PromiseV1) -> String {
     }
 }
 
-/// Every line is one fact: a time, what happened, and the rule that says so.
+/// Prints the timeline of a counter-example. Each line has a time, an event, and the rules behind it.
 fn counter_example(
     found: &CounterExampleV1,
     example: &CounterExample,
@@ -108,29 +108,29 @@ fn counter_example(
     let estate = &example.scenario.estate;
     for fact in facts(example) {
         while let Some(fault) = faults.next_if(|fault| fault.at_ms <= fact.at.0) {
-            line(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
+            print_event(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
         }
         let node = fact.node.map_or(String::new(), |node| format!("{} ", estate.cluster.nodes[node].name));
-        line(out, fact.at.0, &format!("{node}{}", telling::sentence(estate, fact)), fact.rules())?;
+        print_event(out, fact.at.0, &format!("{node}{}", telling::sentence(estate, fact)), fact.rules())?;
     }
     for fault in faults {
-        line(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
+        print_event(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
     }
-    line(out, found.broken_at_ms, &format!("broken: {}", found.instead), &["EXP001"])
+    print_event(out, found.broken_at_ms, &format!("broken: {}", found.instead), &["EXP001"])
 }
 
-fn line(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Result<()> {
+fn print_event(out: &mut dyn Write, at_ms: u64, what: &str, rules: &[&str]) -> io::Result<()> {
     writeln!(out, "    {:>9}  {} [{}]", SimTime(at_ms).spoken(), printable(what), rules.join(" "))
 }
 
-fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn weak_points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\noutages by fault, longest first")?;
     if answer.points_of_failure.is_empty() {
         let which = if answer.complete { "" } else { " that was tried" };
         writeln!(out, "  none: no single fault{which} interrupts anything")?;
     }
     for point in &answer.points_of_failure {
-        let cost = cost(point);
+        let cost = describe_outage(point);
         let (fault, resource) = (printable(&point.fault), printable(&point.resource));
         let alike = match point.alike {
             1 => String::new(),
@@ -141,7 +141,7 @@ fn points(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn cost(point: &PointV1) -> String {
+fn describe_outage(point: &PointV1) -> String {
     let outage = match (point.outage_ms, point.until_retry_ms) {
         (Some(outage), _) => duration(Millis(outage)),
         (None, Some(outage)) => format!("{}, until a retry", duration(Millis(outage))),
@@ -153,20 +153,21 @@ fn cost(point: &PointV1) -> String {
     }
 }
 
-fn assumptions(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     if answer.assumptions.is_empty() {
         return Ok(());
     }
     writeln!(out, "\nassumed")?;
-    for knob in swept.found.knobs.iter() {
-        let assumed = wording::assumption(&swept.vocabulary.estate, knob);
-        let matters = answer.assumptions_that_matter.as_ref().map(|matter| matter.contains(&knob.name()));
+    for assumption in sweep.found.knobs.iter() {
+        let assumed = wording::assumption(&sweep.vocabulary.estate, assumption);
+        let matters =
+            answer.assumptions_that_matter.as_ref().map(|matter| matter.contains(&assumption.name()));
         let verdicts = match matters {
             Some(true) => "; another value changes the result",
             Some(false) => "; no other value changes the result",
             None => "",
         };
-        writeln!(out, "  {assumed}: {} [{}]{verdicts}", knob.info().meaning, knob.info().rule)?;
+        writeln!(out, "  {assumed}: {} [{}]{verdicts}", assumption.info().meaning, assumption.info().rule)?;
     }
     let Some(combinations) = &answer.combinations else { return Ok(()) };
     let left_out = match combinations.left_out {
@@ -176,9 +177,9 @@ fn assumptions(swept: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io
     writeln!(out, "  {} of assumptions tried{left_out}", plural(combinations.played, "combination"))
 }
 
-/// One line for each thing, as `key=value`.
-pub fn lines(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
-    let answer = SweepV1::of(swept);
+/// Prints `--format lines`: one line of `key=value` pairs per promise, fault and weak point.
+pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
+    let answer = SweepV1::of(sweep);
     for promise in &answer.promises {
         let held = promise.held.map_or("unknown".to_owned(), |held| held.to_string());
         writeln!(out, "promise={} held={held} tried={}", quoted(&promise.promise), promise.tried)?;
@@ -207,7 +208,7 @@ pub fn lines(swept: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "states={states} sequences={sequences} memory={} complete={complete}", answer.memory_bytes)
 }
 
-/// A name in quotes, so that a line can be taken apart again.
+/// Quotes and escapes a value, so that the line can be parsed.
 fn quoted(text: &str) -> String {
     format!("{:?}", printable(text))
 }

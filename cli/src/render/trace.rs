@@ -1,4 +1,4 @@
-//! What happened, a line for each thing people read as one.
+//! Renders the trace of a run as a timeline.
 
 use std::io::{self, Write};
 
@@ -9,14 +9,14 @@ use callboard_sim::telling;
 use super::in_brackets;
 use crate::text::printable;
 
-/// Every fact, in order.
+/// Prints the trace in order, with related records merged into one line.
 pub(super) fn render(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
-    together(trace).into_iter().try_for_each(|facts| line(estate, facts, out))
+    group_records(trace).into_iter().try_for_each(|facts| print_line(estate, facts, out))
 }
 
-/// Facts that people read as one: the same change, for the same reason, of several resources; a service's start
-/// and what it read.
-fn together(trace: &[Record]) -> Vec<&[Record]> {
+/// Groups the records that share a line: the same change of several resources for the same reason. A service
+/// start is dropped if its configuration read follows.
+fn group_records(trace: &[Record]) -> Vec<&[Record]> {
     let mut lines: Vec<&[Record]> = trace.chunk_by(is_same_change).collect();
     let starts = |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ServiceStarted { .. }, .. }]);
     let reads =
@@ -34,18 +34,20 @@ fn is_same_change(a: &Record, b: &Record) -> bool {
         (
             RecordKind::ResourceStateChanged { from, to, .. },
             RecordKind::ResourceStateChanged { from: other_from, to: other_to, .. },
-        ) => (from, to) == (other_from, other_to) && is_same_occasion(a, b),
+        ) => (from, to) == (other_from, other_to) && has_same_time_and_cause(a, b),
         (RecordKind::HeartbeatsLate { .. }, RecordKind::HeartbeatsLate { .. })
-        | (RecordKind::NodeUnreachable { .. }, RecordKind::NodeUnreachable { .. }) => is_same_occasion(a, b),
+        | (RecordKind::NodeUnreachable { .. }, RecordKind::NodeUnreachable { .. }) => {
+            has_same_time_and_cause(a, b)
+        }
         _ => false,
     }
 }
 
-fn is_same_occasion(a: &Record, b: &Record) -> bool {
+fn has_same_time_and_cause(a: &Record, b: &Record) -> bool {
     (a.at, a.node, a.reason) == (b.at, b.node, b.reason)
 }
 
-fn line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()> {
+fn print_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()> {
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
     let rules = in_brackets(record.rules());
@@ -55,15 +57,20 @@ fn line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()
         sentence = sentence.replacen(&*objects[0], &objects.join(", "), 1);
     }
     let (node, sentence) = (printable(node), printable(&sentence));
-    writeln!(out, "  {:>8}  {node:4} {sentence}{rules}{}", record.at.spoken(), events(estate, record))
+    writeln!(
+        out,
+        "  {:>8}  {node:4} {sentence}{rules}{}",
+        record.at.spoken(),
+        format_event_ids(estate, record)
+    )
 }
 
-/// Event ids with the nodes that log them; those of ordinary state changes are left to the JSON.
-fn events(estate: &Estate, record: &Record) -> String {
-    const TRANSITIONS: [u16; 2] = [1637, 1674];
-    let worth_telling = record.events.iter().filter(|event| !TRANSITIONS.contains(&event.id));
-    let told: Vec<String> = worth_telling
-        .map(|event| format!("{}@{}", event.id, estate.cluster.nodes[event.node].name))
-        .collect();
-    if told.is_empty() { String::new() } else { format!(" {{{}}}", printable(&told.join(" "))) }
+/// Formats a record's Windows event ids with the nodes that log them. Those of routine state changes appear
+/// only in the JSON.
+fn format_event_ids(estate: &Estate, record: &Record) -> String {
+    const STATE_CHANGE_EVENTS: [u16; 2] = [1637, 1674];
+    let notable = record.events.iter().filter(|event| !STATE_CHANGE_EVENTS.contains(&event.id));
+    let labels: Vec<String> =
+        notable.map(|event| format!("{}@{}", event.id, estate.cluster.nodes[event.node].name)).collect();
+    if labels.is_empty() { String::new() } else { format!(" {{{}}}", printable(&labels.join(" "))) }
 }

@@ -1,4 +1,5 @@
-//! A what-if for people: status before, what was asked, what happened, status after, what is still due.
+//! Renders the detailed sections of `what-if`: states before and after, steps, timeline, risks and pending
+//! events.
 
 use std::io::{self, Write};
 
@@ -13,43 +14,43 @@ use callboard_sim::telling::votes_text;
 use callboard_sim::world::World;
 
 use super::in_brackets;
-use super::run::outages;
+use super::run::print_outages;
 use super::run::section_of_run;
-use crate::answer::wording::states;
+use crate::answer::wording::spell_out_states;
 use crate::json::answer::RiskV1;
-use crate::json::what_if::AskedV1;
+use crate::json::what_if::RequestedActionV1;
 use crate::text::printable;
 
-/// What `--show` can name.
+/// The section names that `--show` accepts.
 pub(crate) const SECTIONS: &[&str] = &["before", "timeline", "after", "risks", "limits"];
 
-/// Every section.
+/// Prints all sections of a what-if.
 pub fn render(
     chain: &Chain,
-    asked: &[AskedV1],
-    played: &ChainOutcome,
+    asked: &[RequestedActionV1],
+    outcome: &ChainOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    super::sections(SECTIONS, &|name, out| section((chain, asked, played), &[], name, out), out)
+    super::sections(SECTIONS, &|name, out| section((chain, asked, outcome), &[], name, out), out)
 }
 
 pub(crate) fn section(
-    (chain, asked, played): (&Chain, &[AskedV1], &ChainOutcome),
+    (chain, asked, outcome): (&Chain, &[RequestedActionV1], &ChainOutcome),
     risks: &[RiskV1],
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let shared =
-        |out: &mut dyn Write| section_of_run(&chain.scenario, &played.before, &played.run, name, out);
+        |out: &mut dyn Write| section_of_run(&chain.scenario, &outcome.before, &outcome.run, name, out);
     match name {
-        "risks" => risks.iter().try_for_each(|one| risk(one, out)),
-        "timeline" => request(asked, out).and_then(|()| shared(out)),
-        "after" => shared(out).and_then(|()| ending(chain, played, out)),
+        "risks" => risks.iter().try_for_each(|one| print_risk(one, out)),
+        "timeline" => print_steps(asked, out).and_then(|()| shared(out)),
+        "after" => shared(out).and_then(|()| print_end_state(chain, outcome, out)),
         _ => shared(out),
     }
 }
 
-fn risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
     let parts =
         [("without", &risk.while_away), ("offline:", &risk.offline), ("wrong configuration:", &risk.wrong)];
     let parts: String = parts
@@ -60,26 +61,26 @@ fn risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "risk  {}{}", printable(&risk.fault), printable(&parts))
 }
 
-/// Only what is not the same before and after.
+/// Prints `what-if --diff`: only the states that differ between before and after.
 pub fn differences(
     chain: &Chain,
-    asked: &[AskedV1],
-    played: &ChainOutcome,
+    asked: &[RequestedActionV1],
+    outcome: &ChainOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (scenario, run) = (&chain.scenario, &played.run);
-    let (first, last) = (scenario.in_force(played.before.estate), scenario.in_force(run.last.estate));
-    request(asked, out)?;
+    let (scenario, run) = (&chain.scenario, &outcome.run);
+    let (first, last) = (scenario.in_force(outcome.before.estate), scenario.in_force(run.last.estate));
+    print_steps(asked, out)?;
     writeln!(out, "\nwhat differs")?;
-    let is_same = differing(first, &played.before, last, &run.last, out)?;
+    let is_same = print_changed_states(first, &outcome.before, last, &run.last, out)?;
     if is_same {
         writeln!(out, "  nothing")?;
     }
-    outages(&scenario.estate, run, out)?;
-    ending(chain, played, out)
+    print_outages(&scenario.estate, run, out)?;
+    print_end_state(chain, outcome, out)
 }
 
-fn request(asked: &[AskedV1], out: &mut dyn Write) -> io::Result<()> {
+fn print_steps(asked: &[RequestedActionV1], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nsteps")?;
     for asked in asked {
         let at = asked.at_ms.map_or("skipped".to_owned(), |at| SimTime(at).spoken());
@@ -93,8 +94,8 @@ fn request(asked: &[AskedV1], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// A line for everything whose state differs; whether there was none.
-fn differing(
+/// Prints a line for each node, role, resource or quorum whose state changed. Returns true if none did.
+fn print_changed_states(
     first: &Estate,
     before: &World,
     last: &Estate,
@@ -114,8 +115,8 @@ fn differing(
                 out,
                 "  {kind:8} {} {was} -> {is}",
                 printable(name),
-                was = states(&printable(&was)),
-                is = states(&printable(&is))
+                was = spell_out_states(&printable(&was)),
+                is = spell_out_states(&printable(&is))
             )?;
         }
     }
@@ -127,11 +128,11 @@ fn differing(
     Ok(is_same)
 }
 
-/// Whether the cluster is when the cluster is stable, and what is still to come by itself.
-fn ending(chain: &Chain, played: &ChainOutcome, out: &mut dyn Write) -> io::Result<()> {
-    let (estate, run) = (chain.scenario.in_force(played.run.last.estate), &played.run);
+/// Prints whether the cluster is stable at the end, and the events that are still pending.
+fn print_end_state(chain: &Chain, outcome: &ChainOutcome, out: &mut dyn Write) -> io::Result<()> {
+    let (estate, run) = (chain.scenario.in_force(outcome.run.last.estate), &outcome.run);
     let due = due::all(estate, &run.last);
-    match played.rest {
+    match outcome.rest {
         _ if run.given_up => {
             writeln!(out, "\nstopped at {}: the cluster keeps changing state", run.last.now.spoken())?;
         }

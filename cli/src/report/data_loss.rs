@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::statements::Doubts;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::availability::sweep::{data, faults};
+use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
 use crate::text::phrases::{list, name};
 use crate::text::plural;
 
@@ -32,7 +32,12 @@ impl DataRiskV1 {
         let risky: Vec<&Downtime> =
             swept.groups.downtimes.iter().filter(|one| one.loss != DataLoss::None).collect();
         let case = |one: &&Downtime| {
-            format!("If {}: {} in {}.", faults(estate, one), data(estate, one), role(one.availability_group))
+            format!(
+                "If {}: {} in {}.",
+                describe_faults(estate, one),
+                describe_data_loss(estate, one),
+                role(one.availability_group)
+            )
         };
         let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED).map(case).collect();
         if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED) {

@@ -10,9 +10,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::failures::{Case, Part};
-use crate::analysis::findings::{concerns, role_of};
+use crate::analysis::findings::{concerns_roles, role_of};
 use crate::answer::actions;
-use crate::answer::findings::{in_order, label};
+use crate::answer::findings::{label, sorted_findings};
 use crate::text::phrases::sentence;
 
 /// The rule that reports a limit of the simulation, not a defect of the cluster.
@@ -72,7 +72,7 @@ pub(super) struct RelatedFailureV1 {
 impl FindingGroupsV1 {
     pub(super) fn of(estate: &Estate, report: &Report, parts: &[Part<'_>]) -> FindingGroupsV1 {
         let mut by_rule: BTreeMap<_, Vec<(String, &Finding)>> = BTreeMap::new();
-        for (place, finding, _) in in_order(std::slice::from_ref(report)) {
+        for (place, finding, _) in sorted_findings(std::slice::from_ref(report)) {
             let key = (Reverse(finding.severity), finding.code, finding.acknowledged.is_some());
             by_rule.entry(key).or_default().push((place, finding));
         }
@@ -129,11 +129,13 @@ fn related_failure(estate: &Estate, finding: &Finding, case: &Case<'_>) -> Optio
             effects.lost.iter().any(|lost| role_of(estate, finding) == Some(lost.impact.role))
                 || severity == Severity::Error
                     && effects.is_wrong()
-                    && concerns(estate, finding, &starts_wrong)
+                    && concerns_roles(estate, finding, &starts_wrong)
         }
     };
-    is_related
-        .then(|| RelatedFailureV1 { fault: actions::phrase(estate, case.fault), replay: replayed.number })
+    is_related.then(|| RelatedFailureV1 {
+        fault: actions::describe_action(estate, case.fault),
+        replay: replayed.number,
+    })
 }
 
 /// Extracts the paragraph "What it means" from the Markdown page of a rule, as one line.

@@ -8,7 +8,7 @@ use super::estate::EstateReportV1;
 use super::statements::StatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::plan::{ChangeV1, PlanV1, StepV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1};
 use crate::plan::checklist;
 use crate::plan::planner::Plan;
 
@@ -83,7 +83,7 @@ impl PlanReportV1 {
         let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
         let is_open = made.gate.open;
         let mut risks = answer::plan::risk_sentences(plan);
-        risks.extend(checklist::risks(made));
+        risks.extend(checklist::risk_lines(made));
         PlanReportV1 {
             path: path.to_owned(),
             title: made.title.clone(),
@@ -93,7 +93,7 @@ impl PlanReportV1 {
             closed_because: made.gate.texts().filter(|_| !is_open).cloned().collect(),
             outage: made.interruption_lines(),
             risks,
-            way_back: checklist::way_back(made),
+            way_back: checklist::undo_notes(made),
             preparations: made.preparations.clone(),
             not_included: made.not_included.clone(),
             steps: made.steps.iter().map(PlanStepV1::of).collect(),
@@ -115,8 +115,8 @@ impl PlanReportV1 {
 }
 
 impl PlanStepV1 {
-    fn of(step: &StepV1) -> PlanStepV1 {
-        let change = |change: &ChangeV1| {
+    fn of(step: &RehearsedStepV1) -> PlanStepV1 {
+        let change = |change: &PlanChangeV1| {
             let value =
                 |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };
             SettingChangeV1 {

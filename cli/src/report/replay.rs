@@ -189,7 +189,7 @@ impl SimulatedRun<'_> {
     fn events(&self, nodes: NodeSet, roles: &[RoleImpact], lanes: &[Lane]) -> Vec<(SimTime, String)> {
         let estate = self.estate();
         let script = self.chain.script(&self.played.starts);
-        let steps = script.iter().map(|step| (step.at, actions::phrase(estate, &step.action)));
+        let steps = script.iter().map(|step| (step.at, actions::describe_action(estate, &step.action)));
         let records =
             self.played.run.trace.iter().filter(|record| record.node.is_none_or(|on| nodes.contains(on)));
         let recorded =

@@ -206,7 +206,7 @@ fn noun(kind: PartKind) -> &'static str {
 fn condition(estate: &Estate, parts: &[&Part<'_>]) -> String {
     match parts {
         [one] if one.names.len() == 1 && one.kind != PartKind::Disk => {
-            actions::phrase(estate, one.cases[0].fault)
+            actions::describe_action(estate, one.cases[0].fault)
         }
         _ => format!("a {} fails", noun(parts[0].kind)),
     }

@@ -180,7 +180,7 @@ impl CaseV1 {
         let estate = &swept.vocabulary.estate;
         CaseV1 {
             fault: written::line(estate, case.fault),
-            title: sentence(&actions::phrase(estate, case.fault)).trim_end_matches('.').to_owned(),
+            title: sentence(&actions::describe_action(estate, case.fault)).trim_end_matches('.').to_owned(),
             command: answer::sweep::what_if_command(swept, case.fault),
             number: case.replay.as_ref().map(|one| one.number),
             replay: case.replay.map(|one| one.replay),

@@ -1,11 +1,11 @@
-//! The accounts of the domain, with the attributes that `collect.ps1` asks a domain controller for.
+//! The simulated Active Directory accounts, with the attributes that `collect.ps1` queries.
 
 use callboard_sim::delegation::account::{Account, AccountKind, UserAccountControl};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::domain::directory;
 use serde_json::{Value as Json, json};
 
-/// Those that the estate states, and those that `hop` assumes.
+/// Returns the accounts that the estate states, and those that `hop` assumes.
 pub(super) fn accounts(estate: &Estate) -> Json {
     directory(estate).accounts.iter().map(attributes).collect()
 }

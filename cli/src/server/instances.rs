@@ -1,4 +1,5 @@
-//! Failover cluster instances of SQL Server on a node: their services, and Setup's Add node and Remove node.
+//! The simulated SQL Server failover cluster instances on a node: their services, and Setup's Add node and
+//! Remove node.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
@@ -8,11 +9,11 @@ use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use super::language::start_name;
-use super::requests::Request;
+use super::requests::CmdletRequest;
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
-/// Each SQL Server resource, with the name of its instance.
+/// Returns each SQL Server resource with the name of its instance.
 fn instances(estate: &Estate) -> impl Iterator<Item = (ResourceId, &str)> {
     estate.resources.pairs().filter_map(|(id, one)| match &one.kind {
         ResourceKind::SqlServer { instance_name, .. } => Some((id, instance_name.as_str())),
@@ -34,7 +35,7 @@ pub(super) fn account_of(engine: &str) -> Setting {
     Setting::of_key(engine, Key::SqlServiceAccount)
 }
 
-/// Takes an instance to be installed on its possible owners only.
+/// Marks each instance as installed only on its possible owners.
 pub(super) fn install_on_owners(cluster: &mut LiveCluster) {
     let estate = cluster.estate();
     let missing: Vec<Setting> = instances(estate)
@@ -43,12 +44,12 @@ pub(super) fn install_on_owners(cluster: &mut LiveCluster) {
         .map(|(engine, node)| installation(estate, engine, node))
         .collect();
     for setting in missing {
-        // A node that is down refuses, and shows no services either.
+        // The write fails for a node that is down, but such a node shows no services anyway.
         let _ = cluster.write(&setting, &Value::None);
     }
 }
 
-/// The engine and the agent of each instance that is installed on a node.
+/// Returns the engine and agent services of each instance that is installed on a node.
 pub(super) fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     let (estate, world, mut all) = (cluster.estate(), cluster.simulation().world(), Vec::new());
     let service = |id: ResourceId, name: String| {
@@ -76,8 +77,9 @@ pub(super) fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     all
 }
 
-/// Adds the node of the request to an instance, or removes it. A new node becomes a possible owner.
-pub(super) fn run_setup(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+/// Simulates SQL Server Setup adding a node to an instance or removing it. An added node becomes a possible
+/// owner.
+pub(super) fn run_setup(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let (name, host, adds) = (request.text("name"), request.text("on"), request.text("how") == "add");
     let (estate, node) = (cluster.estate(), cluster.reach(host)?);
     let (engine, _) = instances(estate)

@@ -1,6 +1,8 @@
-//! The state file: every request, one to a line. The simulation has no chance in it, so the same lines give the same cluster.
+//! The state file of `serve`: a journal with one request per line. The simulation is deterministic, so
+//! replaying it gives the same cluster.
 //!
-//! A process appends its request, and first does all that stands before it. So several need no lock to agree on the order.
+//! A process appends its request, and then replays all earlier ones first. So several processes agree on the
+//! order without a lock.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -13,6 +15,7 @@ use crate::disk::name_of;
 use crate::error::Error;
 use crate::text::sha256;
 
+/// The open state file, and the position up to which it has been replayed.
 pub(super) struct Journal {
     file: File,
     name: String,
@@ -46,9 +49,10 @@ impl Journal {
         Ok(Journal { file, name: name_of(path), read_to: heading.len() as u64 })
     }
 
-    /// Appends a request, and gives those of others that stand before it; without one, all new ones.
-    pub(super) fn until(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
-        // The first line break ends what a killed process may have left.
+    /// Appends a request, and returns the unseen requests of other processes that precede it. With `None`,
+    /// returns all unseen requests.
+    pub(super) fn append_and_read_earlier(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
+        // The leading line break ends any partial line that a killed process has left.
         let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();
         let earlier = self
             .append(&line)

@@ -1,17 +1,18 @@
-//! The names that Windows translates. An estate has the English ones, and the `real-name` of its core role tells the language.
+//! Localized Windows names. An estate uses the English ones, and the `real-name` of its core role identifies
+//! the language.
 
 use callboard_validator::change::{AVAILABLE_STORAGE, CORE_ROLE, Key, LiveCluster};
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
-/// The installation language of a server.
+/// The role and account names in one installation language of Windows.
 pub(super) struct Language {
     core_role: &'static str,
     available_storage: &'static str,
-    /// The resource that `Set-ClusterQuorum` makes for a share.
+    /// The name of the resource that `Set-ClusterQuorum` creates for a file share witness.
     pub(super) share_witness: &'static str,
-    /// In the order of `SIDS`.
+    /// The names of the built-in accounts, in the order of `SIDS`.
     accounts: [&'static str; SIDS.len()],
 }
 
@@ -26,7 +27,7 @@ const SIDS: [&str; 8] = [
     "S-1-5-32-562",
 ];
 
-/// The first is the default.
+/// The supported languages. The first is the default.
 #[rustfmt::skip]
 static LANGUAGES: [Language; 2] = [
     Language {
@@ -52,12 +53,12 @@ impl Language {
         LANGUAGES.iter().find(|language| same_name(language.core_role, core)).unwrap_or(&LANGUAGES[0])
     }
 
-    /// The built-in accounts, by SID.
+    /// Returns a JSON object that maps each built-in SID to its localized account name.
     pub(super) fn built_in_accounts(&self) -> Json {
         SIDS.into_iter().zip(self.accounts).collect()
     }
 
-    /// Spells an account as an access list shows it.
+    /// Returns an account's name as an access control list shows it in this language.
     pub(super) fn account<'a>(&self, account: &'a str) -> &'a str {
         let position = built_in_sid(account).and_then(|sid| SIDS.iter().position(|known| *known == sid));
         position.map_or(account, |at| self.accounts[at])
@@ -74,13 +75,13 @@ pub(super) fn start_name(account: &str) -> &str {
     }
 }
 
-/// The name that Windows shows for a role of the estate.
+/// Returns the localized name that Windows shows for a role.
 pub(super) fn shown_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
     let translated = || (role == AVAILABLE_STORAGE).then(|| Language::of(cluster).available_storage);
     real_name(cluster, role).or_else(translated).unwrap_or(role)
 }
 
-/// The same request with the estate's names of roles.
+/// Translates the localized role name in a request to the estate's English name.
 pub(super) fn in_english(cluster: &LiveCluster, request: &Json) -> Json {
     let verb = request["do"].as_str().unwrap_or_default();
     let is_about_role = verb.ends_with("-role")

@@ -1,7 +1,8 @@
-//! The rest of a node: services, processes, the registry, files, updates, restarts and the event log.
+//! The simulated operating system of a node: services, processes, registry, files, updates, restarts and
+//! event log.
 
 use callboard_sim::live::LoggedEvent;
-use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::world::{ClusterService, ResourceState};
@@ -14,9 +15,9 @@ use serde_json::{Value as Json, json};
 
 use super::instances;
 use super::language::{Language, start_name};
-use super::requests::Request;
+use super::requests::CmdletRequest;
 
-pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
+pub(super) fn machine_object(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
     let name = &estate.cluster.nodes[id].name;
     let (registry, extras) = (described.registry(name), described.extras(Kind::Node, name));
@@ -36,6 +37,13 @@ pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
             .is_ok_and(|volume| *letter == 'C' || volume.kind() == Kind::Resource)
     });
     let processes = running().filter(|one| estate.resources[*one].type_name == "Generic Application");
+    let process = |one: ResourceId| {
+        let (name, since) = (&estate.resources[one].name, world.resources[one].since.0);
+        json!({ "Resource": name, "Since": since })
+    };
+    let entries = registry.into_iter().flat_map(|all| all.values()).map(
+        |(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text }),
+    );
     json!({
         "Name": name,
         "IsOn": cluster.reach(name).is_ok(),
@@ -43,9 +51,9 @@ pub(super) fn machine(cluster: &LiveCluster, id: NodeId) -> Json {
         "RestartPending": extras.is_restart_pending,
         "Updates": extras.updates,
         "Services": services(cluster, id),
-        "Processes": processes.map(|one| json!({ "Resource": estate.resources[one].name, "Since": world.resources[one].since.0 })).collect::<Json>(),
+        "Processes": processes.map(process).collect::<Json>(),
         "Keys": registry.into_iter().flat_map(|all| all.keys()).collect::<Json>(),
-        "Entries": registry.into_iter().flat_map(|all| all.values()).map(|(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text })).collect::<Json>(),
+        "Entries": entries.collect::<Json>(),
         "Drives": drives.collect::<String>(),
         "Contents": contents.flat_map(|setting| content(cluster, &setting)).collect::<Json>(),
     })
@@ -58,9 +66,11 @@ fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
         }
         (Setting::File(_, path), Value::File(file)) => vec![json!({ "Path": path, "Text": file.text })],
         (Setting::Rights { path, account, .. }, letters) => {
-            vec![
-                json!({ "Path": path, "Account": Language::of(cluster).account(account), "Rights": letters.to_string() }),
-            ]
+            vec![json!({
+                "Path": path,
+                "Account": Language::of(cluster).account(account),
+                "Rights": letters.to_string(),
+            })]
         }
         (Setting::Folder(volume, path), _) => cluster
             .description()
@@ -76,9 +86,12 @@ fn content(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
 fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let host = &estate.cluster.nodes[node].name;
-    let mut all = vec![
-        json!({ "Name": CLUSTER_SERVICE, "Runs": world.nodes[node].cluster != ClusterService::Stopped, "StartType": "Automatic", "Account": "LocalSystem" }),
-    ];
+    let mut all = vec![json!({
+        "Name": CLUSTER_SERVICE,
+        "Runs": world.nodes[node].cluster != ClusterService::Stopped,
+        "StartType": "Automatic",
+        "Account": "LocalSystem",
+    })];
     all.extend(instances::services(cluster, node));
     for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
         let at = all
@@ -104,19 +117,22 @@ fn services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     all
 }
 
-/// The newest first.
+/// Returns a node's event log entries, newest first.
 pub(super) fn events(all: &[LoggedEvent], node: &str) -> Json {
-    all.iter().rev().filter(|event| same_name(&event.node, node)).map(|event| json!({ "At": event.at.0, "Source": event.source, "Id": event.id, "Message": event.text })).collect()
+    let of_node = all.iter().rev().filter(|event| same_name(&event.node, node));
+    of_node
+        .map(|one| json!({ "At": one.at.0, "Source": one.source, "Id": one.id, "Message": one.text }))
+        .collect()
 }
 
-/// A restart completes the updates of a node.
-pub(super) fn note_restart(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+/// Records the restart of a node, which completes its pending updates.
+pub(super) fn note_restart(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let extras = cluster.extras_mut(Kind::Node, request.text("name"))?;
     (extras.restarted, extras.is_restart_pending) = (request.0["text"].as_str().map(str::to_owned), false);
     Ok(())
 }
 
-pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let [node, name, key, path, text] =
         ["on", "name", "key", "path", "text"].map(|field| request.owned(field));
     let volume = cluster.volume_of(&node, &path);

@@ -1,6 +1,7 @@
 //! The simulated cluster behind the PowerShell module. `docs/serve.md` has the protocol.
 //!
-//! The module keeps a copy of every object, and each answer brings those that changed. It decides nothing by itself.
+//! The module caches every object, and each response contains the objects that changed. All decisions are
+//! made here.
 
 mod directory;
 mod instances;
@@ -20,17 +21,18 @@ use callboard_validator::change::{LiveCluster, Refusal};
 use serde_json::{Map, Value as Json, json};
 
 use self::journal::Journal;
-use self::requests::Request;
+use self::requests::CmdletRequest;
 use crate::error::Error;
 
-/// An event log overwrites its oldest entries.
-const MOST_EVENTS: usize = 20_000;
+/// Maximum number of event log entries. The oldest are dropped, as in Windows.
+const MAX_EVENTS: usize = 20_000;
 
+/// A simulated cluster that answers the requests of the PowerShell module.
 pub(crate) struct Server {
     cluster: LiveCluster,
     journal: Option<Journal>,
     events: Vec<LoggedEvent>,
-    /// The objects as the module has them.
+    /// The objects as they were last sent to the module.
     sent: Map<String, Json>,
     is_sent: bool,
 }
@@ -54,16 +56,16 @@ impl Server {
         &self.cluster
     }
 
-    /// A refusal is an answer too.
+    /// Handles one request. If the cluster refuses it, the response has an `error` field.
     pub(crate) fn answer(&mut self, request: &Json) -> Result<Json, Error> {
-        // While nothing is due, mere looking is not worth a line in the state file.
+        // A `sync` cannot change anything while no event is pending, so it is not written to the journal.
         let is_idle = self.journal.is_some()
             && request["do"] == "sync"
             && self.cluster.simulation().world().queue.is_empty();
         self.catch_up((!is_idle).then_some(request))?;
-        let result = if is_idle { Ok(Json::Null) } else { self.carry_out(request) };
+        let result = if is_idle { Ok(Json::Null) } else { self.execute(request) };
         let mut answer =
-            json!({ "clock": self.cluster.simulation().world().now.0, "changed": self.changed() });
+            json!({ "clock": self.cluster.simulation().world().now.0, "changed": self.changed_objects() });
         match result {
             Ok(result) => answer["result"] = result,
             Err(why) => answer["error"] = json!(crate::text::phrases::sentence(&why.0)),
@@ -71,25 +73,29 @@ impl Server {
         Ok(answer)
     }
 
-    /// Does what other processes have asked before this request.
+    /// Appends the request to the journal, and replays the earlier requests of other processes.
     fn catch_up(&mut self, request: Option<&Json>) -> Result<(), Error> {
-        for earlier in
-            self.journal.as_mut().map(|journal| journal.until(request)).transpose()?.unwrap_or_default()
+        for earlier in self
+            .journal
+            .as_mut()
+            .map(|journal| journal.append_and_read_earlier(request))
+            .transpose()?
+            .unwrap_or_default()
         {
-            // Whoever asked has had the answer.
-            let _ = self.carry_out(&earlier);
+            // The process that made the request has already received its result.
+            let _ = self.execute(&earlier);
         }
         Ok(())
     }
 
-    fn carry_out(&mut self, request: &Json) -> Result<Json, Refusal> {
+    fn execute(&mut self, request: &Json) -> Result<Json, Refusal> {
         let request = language::in_english(&self.cluster, request);
-        let (request, before) = (Request(&request), self.cluster.simulation().transitions());
+        let (request, before) = (CmdletRequest(&request), self.cluster.simulation().transitions());
         self.cluster.simulate(|simulation| simulation.wait(request.time("elapsed").unwrap_or(Millis::ZERO)));
         let only_reads = matches!(request.text("do"), "sync" | "sleep" | "events" | "accounts");
-        let done = if only_reads { Ok(()) } else { requests::carry_out(&mut self.cluster, request) };
+        let done = if only_reads { Ok(()) } else { requests::execute(&mut self.cluster, request) };
         self.events.extend(self.cluster.simulate(Simulation::take_events));
-        self.events.drain(..self.events.len().saturating_sub(MOST_EVENTS));
+        self.events.drain(..self.events.len().saturating_sub(MAX_EVENTS));
         self.is_sent &= only_reads && self.cluster.simulation().transitions() == before;
         done.map(|()| match request.text("do") {
             "events" => machines::events(&self.events, request.text("on")),
@@ -98,8 +104,8 @@ impl Server {
         })
     }
 
-    /// Null stands for an object that is gone.
-    fn changed(&mut self) -> Map<String, Json> {
+    /// Returns the objects that changed since the last response. A removed object maps to null.
+    fn changed_objects(&mut self) -> Map<String, Json> {
         if std::mem::replace(&mut self.is_sent, true) {
             return Map::new();
         }

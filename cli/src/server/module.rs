@@ -1,10 +1,10 @@
-//! The PowerShell modules, which ship inside the program.
+//! The PowerShell modules, which are embedded in the program.
 
 use include_dir::{Dir, include_dir};
 
 static MODULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/powershell/modules");
 
-/// By their paths, with one that tells the module where this program is.
+/// Returns the path and content of each module file, plus a file that tells the module where this program is.
 pub(crate) fn files() -> Vec<(String, Vec<u8>)> {
     let program = std::env::current_exe().ok().map(|path| {
         ("FailoverClusters/callboard.path".to_owned(), path.into_os_string().into_encoded_bytes())
@@ -17,7 +17,7 @@ pub(crate) fn files() -> Vec<(String, Vec<u8>)> {
         .collect()
 }
 
-/// An older version of ours is replaced. Microsoft's modules have the same names.
+/// Allows overwriting an older callboard module, but not Microsoft's modules, which have the same names.
 pub(crate) fn replaces(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let is_ours = |manifest: &[u8]| String::from_utf8_lossy(manifest).contains("callboard");
     if new.starts_with(b"@{") && !is_ours(old) {

@@ -1,4 +1,4 @@
-//! The cluster as the objects of the cmdlets. Other objects are referred to by name, and states are words.
+//! Converts the cluster to the objects that the cmdlets return. References are names, and states are strings.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use super::language::{Language, shown_role};
 use super::{machines, properties};
 use crate::text::sha256;
 
-/// Each release with its version, its build and its functional level.
+/// Each Windows Server release with its major version, minor version, build and cluster functional level.
 const BUILDS: [(&str, [u32; 4]); 8] = [
     ("2008", [6, 0, 6002, 5]),
     ("2008 R2", [6, 1, 7601, 6]),
@@ -27,7 +27,7 @@ const BUILDS: [(&str, [u32; 4]); 8] = [
     ("2025", [10, 0, 26100, 12]),
 ];
 
-/// The GroupType that a wizard gives the role of such a resource.
+/// Maps a resource type to the `GroupType` that the wizard gives a role with such a resource.
 const ROLE_TYPES: [(&str, &str); 6] = [
     ("SQL Server", "Unknown"),
     ("Virtual Machine", "VirtualMachine"),
@@ -42,7 +42,8 @@ pub(super) fn guid(text: &str) -> String {
     [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &digits[part]).join("-")
 }
 
-/// An estate has no ids but that of the cluster, so they are made from the first name of each thing.
+/// Returns an object's GUID. An estate states only the cluster's, so the others are derived from each
+/// object's original name.
 pub(super) fn id(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
     let described = cluster.description();
     let stated = || described.text("", Key::ClusterId).filter(|_| kind == Kind::Cluster);
@@ -54,14 +55,14 @@ pub(super) fn id(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
         .map_or_else(|| guid(&format!("{} {name}", kind.word())), str::to_owned)
 }
 
-fn build(cluster: &LiveCluster) -> [u32; 4] {
+fn windows_build(cluster: &LiveCluster) -> [u32; 4] {
     BUILDS
         .iter()
         .find(|(release, _)| *release == cluster.estate().cluster.windows.name())
         .map_or([0; 4], |(_, build)| *build)
 }
 
-/// By type and id.
+/// Returns every cluster object, keyed by `TYPE/ID`.
 pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
     let (estate, world, mut all) = (cluster.estate(), cluster.simulation().world(), Map::new());
     let mut add = |of_type: &str, mut object: Json| {
@@ -80,37 +81,52 @@ pub(super) fn all(cluster: &LiveCluster) -> Map<String, Json> {
         properties::add_to(&mut object, cluster, kind, name, false);
         object
     };
-    add("Cluster", named(Kind::Cluster, "", whole(cluster)));
+    add("Cluster", named(Kind::Cluster, "", cluster_object(cluster)));
     add(
         "ClusterQuorumSettings",
-        json!({ "QuorumResource": estate.cluster.witness.map(|witness| &estate.resources[witness.resource].name), "QuorumType": if estate.cluster.disk_only { "DiskOnly" } else { "Majority" } }),
+        json!({
+            "QuorumResource": estate.cluster.witness.map(|witness| &estate.resources[witness.resource].name),
+            "QuorumType": if estate.cluster.disk_only { "DiskOnly" } else { "Majority" },
+        }),
     );
     for (id, one) in estate.cluster.nodes.pairs() {
-        add("ClusterNode", named(Kind::Node, &one.name, node(cluster, id)));
-        add("Machine", machines::machine(cluster, id));
+        add("ClusterNode", named(Kind::Node, &one.name, node_object(cluster, id)));
+        add("Machine", machines::machine_object(cluster, id));
     }
     for (id, network) in estate.cluster.networks.pairs() {
         let stated = cluster.description().get(Kind::Network, &network.name);
+        let extras = cluster.description().extras(Kind::Network, &network.name);
         add(
             "ClusterNetwork",
             named(
                 Kind::Network,
                 &network.name,
-                json!({ "State": world.networks[id].state.name(), "Address": stated[Key::NetworkAddress], "AddressMask": stated[Key::NetworkMask], "Ipv4Addresses": stated[Key::NetworkAddress].as_str().as_slice(), "AutoMetric": !cluster.description().extras(Kind::Network, &network.name).common.contains_key("Metric") }),
+                json!({
+                    "State": world.networks[id].state.name(),
+                    "Address": stated[Key::NetworkAddress],
+                    "AddressMask": stated[Key::NetworkMask],
+                    "Ipv4Addresses": stated[Key::NetworkAddress].as_str().as_slice(),
+                    "AutoMetric": !extras.common.contains_key("Metric"),
+                }),
             ),
         );
         for (node, name) in network.nodes.iter().map(|node| (node, &estate.cluster.nodes[node].name)) {
             add(
                 "ClusterNetworkInterface",
-                json!({ "Name": format!("{name} - {}", network.name), "Node": name, "Network": network.name, "State": if world.view.contains(node) { "Up" } else { "Unavailable" } }),
+                json!({
+                    "Name": format!("{name} - {}", network.name),
+                    "Node": name,
+                    "Network": network.name,
+                    "State": if world.view.contains(node) { "Up" } else { "Unavailable" },
+                }),
             );
         }
     }
     for (id, one) in estate.groups.pairs() {
-        add("ClusterGroup", named(Kind::Role, &one.name, role(cluster, id)));
+        add("ClusterGroup", named(Kind::Role, &one.name, role_object(cluster, id)));
     }
     for (id, one) in estate.resources.pairs() {
-        add("ClusterResource", named(Kind::Resource, &one.name, resource(cluster, id)));
+        add("ClusterResource", named(Kind::Resource, &one.name, resource_object(cluster, id)));
     }
     let types: BTreeSet<&str> = ResourceType::NAMED
         .iter()
@@ -144,12 +160,12 @@ fn resource_type(cluster: &LiveCluster, name: &str) -> Json {
     object
 }
 
-fn whole(cluster: &LiveCluster) -> Json {
+fn cluster_object(cluster: &LiveCluster) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     json!({
         "Name": if estate.cluster.name.is_empty() { &estate.name } else { &estate.cluster.name },
         "Domain": cluster.description().get(Kind::Estate, "")[Key::Directory][Key::Domain],
-        "ClusterFunctionalLevel": build(cluster)[3],
+        "ClusterFunctionalLevel": windows_build(cluster)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
         "AvailableStorage": shown_role(cluster, AVAILABLE_STORAGE),
         "BuiltInAccounts": Language::of(cluster).built_in_accounts(),
@@ -157,9 +173,9 @@ fn whole(cluster: &LiveCluster) -> Json {
     })
 }
 
-fn node(cluster: &LiveCluster, id: NodeId) -> Json {
+fn node_object(cluster: &LiveCluster, id: NodeId) -> Json {
     let (node, world, [major, minor, build, _]) =
-        (&cluster.estate().cluster.nodes[id], cluster.simulation().world(), build(cluster));
+        (&cluster.estate().cluster.nodes[id], cluster.simulation().world(), windows_build(cluster));
     let drain = match world.nodes[id].status {
         NodeStatus::DrainInProgress => "InProgress",
         NodeStatus::DrainCompleted => "Completed",
@@ -167,14 +183,19 @@ fn node(cluster: &LiveCluster, id: NodeId) -> Json {
         _ => "NotInitiated",
     };
     json!({
-        "Id": node.number.to_string(), "NodeName": node.name,
-        "State": world.node_state(id).name(), "StatusInformation": world.nodes[id].status.name(), "DrainStatus": drain,
+        "Id": node.number.to_string(),
+        "NodeName": node.name,
+        "State": world.node_state(id).name(),
+        "StatusInformation": world.nodes[id].status.name(),
+        "DrainStatus": drain,
         "DynamicWeight": u8::from(world.votes.nodes.contains(id)),
-        "MajorVersion": major, "MinorVersion": minor, "BuildNumber": build,
+        "MajorVersion": major,
+        "MinorVersion": minor,
+        "BuildNumber": build,
     })
 }
 
-fn role(cluster: &LiveCluster, id: GroupId) -> Json {
+fn role_object(cluster: &LiveCluster, id: GroupId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let (role, state) = (&estate.groups[id], &world.groups[id]);
     let of_type = match ROLE_TYPES
@@ -197,10 +218,13 @@ fn role(cluster: &LiveCluster, id: GroupId) -> Json {
     })
 }
 
-fn resource(cluster: &LiveCluster, id: ResourceId) -> Json {
+fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let resource = &estate.resources[id];
     let is_witness = estate.cluster.witness.is_some_and(|witness| witness.resource == id);
+    let is_cluster_name =
+        estate.groups[resource.group].core && matches!(resource.kind, ResourceKind::NetworkName { .. });
+    let checkpoints: Vec<_> = resource.checkpoints.iter().map(|one| &estate.checkpoints[*one].key).collect();
     json!({
         "OwnerGroup": shown_role(cluster, &estate.groups[resource.group].name),
         "OwnerNode": estate.cluster.nodes[world.owner_of(estate, id)].name,
@@ -208,18 +232,18 @@ fn resource(cluster: &LiveCluster, id: ResourceId) -> Json {
         "State": world.resources[id].state.name(),
         "PersistentState": u8::from(world.resources[id].wanted),
         "MaintenanceMode": resource.maintenance_mode != MaintenanceMode::Off,
-        "IsCoreResource": is_witness || estate.groups[resource.group].core && matches!(resource.kind, ResourceKind::NetworkName { .. }),
+        "IsCoreResource": is_witness || is_cluster_name,
         "IsStorageClassResource": resource.is_disk(),
         "IsNetworkClassResource": matches!(resource.kind, ResourceKind::IpAddress { .. }),
         "Owners": cluster.read(&Setting::PossibleOwners(resource.name.clone())).names(),
         "Dependencies": cluster.description().dependencies(&resource.name),
-        "Checkpoints": resource.checkpoints.iter().map(|one| &estate.checkpoints[*one].key).collect::<Vec<_>>(),
+        "Checkpoints": checkpoints,
         "Parameters": parameters(cluster, id),
         "Partitions": partitions(cluster, &resource.name),
     })
 }
 
-/// One for each drive letter or mount point.
+/// Returns one partition object for each drive letter or mount point of a disk.
 fn partitions(cluster: &LiveCluster, disk: &str) -> Json {
     let stated = cluster.description().get(Kind::Resource, disk);
     let partition = |root: &String| {
@@ -240,22 +264,40 @@ fn parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
                 .map(|network| &estate.cluster.networks[network].name)
                 .filter(|_| !stated[Key::Address].is_null());
             let mask = network.map(|name| &described.get(Kind::Network, name)[Key::NetworkMask]);
-            json!({ "Network": network, "SubnetMask": mask, "EnableDhcp": 0, "EnableNetBIOS": 0, "OverrideAddressMatch": 0 })
+            json!({
+                "Network": network,
+                "SubnetMask": mask,
+                "EnableDhcp": 0,
+                "EnableNetBIOS": 0,
+                "OverrideAddressMatch": 0,
+            })
         }
         (ResourceKind::NetworkName { dns_name }, _) => {
-            json!({ "Name": dns_name.to_uppercase(), "PublishPTRRecords": 0, "StatusDNS": 0, "StatusKerberos": 0, "StatusNetBIOS": 0 })
+            json!({
+                "Name": dns_name.to_uppercase(),
+                "PublishPTRRecords": 0,
+                "StatusDNS": 0,
+                "StatusKerberos": 0,
+                "StatusNetBIOS": 0,
+            })
         }
         (ResourceKind::SqlServer { virtual_server_name, instance_name, .. }, _) => {
             json!({ "VirtualServerName": virtual_server_name, "InstanceName": instance_name })
         }
         (ResourceKind::SqlServerAgent, _) => {
-            json!({ "VirtualServerName": stated[Key::VirtualServerName], "InstanceName": stated[Key::InstanceName] })
+            json!({
+                "VirtualServerName": stated[Key::VirtualServerName],
+                "InstanceName": stated[Key::InstanceName],
+            })
         }
         (ResourceKind::PhysicalDisk, _) => {
             json!({ "DiskIdGuid": format!("{{{}}}", self::id(cluster, Kind::Resource, &resource.name)) })
         }
         (_, "File Share Witness") => {
-            json!({ "SharePath": stated[Key::SharePath], "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000) })
+            json!({
+                "SharePath": stated[Key::SharePath],
+                "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000),
+            })
         }
         (_, "Cloud Witness") => json!({ "AccountName": "", "EndpointInfo": "" }),
         (_, "Generic Application") => json!({ "CurrentDirectory": "" }),

@@ -1,4 +1,5 @@
-//! Common and private properties. Those that an estate has no key for are stored, and do nothing.
+//! Reads and sets common and private cluster properties. Those without an estate key are stored but have no
+//! effect.
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
@@ -7,7 +8,7 @@ use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use super::objects;
-use super::requests::Request;
+use super::requests::CmdletRequest;
 
 const READ_ONLY: [&str; 10] = [
     "Id",
@@ -22,13 +23,13 @@ const READ_ONLY: [&str; 10] = [
     "IsCoreGroup",
 ];
 
-/// The common properties of the cluster and of roles that a plan leaves to a person.
+/// Returns the common properties of the cluster or a role that a plan changes only by a manual step.
 fn manual_properties(kind: Kind) -> impl Iterator<Item = Key> {
     let rows = kind.keys().filter(move |_| matches!(kind, Kind::Cluster | Kind::Role));
     rows.filter(|key| key.row().changed_by == ChangedBy::Person && key.row().not_served.is_none())
 }
 
-/// Adds the numbers of some keys of a table to an object, under their names in Windows.
+/// Copies the numeric values of `keys` from an estate table to an object, under their Windows property names.
 pub(super) fn add_numbers(object: &mut Json, table: &Json, keys: impl Iterator<Item = Key>) {
     for key in keys {
         if let Some(name) = key.row().windows {
@@ -37,7 +38,7 @@ pub(super) fn add_numbers(object: &mut Json, table: &Json, keys: impl Iterator<I
     }
 }
 
-/// Adds the common or the private properties of a thing to an object.
+/// Adds a cluster object's common or private properties to its JSON form.
 pub(super) fn add_to(object: &mut Json, cluster: &LiveCluster, kind: Kind, name: &str, is_private: bool) {
     for property in cluster.properties_of(kind, name).filter(|property| property.is_private() == is_private) {
         object[property.name] = match cluster.read(&Setting::Property(name.to_owned(), property)) {
@@ -55,7 +56,7 @@ pub(super) fn add_to(object: &mut Json, cluster: &LiveCluster, kind: Kind, name:
     }
 }
 
-pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+pub(super) fn set(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let (property, value, is_private) =
         (request.text("property"), &request.0["value"], request.0["private"] == true);
     let (kind, name) = match (request.text("of"), request.text("name")) {
@@ -101,7 +102,12 @@ pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(),
             &Setting::of_key(name, Key::MaintenanceMode),
             &Value::Other(json!((*value == true).then_some(1))),
         )?,
-        ("SharePath", true) if matches!(cluster.read(&Setting::Witness), Value::Witness(_, witness) if witness == name) =>
+        ("SharePath", true)
+            if matches!(
+                cluster.read(&Setting::Witness),
+                Value::Witness(_, witness)
+                    if witness == name
+            ) =>
         {
             cluster.write(
                 &Setting::Witness,
@@ -117,7 +123,7 @@ pub(super) fn set(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(),
     Ok(())
 }
 
-/// Windows stores the mask of an address, so it does not follow to another network although the estate leaves it out.
+/// Stores an address's derived subnet mask before its network changes, because Windows keeps the old mask.
 fn keep_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
     let (described, estate) = (cluster.description(), cluster.estate());
     let ResourceKind::IpAddress { network: Some(network) } =

@@ -1,4 +1,4 @@
-//! What the cmdlets ask of the cluster.
+//! Executes the requests that the PowerShell cmdlets send.
 
 use callboard_sim::live::PATIENCE;
 use callboard_sim::model::scenario::{Action, ResumeFailback, ServiceTarget, StartKind, StopKind};
@@ -12,9 +12,9 @@ use super::language::Language;
 use super::{machines, objects, properties};
 
 #[derive(Clone, Copy)]
-pub(super) struct Request<'a>(pub(super) &'a Json);
+pub(super) struct CmdletRequest<'a>(pub(super) &'a Json);
 
-impl<'a> Request<'a> {
+impl<'a> CmdletRequest<'a> {
     pub(super) fn text(self, key: &str) -> &'a str {
         self.0[key].as_str().unwrap_or_default()
     }
@@ -33,30 +33,30 @@ impl<'a> Request<'a> {
     }
 }
 
-pub(super) fn carry_out(cluster: &mut LiveCluster, request: Request<'_>) -> Result<(), Refusal> {
+pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let name = request.text("name");
-    if let Some(action) = order(cluster, request)? {
+    if let Some(action) = to_action(cluster, request)? {
         cluster.order(&action)?;
         if matches!(request.text("do"), "shut-down" | "power-off") {
             machines::note_restart(cluster, request)?;
         }
-    } else if let Some((setting, to)) = change(cluster, request)? {
+    } else if let Some((setting, to)) = to_setting_change(cluster, request)? {
         cluster.write(&setting, &to)?;
     } else {
         match request.text("do") {
             "set" => properties::set(cluster, request)?,
-            "add-role" | "add-resource" => add(cluster, request, name)?,
-            _ => machines::carry_out(cluster, request)?,
+            "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
+            _ => machines::execute(cluster, request)?,
         }
     }
-    // Without `wait` the answer comes at once; a cmdlet that waits for the end says -1.
+    // Without `wait` the response is immediate. A cmdlet that waits for completion sends -1.
     if !request.0["wait"].is_null() {
         cluster.simulate(|simulation| simulation.settle(request.time("wait").unwrap_or(PATIENCE)));
     }
     Ok(())
 }
 
-fn order(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<Action>, Refusal> {
+fn to_action(cluster: &LiveCluster, request: CmdletRequest<'_>) -> Result<Option<Action>, Refusal> {
     let (name, how) = (request.text("name"), request.text("how"));
     let to = || request.0["to"].as_str().map(|node| cluster.node(node)).transpose();
     Ok(Some(match request.text("do") {
@@ -93,7 +93,10 @@ fn order(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<Action>, 
     }))
 }
 
-fn change(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<(Setting, Value)>, Refusal> {
+fn to_setting_change(
+    cluster: &LiveCluster,
+    request: CmdletRequest<'_>,
+) -> Result<Option<(Setting, Value)>, Refusal> {
     let name = request.owned("name");
     Ok(Some(match request.text("do") {
         "add-node" if cluster.node(&name).is_ok() => {
@@ -112,7 +115,9 @@ fn change(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<(Setting
             return Err(Refusal("a resource needs at least one possible owner".to_owned()));
         }
         "possible-owners" => (Setting::PossibleOwners(name), Value::Set(request.texts("nodes"))),
-        "dependencies" => (Setting::Dependencies(name), dependencies(cluster, request.text("expression"))?),
+        "dependencies" => {
+            (Setting::Dependencies(name), parse_dependencies(cluster, request.text("expression"))?)
+        }
         "add-checkpoint" => {
             (Setting::Checkpoint { resource: name, key: request.owned("key") }, Value::PRESENT)
         }
@@ -138,8 +143,8 @@ fn change(cluster: &LiveCluster, request: Request<'_>) -> Result<Option<(Setting
     }))
 }
 
-/// An expression has names or ids.
-fn dependencies(cluster: &LiveCluster, expression: &str) -> Result<Value, Refusal> {
+/// Parses a dependency expression, which may refer to resources by name or by id.
+fn parse_dependencies(cluster: &LiveCluster, expression: &str) -> Result<Value, Refusal> {
     let mut parts = dependencies_of_expression(expression)
         .map_err(|why| format!("the dependency expression is not valid: {why}"))?;
     let resources = &cluster.estate().resources;
@@ -154,7 +159,11 @@ fn dependencies(cluster: &LiveCluster, expression: &str) -> Result<Value, Refusa
     Ok(Value::Dependencies(parts))
 }
 
-fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<(), Refusal> {
+fn add_role_or_resource(
+    cluster: &mut LiveCluster,
+    request: CmdletRequest<'_>,
+    name: &str,
+) -> Result<(), Refusal> {
     let kind = if request.text("do") == "add-role" { Kind::Role } else { Kind::Resource };
     if cluster.description().has(kind, name) {
         return Err(Refusal(format!("the {} {name} already exists", kind.word())));
@@ -162,7 +171,7 @@ fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<()
     if kind == Kind::Role {
         cluster.write(&Setting::Role(name.to_owned()), &Value::PRESENT)?;
         cluster.extras_mut(kind, name)?.common.insert("GroupType".to_owned(), request.0["type"].clone());
-        // It begins on the node that asks, if that may have it.
+        // A new role starts on the requesting node, if that node can own it.
         let _ = cluster.write(&Setting::Owner(name.to_owned()), &Value::Text(request.owned("on")));
         cluster.simulate(|simulation| simulation.wait(Millis::ZERO));
     } else {
@@ -171,7 +180,7 @@ fn add(cluster: &mut LiveCluster, request: Request<'_>, name: &str) -> Result<()
             &Value::Resource { kind: request.owned("type"), role: request.owned("role") },
         )?;
     }
-    // Something of this name may have been there before, or be there under another.
+    // The id must be new, because a removed or renamed object may have had the same name.
     let id = objects::guid(&format!("{name} {}", cluster.simulation().transitions()));
     cluster.extras_mut(kind, name)?.id = Some(id);
     Ok(())

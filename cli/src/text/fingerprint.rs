@@ -1,15 +1,15 @@
-//! A short text that stands for longer ones.
+//! Hash functions for fingerprints and plan hashes.
 
-/// FNV-1a, 64 bits, over the parts: the same on every machine and in every release.
+/// Hashes the parts with 64-bit FNV-1a, which gives the same result on every machine and in every release.
 pub(crate) fn fingerprint(parts: &[&str]) -> String {
-    const OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
-    const PRIME: u64 = 0x0100_0000_01b3;
+    const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+    const FNV_PRIME: u64 = 0x0100_0000_01b3;
     let bytes = parts.iter().flat_map(|part| part.bytes().chain([0xff]));
-    let hash = bytes.fold(OFFSET, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(PRIME));
+    let hash = bytes.fold(FNV_OFFSET_BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(FNV_PRIME));
     format!("{hash:016x}")
 }
 
-/// For what somebody may want to forge.
+/// Returns the SHA-256 in hexadecimal, for hashes that must resist forgery.
 pub(crate) fn sha256(bytes: &[u8]) -> String {
     hmac_sha256::Hash::hash(bytes).map(|byte| format!("{byte:02x}")).concat()
 }

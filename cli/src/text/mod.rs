@@ -1,4 +1,4 @@
-//! What every text needs, whoever reads it: safe characters, quotes, lines of a width.
+//! Text utilities for all outputs: escaping, quoting and line wrapping.
 
 mod fingerprint;
 pub(crate) mod phrases;

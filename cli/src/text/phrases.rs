@@ -1,21 +1,22 @@
-//! Names, lists and lengths of time as they stand in a sentence.
+//! Formats names, lists and durations for use in sentences.
 
 use callboard_sim::model::time::Millis;
 
 use super::printable;
 
-/// A name from a file: in quotes, on one line and short, so that no reader takes it for our own words.
+/// Quotes, escapes and truncates a name from a user's file, so that it cannot be mistaken for callboard's own
+/// text.
 pub(crate) fn name(name: &str) -> String {
     format!("\"{}\"", cut(&printable(name).replace('"', "'"), 60))
 }
 
-/// The name of a computer, which needs no quotes where it is one word.
+/// Formats a computer name, with quotes only if it is not a single plain word.
 pub(crate) fn host(host: &str) -> String {
     let is_word = host.len() < 32 && host.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
     if is_word { host.to_owned() } else { name(host) }
 }
 
-/// At most so many characters.
+/// Truncates text to `most` characters, including a trailing `...`.
 pub(crate) fn cut(text: &str, most: usize) -> String {
     if text.chars().nth(most).is_none() {
         return text.to_owned();
@@ -23,29 +24,29 @@ pub(crate) fn cut(text: &str, most: usize) -> String {
     text.chars().take(most - 3).chain("...".chars()).collect()
 }
 
-/// `a`, `a and b`, `a, b and c`; of many, the first few and a number.
-pub(crate) fn list(items: impl IntoIterator<Item = String>, glue: &str) -> String {
-    joined(items.into_iter().collect(), glue)
+/// Joins items as `a`, `a and b` or `a, b and c`. A long list ends with a count, such as `and 3 more`.
+pub(crate) fn list(items: impl IntoIterator<Item = String>, conjunction: &str) -> String {
+    joined(items.into_iter().collect(), conjunction)
 }
 
-fn joined(mut items: Vec<String>, glue: &str) -> String {
-    const MOST: usize = 6;
-    if items.len() > MOST {
-        let more = items.split_off(MOST - 1).len();
+fn joined(mut items: Vec<String>, conjunction: &str) -> String {
+    const MAX_ITEMS: usize = 6;
+    if items.len() > MAX_ITEMS {
+        let more = items.split_off(MAX_ITEMS - 1).len();
         items.push(format!("{more} more"));
     }
     match items.split_last() {
-        Some((last, first @ [_, ..])) => format!("{} {glue} {last}", first.join(", ")),
+        Some((last, first @ [_, ..])) => format!("{} {conjunction} {last}", first.join(", ")),
         _ => items.concat(),
     }
 }
 
-/// The form of a word that goes with one thing, or with several.
+/// Chooses the singular or plural form of a word for a count.
 pub(crate) fn agree<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
     if count == 1 { one } else { several }
 }
 
-/// A length of time in a useful size: `32.6 s`, `6 min 9 s`, `9 h 23 min`.
+/// Formats a duration in suitable units: `32.6 s`, `6 min 9 s`, `9 h 23 min`.
 pub(crate) fn duration(Millis(ms): Millis) -> String {
     let two = |small: u64, per_large: u64, [large_unit, small_unit]: [&str; 2]| {
         let count = ms.saturating_add(small / 2) / small;
@@ -63,7 +64,7 @@ pub(crate) fn duration(Millis(ms): Millis) -> String {
     }
 }
 
-/// With a capital at its start and a period at its end.
+/// Capitalizes the first letter, and ends the text with a period unless it is a question.
 pub(crate) fn sentence(text: &str) -> String {
     let mut letters = text.trim_end_matches('.').chars();
     letters
@@ -75,7 +76,7 @@ pub(crate) fn sentence(text: &str) -> String {
         .collect()
 }
 
-/// A word of a command line, as PowerShell takes it.
+/// Quotes a command-line argument for PowerShell, if it needs quotes.
 pub(crate) fn argument(word: &str) -> String {
     const APOSTROPHES: [char; 5] = ['\'', '\u{2018}', '\u{2019}', '\u{201a}', '\u{201b}'];
     if word.chars().all(|c| c.is_alphanumeric() || "-_./:=".contains(c)) {
@@ -94,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn phrases_are_short_and_say_what_they_leave_out() {
+    fn durations_lists_and_names_are_formatted_and_truncated() {
         assert_eq!(
             [0, 52, 32_649, 119_950, 369_400, 3_600_000, 33_790_000, 180_000_000]
                 .map(|ms| duration(Millis(ms))),

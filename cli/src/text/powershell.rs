@@ -1,9 +1,10 @@
-//! Text in a PowerShell script. A script is pure ASCII: five characters end a string in single quotes, and Windows PowerShell
-//! reads a file in the code page of the system.
+//! Escapes text for PowerShell. The output is pure ASCII, because five different characters end a
+//! single-quoted string, and Windows PowerShell reads scripts in the system code page.
 
 use super::begins_command;
 
-/// Printable ASCII stays, but for `special` and what a build server would obey; all else becomes `\uXXXX`.
+/// Replaces characters by `\uXXXX` if they are not printable ASCII, are in `special`, or would start a build
+/// server command.
 fn escaped(text: &str, special: &str) -> String {
     let mut escaped = String::new();
     for (at, character) in text.char_indices() {
@@ -17,7 +18,8 @@ fn escaped(text: &str, special: &str) -> String {
 }
 
 fn quoted(text: &str, before: &str, after: &str) -> String {
-    // Between single quotes only the apostrophe has a meaning. Three backticks would end a code block of the check list.
+    // Only the apostrophe is special inside single quotes, but three backticks would end a code block of the
+    // check list.
     let fence = if text.contains("```") { "`" } else { "" };
     if escaped(text, fence) == text {
         format!("'{}'", text.replace('\'', "''"))
@@ -26,17 +28,17 @@ fn quoted(text: &str, before: &str, after: &str) -> String {
     }
 }
 
-/// For the change script, which has the function `Text`.
+/// Returns a string literal for the change script, whose `Text` function decodes the escapes.
 pub(crate) fn literal(text: &str) -> String {
     quoted(text, "Text ", "")
 }
 
-/// For a command that is pasted into a console.
+/// Returns a string literal for a command that is pasted into a console.
 pub(crate) fn pasted_literal(text: &str) -> String {
     quoted(text, "[regex]::Unescape(", ")")
 }
 
-/// Without `<`, `>` and `#` no name can end a comment.
+/// Escapes `<`, `>` and `#`, so that the text cannot end a PowerShell comment.
 pub(crate) fn comment(text: &str) -> String {
     escaped(text, "<>#")
 }

@@ -1,31 +1,33 @@
-//! Names from files, shown so that a terminal, a build server and XML take them for text.
+//! Escapes untrusted text, so that terminals, build servers and XML parsers do not interpret it.
 
 use std::borrow::Cow;
 
 use callboard_validator::words::names::is_invisible;
 
-/// Text from a file, safe to print: whatever is invisible, or would command a terminal or a build server, becomes an escape.
+/// Escapes invisible characters, and sequences that a terminal or a build server would execute.
 pub fn printable(text: &str) -> Cow<'_, str> {
-    shown(text, is_hidden)
+    escape_where(text, is_hidden)
 }
 
-/// The same, where lines and columns are wanted: line feeds and tabs stay.
+/// Like [`printable`], but keeps line feeds and tabs.
 pub fn printable_lines(text: &str) -> String {
-    shown(text, |c| is_hidden(c) && !matches!(c, '\n' | '\t')).into_owned()
+    escape_where(text, |c| is_hidden(c) && !matches!(c, '\n' | '\t')).into_owned()
 }
 
-/// The same for lines that have colors of our own, and no hidden characters from a file.
+/// Escapes only build server commands, for text that contains callboard's own color codes and is otherwise
+/// safe.
 pub(crate) fn without_commands(text: &str) -> Cow<'_, str> {
-    shown(text, |_| false)
+    escape_where(text, |_| false)
 }
 
-/// Whether a character commands a terminal, can't be seen, or is none at all (XML forbids it).
+/// Returns true for control characters, invisible characters, and the noncharacters that XML forbids.
 pub(crate) fn is_hidden(c: char) -> bool {
     c.is_control() || !c.is_ascii() && (is_invisible(c) || matches!(c, '\u{fffe}' | '\u{ffff}'))
 }
 
-/// Whether a command to a build server begins at this byte. `##[error]`, `##vso[...]` and `##teamcity[...]` count anywhere in a
-/// line, and `::error::` of GitHub Actions at its start, where wrapping may put any word.
+/// Returns true if a build server command starts at byte `at`. `##[error]`, `##vso[...]` and
+/// `##teamcity[...]` work anywhere in a line. `::error::` of GitHub Actions works only at its start, but
+/// wrapping can put any word there.
 pub(crate) fn begins_command(text: &str, at: usize) -> bool {
     match &text.as_bytes()[at..] {
         [b'#', b'#', rest @ ..] => rest.iter().find(|byte| !byte.is_ascii_alphabetic()) == Some(&b'['),
@@ -36,7 +38,7 @@ pub(crate) fn begins_command(text: &str, at: usize) -> bool {
     }
 }
 
-fn shown(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
+fn escape_where(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     if text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b':')) {
         return Cow::Borrowed(text);
     }
@@ -49,7 +51,7 @@ fn shown(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     if done == 0 { Cow::Borrowed(text) } else { Cow::Owned(shown + &text[done..]) }
 }
 
-/// One thing, or several.
+/// Formats a count with its noun, and adds an `s` unless the count is 1.
 pub(crate) fn plural(count: usize, word: &str) -> String {
     format!("{count} {word}{}", if count == 1 { "" } else { "s" })
 }
@@ -59,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_in_a_name_reaches_the_terminal_as_a_command() {
+    fn terminal_control_sequences_are_escaped() {
         assert_eq!(printable("SQLV1"), "SQLV1");
         assert_eq!(printable("a\x1b[31mb\n"), "a\\u{1b}[31mb\\u{a}");
         assert_eq!(printable("\u{202e}gpj"), "\\u{202e}gpj");

@@ -1,8 +1,8 @@
-//! Prose in lines of a width.
+//! Wraps text to a line width.
 
 use unicode_width::UnicodeWidthStr;
 
-/// A text in lines, broken at spaces; a word that is longer than a line has one of its own.
+/// Wraps text at spaces. A word that is longer than the width gets its own line.
 pub fn wrapped(text: &str, width: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     let mut length = 0;
@@ -24,8 +24,8 @@ pub fn wrapped(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
-/// Paragraphs: an empty line ends one, a line that begins with `- ` is an item of a list, and lines that begin with four
-/// spaces are drawings, which stay as they are.
+/// Wraps each line of a text. A line that starts with `- ` gets a hanging indent, and one that starts with
+/// four spaces is preformatted and kept as it is.
 pub fn paragraphs(text: &str, width: usize) -> Vec<String> {
     let mut lines = Vec::new();
     for line in text.trim_matches('\n').lines() {
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn lists_hang_and_drawings_stay() {
+    fn list_items_are_indented_and_preformatted_lines_are_kept() {
         let text = "\na b\n\n- one two three\n    -->  x\n";
         assert_eq!(paragraphs(text, 10), ["a b", "", "- one two", "  three", "    -->  x"]);
     }

@@ -1,10 +1,10 @@
-//! Values among plain words: `key=value`, with quotes only where the value needs them.
+//! Quotes the values in `key=value` output, where needed.
 
 use std::fmt;
 
 use super::{begins_command, is_hidden};
 
-/// A value, quoted where it has to be.
+/// Displays a value, in quotes if it is empty or contains special characters.
 pub(crate) struct Quoted<'a>(pub(crate) &'a str);
 
 impl fmt::Display for Quoted<'_> {
@@ -19,7 +19,7 @@ impl fmt::Display for Quoted<'_> {
         for (at, c) in self.0.char_indices() {
             match c {
                 '"' | '\\' => write!(f, "\\{c}")?,
-                // Whatever ends a line somewhere is no plain space.
+                // Whitespace other than a space is escaped, because some tools treat it as a line break.
                 c if is_hidden(c) || begins_command(self.0, at) || (c.is_whitespace() && c != ' ') => {
                     write!(f, "{}", c.escape_unicode())?;
                 }
@@ -30,7 +30,7 @@ impl fmt::Display for Quoted<'_> {
     }
 }
 
-/// The words of a command line, each quoted as a value is; an argument keeps its `key=`.
+/// Joins command-line words, quoted where needed. In `key=value`, only the value is quoted.
 pub fn quoted_words(words: &[String]) -> String {
     let quoted = words.iter().map(|word| match word.split_once('=') {
         Some((key, value)) => format!("{key}={}", Quoted(value)),

@@ -1,4 +1,4 @@
-//! What differs between two end states.
+//! Compares the end states of two runs.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,49 +8,53 @@ use callboard_validator::words::names::{folded, same_name};
 
 use super::{EndState, Resource};
 
-/// What differs between two end states.
+#[deprecated(note = "renamed to `unmatched_keys`")]
+#[doc(hidden)]
+pub use unmatched_keys as alone;
+
+/// The differences between the end states of two runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Difference {
-    /// Resources that work in the second only, as they are in both.
+    /// Resources that work only in the second run.
     pub starts: Vec<Change>,
-    /// Resources that work in the first only.
+    /// Resources that work only in the first run.
     pub stops: Vec<Change>,
-    /// Resources that are otherwise, working or not.
+    /// Resources whose state, node or configuration differs in any other way.
     pub changes: Vec<Change>,
-    /// Clients and stores with another verdict.
+    /// Client requests that get a different verdict.
     pub clients: Vec<Change>,
-    /// Resources whose outages last longer or shorter.
+    /// Resources whose total outage time differs.
     pub outages: Vec<Outage>,
-    /// Roles of availability groups with another loss of data, as it is in the first and in the second.
+    /// Availability group roles whose data loss differs, with the loss in the first and in the second run.
     pub data_loss: Vec<(String, [DataLoss; 2])>,
 }
 
-/// Something that is otherwise.
+/// A resource or client request whose result differs between two runs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Change {
-    /// What.
+    /// The name of the resource or client request.
     pub object: String,
-    /// In the first.
+    /// The result in the first run.
     pub a: String,
-    /// In the second.
+    /// The result in the second run.
     pub b: String,
-    /// Whether it has a wrong configuration, in the first and in the second.
+    /// Whether the resource has a wrong configuration, in the first and in the second run.
     pub is_wrong: [bool; 2],
 }
 
-/// A resource whose outages last longer or shorter.
+/// A resource whose total outage time differs between two runs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Outage {
-    /// Which.
+    /// The name of the resource.
     pub object: String,
-    /// In the first; `None` when it was not back.
+    /// The outage time in the first run; `None` if the resource is still offline at the end.
     pub a_ms: Option<u64>,
-    /// In the second.
+    /// The outage time in the second run; `None` if the resource is still offline at the end.
     pub b_ms: Option<u64>,
 }
 
 impl Difference {
-    /// Of things that both have.
+    /// Compares the resources and client requests that both end states contain.
     pub fn between(a: &EndState, b: &EndState) -> Difference {
         let mut difference = Difference::default();
         if a == b {
@@ -60,7 +64,9 @@ impl Difference {
             (&a.state, &a.effective) == (&b.state, &b.effective) && same_name(&a.node, &b.node)
         };
         let is_alternative = |name: &String| a.alternatives.contains(name) || b.alternatives.contains(name);
-        for ([name, _], (a, b)) in common(&a.resources, &b.resources).filter(|(_, (a, b))| !is_same(a, b)) {
+        for ([name, _], (a, b)) in
+            common_entries(&a.resources, &b.resources).filter(|(_, (a, b))| !is_same(a, b))
+        {
             let change = Change {
                 object: name.clone(),
                 a: a.text(),
@@ -74,7 +80,7 @@ impl Difference {
                 _ => difference.changes.push(change),
             }
         }
-        for ([name, _], (a, b)) in common(&a.clients, &b.clients).filter(|(_, (a, b))| a != b) {
+        for ([name, _], (a, b)) in common_entries(&a.clients, &b.clients).filter(|(_, (a, b))| a != b) {
             difference.clients.push(Change {
                 object: name.clone(),
                 a: a.clone(),
@@ -83,18 +89,18 @@ impl Difference {
             });
         }
         difference.data_loss = data_losses(a, b);
-        difference.outages = outages(a, b);
+        difference.outages = differing_outages(a, b);
         difference.outages.retain(|outage| !is_alternative(&outage.object));
         difference
     }
 
-    /// Whether there is none.
+    /// Returns true if the end states do not differ.
     pub fn is_none(&self) -> bool {
         *self == Difference::default()
     }
 }
 
-/// The roles that can lose data on one side at least, and differ in that.
+/// Returns the roles whose data loss differs and can occur in at least one of the runs.
 fn data_losses(a: &EndState, b: &EndState) -> Vec<(String, [DataLoss; 2])> {
     let mut by_role: BTreeMap<String, (String, [DataLoss; 2])> = BTreeMap::new();
     for (side, end) in [a, b].into_iter().enumerate() {
@@ -109,19 +115,19 @@ fn data_losses(a: &EndState, b: &EndState) -> Vec<(String, [DataLoss; 2])> {
         .collect()
 }
 
-/// A resource without an outage was away for no time.
-fn outages(a: &EndState, b: &EndState) -> Vec<Outage> {
-    let length = |course: &EndState, name: &str| course.outages.get(name).copied().unwrap_or(Some(0));
-    let told = common(&a.resources, &b.resources).map(|([name, in_b], _)| Outage {
+/// Returns the resources whose outage time differs. A resource without an outage counts as 0 ms.
+fn differing_outages(a: &EndState, b: &EndState) -> Vec<Outage> {
+    let length = |end: &EndState, name: &str| end.outages.get(name).copied().unwrap_or(Some(0));
+    let all = common_entries(&a.resources, &b.resources).map(|([name, in_b], _)| Outage {
         object: name.clone(),
         a_ms: length(a, name),
         b_ms: length(b, in_b),
     });
-    told.filter(|outage| outage.a_ms != outage.b_ms).collect()
+    all.filter(|outage| outage.a_ms != outage.b_ms).collect()
 }
 
-/// What both have, whatever the letter case, with its name in each.
-pub(super) fn common<'m, V>(
+/// Pairs the entries of two maps by key, ignoring case. Yields both spellings of the key and both values.
+pub(super) fn common_entries<'m, V>(
     a: &'m BTreeMap<String, V>,
     b: &'m BTreeMap<String, V>,
 ) -> impl Iterator<Item = ([&'m String; 2], (&'m V, &'m V))> {
@@ -137,8 +143,11 @@ pub(super) fn common<'m, V>(
     })
 }
 
-/// Names that only one side has: first those of `a`, then those of `b`.
-pub fn alone<'m, V>(a: &'m BTreeMap<String, V>, b: &'m BTreeMap<String, V>) -> (Vec<&'m str>, Vec<&'m str>) {
+/// Returns the keys that only `a` has and the keys that only `b` has, ignoring case.
+pub fn unmatched_keys<'m, V>(
+    a: &'m BTreeMap<String, V>,
+    b: &'m BTreeMap<String, V>,
+) -> (Vec<&'m str>, Vec<&'m str>) {
     let only = |these: &'m BTreeMap<String, V>, those: &BTreeMap<String, V>| {
         let those: BTreeSet<String> = those.keys().map(|name| folded(name)).collect();
         these.keys().filter(|name| !those.contains(&folded(name))).map(String::as_str).collect()

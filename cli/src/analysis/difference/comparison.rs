@@ -1,34 +1,34 @@
-//! What a whole comparison finds: differences, with everything after which they are the same.
+//! Collects the differences over many pairs of end states, and groups the cases that differ in the same way.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::EndState;
-use super::compare::{Difference, alone};
+use super::compare::{Difference, unmatched_keys};
 
-/// Differences as they are found.
+/// The result of comparing two estates, or two sets of runs.
 #[derive(Debug, Default)]
 pub struct Comparison {
-    /// What is compared: `estates` or `runs`.
+    /// The kind of input: `estates` or `runs`.
     pub kind: &'static str,
     /// How many pairs of end states were compared.
     pub compared: usize,
-    /// How many of them are the same.
+    /// How many of the compared pairs are equal.
     pub same: usize,
-    /// Each difference, with the faults or runs that have it.
+    /// Each distinct difference, with the faults or runs in which it occurs.
     pub differences: Vec<(Vec<String>, Difference)>,
-    /// What only the first has: faults, runs, resources, clients.
+    /// The faults, runs, resources and clients that only the first input has, as display text.
     pub only_in_a: Vec<String>,
-    /// What only the second has.
+    /// The faults, runs, resources and clients that only the second input has, as display text.
     pub only_in_b: Vec<String>,
-    /// The same by kind and name, of the first and of the second.
+    /// The items of `only_in_a` and `only_in_b`, by kind and name.
     pub unmatched: [Vec<(Item, String)>; 2],
-    /// The faults that are losses of a node or a site.
+    /// The names of the faults that are the loss of a node or a site.
     pub losses: BTreeSet<String>,
-    /// The faults of which not every random outcome was tried.
+    /// The faults for which some random outcomes were not simulated.
     pub incomplete: Vec<String>,
 }
 
-/// A kind of thing that both sides can have.
+/// The kind of an item that may exist in only one of the compared inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants are kinds of things")]
 pub enum Item {
@@ -39,7 +39,7 @@ pub enum Item {
 }
 
 impl Item {
-    /// The word that stands before the name of one, with its space.
+    /// Returns the word that precedes the item's name in a report, with a trailing space.
     pub(crate) fn prefix(self) -> &'static str {
         match self {
             Item::Fault => "",
@@ -67,9 +67,9 @@ impl Comparison {
         }
     }
 
-    /// Adds the names that only one side has.
+    /// Records the names that occur in only one of the two maps.
     pub(super) fn add_unmatched<V>(&mut self, item: Item, a: &BTreeMap<String, V>, b: &BTreeMap<String, V>) {
-        let (only_a, only_b) = alone(a, b);
+        let (only_a, only_b) = unmatched_keys(a, b);
         let [of_a, of_b] = &mut self.unmatched;
         for (names, texts, items) in
             [(only_a, &mut self.only_in_a, of_a), (only_b, &mut self.only_in_b, of_b)]

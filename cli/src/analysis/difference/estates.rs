@@ -1,4 +1,4 @@
-//! Two estates, compared over every single fault: how each ends when nothing happens, and after each fault.
+//! Compares the end states of two estates without a fault, and after each single fault.
 
 use std::collections::BTreeMap;
 
@@ -11,20 +11,24 @@ use callboard_sim::sweep::vocabulary::{self, IdlePaths, MOST_FAULTS, TooMany};
 use callboard_validator::written;
 
 use super::EndState;
-use super::compare::common;
+use super::compare::common_entries;
 use super::comparison::{Comparison, Item};
-use super::outcomes::{self, Differing, Pair};
+use super::outcomes::{self, DifferingEnds, EstatePair};
 
-// Earlier name.
 #[deprecated(note = "renamed to `after`")]
+#[doc(hidden)]
 pub use after as course;
 
-/// Compares two estates after each fault that both can have.
+#[deprecated(note = "renamed to `NO_FAULT`")]
+#[doc(hidden)]
+pub use NO_FAULT as NOTHING;
+
+/// Compares two estates after each fault that applies to both.
 pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooMany> {
     compare_without(a, b, &[])
 }
 
-/// The same, without the resources of these names.
+/// Like [`compare`], but ignores the resources named in `left_out`.
 pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Result<Comparison, TooMany> {
     let (faults_a, faults_b) = (all_faults(&a), all_faults(&b));
     let (idle_a, idle_b) = (IdlePaths::of(&a), IdlePaths::of(&b));
@@ -35,20 +39,20 @@ pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Resu
     if count > MOST_FAULTS {
         return Err(TooMany(count));
     }
-    let mut pair = Pair::new(a, b, left_out);
+    let mut pair = EstatePair::new(a, b, left_out);
     let mut comparison = Comparison::of("estates");
-    let undisturbed = pair.after([None, None]);
-    for ([when, _], (fault, other)) in common(&faults_a, &faults_b) {
+    let undisturbed = pair.simulate_fault([None, None]);
+    for ([when, _], (fault, other)) in common_entries(&faults_a, &faults_b) {
         let disturbed = (!is_redundant(&idle_a, fault) || !is_redundant(&idle_b, other))
-            .then(|| pair.after([fault.as_ref(), other.as_ref()]));
-        let Differing { ends: [of_a, of_b], is_complete } = disturbed.as_ref().unwrap_or(&undisturbed);
+            .then(|| pair.simulate_fault([fault.as_ref(), other.as_ref()]));
+        let DifferingEnds { ends: [of_a, of_b], is_complete } = disturbed.as_ref().unwrap_or(&undisturbed);
         comparison.compare(when, of_a, of_b);
         comparison.incomplete.extend((!is_complete).then(|| when.clone()));
         if matches!(fault, Some(Action::NodePowerOff(_) | Action::SiteLoss(_))) {
             comparison.losses.insert(when.clone());
         }
     }
-    let [of_a, of_b] = pair.chains().map(|chain| {
+    let [of_a, of_b] = pair.simulations().map(|chain| {
         let mut end = after(chain, None);
         end.resources.retain(|name, _| !left_out.contains(name));
         end
@@ -56,16 +60,16 @@ pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Resu
     comparison.add_unmatched(Item::Fault, &faults_a, &faults_b);
     comparison.add_unmatched(Item::Resource, &of_a.resources, &of_b.resources);
     comparison.add_unmatched(Item::Client, &of_a.clients, &of_b.clients);
-    if common(&of_a.resources, &of_b.resources).next().is_none() && left_out.is_empty() {
+    if common_entries(&of_a.resources, &of_b.resources).next().is_none() && left_out.is_empty() {
         comparison.compared = 0;
     }
     Ok(comparison)
 }
 
-/// The fault that is none: nothing happens.
-pub const NOTHING: &str = "nothing happens";
+/// The name of the baseline case, which has no fault.
+pub const NO_FAULT: &str = "nothing happens";
 
-/// The faults of an estate by what is asked for; none stands for nothing.
+/// Returns the single faults of an estate, keyed by their script line. The baseline case maps to `None`.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMany> {
     let faults = all_faults(estate);
     if faults.len() > MOST_FAULTS + 1 { Err(TooMany(faults.len() - 1)) } else { Ok(faults) }
@@ -74,15 +78,15 @@ pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMa
 fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
     let faults = vocabulary::lasting(estate, &FaultClass::WITH_SITES);
     let faults = faults.into_iter().map(|fault| (written::line(estate, &fault), Some(fault)));
-    [(NOTHING.to_owned(), None)].into_iter().chain(faults).collect()
+    [(NO_FAULT.to_owned(), None)].into_iter().chain(faults).collect()
 }
 
-/// An estate to which nothing happens, to be given one fault after the other.
+/// Returns a simulation of the estate with an empty script, which [`after`] reuses for each fault.
 pub fn idle(estate: Estate) -> Chain {
     outcomes::idle(estate)
 }
 
-/// How an estate ends after a fault, when everything takes its typical time.
+/// Simulates one fault with typical times, and returns the end state.
 pub fn after(chain: &mut Chain, fault: Option<&Action>) -> EndState {
     let end = outcomes::simulate(chain, fault, &mut Nominal);
     end.by_name(&chain.scenario.estate)

@@ -1,64 +1,66 @@
-//! What starts and what stops working between two estates or two runs. [`EndState`] is what is compared: how a run ended,
-//! whether it was simulated now or is read from a file.
+//! Finds what starts and what stops working between two estates or two runs.
+//!
+//! The unit of comparison is an [`EndState`], which comes from a simulation or from a stored JSON result.
 
 pub mod compare;
 pub mod comparison;
 pub mod estates;
-mod lasting;
+mod lasting_changes;
 mod outcomes;
 pub mod runs;
 pub(crate) mod summary;
 
-pub(crate) use lasting::lasting_changes;
+pub(crate) use lasting_changes::lasting_changes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::DataLoss;
 
-// Earlier name.
 #[deprecated(note = "renamed to `EndState`")]
-pub use EndState as Course;
+#[doc(hidden)]
+pub use EndState as SimulationResult;
 
-/// How a run ended, by name.
+/// The state at the end of a run, keyed by name so that different estates can be compared.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EndState {
-    /// Each resource when the cluster is stable.
+    /// The final state of each resource.
     pub resources: BTreeMap<String, Resource>,
-    /// The verdict for each client and store.
+    /// The verdict on each client's access to each package store.
     pub clients: BTreeMap<String, String>,
-    /// For how long each resource was not there, in milliseconds; `None` when it was not back at the end.
+    /// The total outage time of each resource in milliseconds; `None` if it is still offline at the end.
     pub outages: BTreeMap<String, Option<u64>>,
-    /// For the role of each availability group, the data that is lost or at risk; a role without an entry has none.
+    /// The data that is lost or at risk, for each availability group role that has any.
     pub data_loss: BTreeMap<String, DataLoss>,
     /// The name of the scenario's file, without its folders.
     pub file: Option<String>,
-    /// The resources that clients don't miss, because others stand in for them: the address of each subnet.
+    /// Resources that can be offline without harm because another replaces them, such as one IP address per
+    /// subnet.
     pub alternatives: BTreeSet<String>,
 }
 
-/// A resource when the cluster is stable.
+/// The state of a resource at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Resource {
-    /// Its state.
+    /// The name of the state, such as `Online`.
     pub state: String,
-    /// Its node.
+    /// The node that owns the resource.
     pub node: String,
-    /// What an SSIS service works with: `as-intended`, `wrong-file`, ...
+    /// For an SSIS service, the configuration that it has loaded: `as-intended`, `wrong-file`, ...
     pub effective: Option<String>,
 }
 
 impl Resource {
-    /// Online, and not with a wrong configuration: green is not always right.
+    /// Returns true if the resource is online and does not have a wrong configuration.
     pub fn works(&self) -> bool {
         self.state == "Online" && !self.is_wrong()
     }
 
-    /// Whether it has another configuration than the intended one.
+    /// Returns true if the resource is known to run with a configuration other than the intended one.
     fn is_wrong(&self) -> bool {
         self.effective.as_deref().is_some_and(|found| !matches!(found, "as-intended" | "unknown"))
     }
 
-    /// As a report says it.
+    /// Formats the state for a report, such as `Online@N1`.
     pub fn text(&self) -> String {
         match self.effective.as_deref() {
             None | Some("as-intended") => format!("{}@{}", self.state, self.node),
@@ -69,7 +71,7 @@ impl Resource {
 }
 
 impl EndState {
-    /// Notes an interruption; several of one resource add up.
+    /// Adds an outage to the resource's total outage time.
     fn add_outage(&mut self, resource: &str, length_ms: Option<u64>) {
         let known = self.outages.entry(resource.to_owned()).or_insert(Some(0));
         *known = known.zip(length_ms).map(|(known, more)| known + more);

@@ -1,6 +1,8 @@
-//! One fault in two estates, with every outcome of the random choices: the node for a role, and the toss for a vote.
+//! Simulates one fault in two estates, for every outcome of the random choices: the new owner of a role, and
+//! the node that loses its quorum vote.
 //!
-//! Each resource and each client is compared by its worst outcome in either estate, and where those are equally bad, by its best.
+//! Each resource and each client is compared by its worst outcome in either estate. If those are equally bad,
+//! it is compared by its best outcome.
 
 use std::collections::BTreeMap;
 
@@ -20,18 +22,18 @@ use callboard_sim::sweep::side_by_side::each_outcome;
 use callboard_sim::verdict::availability::data_loss;
 use callboard_validator::words::names::same_name;
 
-use super::compare::common;
+use super::compare::common_entries;
 use super::{EndState, Resource};
 
-/// The time that the cluster has to come to rest after a fault.
-const HORIZON: Millis = Millis::hours(24);
+/// The simulated time that the cluster gets to become stable after a fault.
+const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// The most outcomes of one fault.
+/// Maximum number of random outcomes that are simulated per fault.
 const MAX_RUNS: usize = 512;
 
-/// How a run ended, by id.
+/// The state at the end of one run, with resources indexed by id.
 #[derive(Clone)]
-pub(super) struct End {
+pub(super) struct RunEnd {
     resources: IdVec<ResourceId, ResourceEnd>,
     clients: BTreeMap<String, Verdict>,
 }
@@ -41,15 +43,15 @@ struct ResourceEnd {
     state: ResourceState,
     node: NodeId,
     effective: Option<Effective>,
-    /// The sum of its interruptions; `None` if it was not back at the end.
+    /// The total outage time; `None` if the resource is still offline at the end.
     outage: Option<Millis>,
     /// The data of an availability group that is lost or at risk.
     loss: DataLoss,
 }
 
 impl ResourceEnd {
-    /// Greater is worse.
-    fn badness(&self) -> (bool, DataLoss, u64) {
+    /// Returns a sort key by which a greater value is a worse result.
+    fn severity_key(&self) -> (bool, DataLoss, u64) {
         let works = self.state == ResourceState::Online && !self.effective.is_some_and(Effective::is_wrong);
         (!works, self.loss, self.outage.map_or(u64::MAX, |outage| outage.0))
     }
@@ -72,12 +74,12 @@ impl ResourceEnd {
     }
 }
 
-/// Greater is worse.
-fn badness(verdict: Verdict) -> (bool, bool) {
+/// Returns a sort key by which a greater value is a worse verdict for the client.
+fn severity_key(verdict: Verdict) -> (bool, bool) {
     (verdict.is_refusal(), verdict != Verdict::Allowed)
 }
 
-impl End {
+impl RunEnd {
     pub(super) fn by_name(&self, estate: &Estate) -> EndState {
         let clients = self.clients.iter().map(|(name, verdict)| (name.clone(), verdict.name().to_owned()));
         let mut end = EndState { clients: clients.collect(), ..EndState::default() };
@@ -85,15 +87,15 @@ impl End {
         end
     }
 
-    /// Takes over what is worse in another end, or what is better.
-    fn extend_to(&mut self, other: &End, direction: std::cmp::Ordering) {
+    /// Takes each result from `other` that is worse (`Greater`) or better (`Less`) than the current one.
+    fn keep_extremes(&mut self, other: &RunEnd, direction: std::cmp::Ordering) {
         for (own, other) in self.resources.iter_mut().zip(other.resources.iter()) {
-            if other.badness().cmp(&own.badness()) == direction {
+            if other.severity_key().cmp(&own.severity_key()) == direction {
                 *own = *other;
             }
         }
         for (own, other) in self.clients.values_mut().zip(other.clients.values()) {
-            if badness(*other).cmp(&badness(*own)) == direction {
+            if severity_key(*other).cmp(&severity_key(*own)) == direction {
                 *own = *other;
             }
         }
@@ -101,12 +103,12 @@ impl End {
 }
 
 pub(super) fn idle(estate: Estate) -> Chain {
-    let scenario = Scenario { horizon: SimTime::START + HORIZON, ..Scenario::of_nothing(estate) };
+    let scenario = Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::of_nothing(estate) };
     Chain { scenario, turns: Vec::new(), ends: Ends::AtRest }
 }
 
-/// One run of a fault.
-pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut impl Choices) -> End {
+/// Simulates one fault once, with the given random choices.
+pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut impl Choices) -> RunEnd {
     let at = SimTime::START;
     chain.scenario.script =
         fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
@@ -120,7 +122,7 @@ pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut 
         outage: Some(Millis::ZERO),
         loss: DataLoss::None,
     });
-    let mut end = End { resources: resources.collect(), clients: BTreeMap::new() };
+    let mut end = RunEnd { resources: resources.collect(), clients: BTreeMap::new() };
     for (group, loss) in data_loss(estate, &run) {
         end.resources[group].loss = loss;
     }
@@ -140,63 +142,63 @@ pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut 
     end
 }
 
-/// The worst and the best end of each resource and client.
-struct Range {
-    worst: End,
-    best: End,
+/// The worst and the best result of each resource and client over all random outcomes.
+struct OutcomeRange {
+    worst: RunEnd,
+    best: RunEnd,
     is_complete: bool,
 }
 
-struct Side {
+struct EstateSimulator {
     chain: Chain,
     coupling: Coupling,
 }
 
-impl Side {
-    fn after(&mut self, fault: Option<&Action>) -> Range {
+impl EstateSimulator {
+    fn simulate_fault(&mut self, fault: Option<&Action>) -> OutcomeRange {
         let estate = &self.chain.scenario.estate;
         let coupling =
             fault.map_or_else(|| self.coupling.clone(), |fault| self.coupling.after(estate, fault));
-        // Without a witness, no resource has a part in the votes.
+        // Without a witness, the failure of a resource cannot change the quorum votes.
         let leaves_votes = estate.cluster.witness.is_none()
             && fault.is_some_and(|fault| matches!(fault.target().0, Object::Resource(_)));
         let sites: fn(Site) -> bool = match leaves_votes {
             true => |site| site == Site::Placement,
             false => |site| matches!(site, Site::Placement | Site::TieBreakerVote),
         };
-        let mut ends: Option<(End, End)> = None;
+        let mut ends: Option<(RunEnd, RunEnd)> = None;
         let tried = each_outcome(&coupling, sites, MAX_RUNS, |choices| {
             let end = simulate(&mut self.chain, fault, choices);
             match &mut ends {
                 None => ends = Some((end.clone(), end)),
                 Some((worst, best)) => {
-                    worst.extend_to(&end, std::cmp::Ordering::Greater);
-                    best.extend_to(&end, std::cmp::Ordering::Less);
+                    worst.keep_extremes(&end, std::cmp::Ordering::Greater);
+                    best.keep_extremes(&end, std::cmp::Ordering::Less);
                 }
             }
         });
         let (worst, best) = ends.expect("the typical outcome is always tried");
-        Range { worst, best, is_complete: tried.is_ok() }
+        OutcomeRange { worst, best, is_complete: tried.is_ok() }
     }
 }
 
-/// The ends of both estates, with only the resources that differ.
-pub(super) struct Differing {
+/// The end states of both estates, reduced to the resources that differ.
+pub(super) struct DifferingEnds {
     pub(super) ends: [EndState; 2],
-    /// Whether every outcome was tried.
+    /// Whether every random outcome was simulated.
     pub(super) is_complete: bool,
 }
 
-/// Two estates, and what has the same name in both.
-pub(super) struct Pair {
-    sides: [Side; 2],
+/// Two estates, with their resources and nodes matched by name.
+pub(super) struct EstatePair {
+    sides: [EstateSimulator; 2],
     resources: Vec<(ResourceId, ResourceId)>,
-    /// For each node of the first estate, the one of the second.
+    /// Maps each node of the first estate to the node of the same name in the second.
     nodes: IdVec<NodeId, Option<NodeId>>,
 }
 
-impl Pair {
-    pub(super) fn new(a: Estate, b: Estate, left_out: &[String]) -> Pair {
+impl EstatePair {
+    pub(super) fn new(a: Estate, b: Estate, left_out: &[String]) -> EstatePair {
         let [of_a, of_b] = [&a, &b].map(|estate| {
             let kept = estate.resources.pairs().filter(|(_, resource)| !left_out.contains(&resource.name));
             kept.map(|(id, resource)| (resource.name.clone(), id)).collect::<BTreeMap<_, _>>()
@@ -206,37 +208,39 @@ impl Pair {
             .nodes
             .iter()
             .map(|node| b.cluster.nodes.find(|other| same_name(&node.name, &other.name)));
-        Pair {
-            resources: common(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
+        EstatePair {
+            resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
             nodes: nodes.collect(),
-            sides: [a, b].map(|estate| Side { coupling: Coupling::of(&estate), chain: idle(estate) }),
+            sides: [a, b]
+                .map(|estate| EstateSimulator { coupling: Coupling::of(&estate), chain: idle(estate) }),
         }
     }
 
-    pub(super) fn chains(&mut self) -> [&mut Chain; 2] {
+    pub(super) fn simulations(&mut self) -> [&mut Chain; 2] {
         self.sides.each_mut().map(|side| &mut side.chain)
     }
 
-    /// Simulates a fault, as each of the estates names it.
-    pub(super) fn after(&mut self, faults: [Option<&Action>; 2]) -> Differing {
-        let (a, b) = (self.sides[0].after(faults[0]), self.sides[1].after(faults[1]));
+    /// Simulates the same fault in both estates. `faults` has one action per estate, because their ids
+    /// differ.
+    pub(super) fn simulate_fault(&mut self, faults: [Option<&Action>; 2]) -> DifferingEnds {
+        let (a, b) = (self.sides[0].simulate_fault(faults[0]), self.sides[1].simulate_fault(faults[1]));
         let [mut of_a, mut of_b] = [EndState::default(), EndState::default()];
         for &(in_a, in_b) in &self.resources {
             let [worst, best] = [(&a.worst, &b.worst), (&a.best, &b.best)]
                 .map(|(a, b)| (a.resources[in_a], b.resources[in_b]));
-            let differ = |(a, b): (ResourceEnd, ResourceEnd)| a.badness() != b.badness();
+            let differ = |(a, b): (ResourceEnd, ResourceEnd)| a.severity_key() != b.severity_key();
             let (one, other) = if !differ(worst) && differ(best) { best } else { worst };
             if self.nodes[one.node].map(|node| ResourceEnd { node, ..one }) != Some(other) {
                 one.add_to(&mut of_a, &self.sides[0].chain.scenario.estate, in_a);
                 other.add_to(&mut of_b, &self.sides[1].chain.scenario.estate, in_b);
             }
         }
-        for ([in_a, in_b], (one, other)) in common(&a.worst.clients, &b.worst.clients) {
+        for ([in_a, in_b], (one, other)) in common_entries(&a.worst.clients, &b.worst.clients) {
             let (one, other) =
                 if one == other { (a.best.clients[in_a], b.best.clients[in_b]) } else { (*one, *other) };
             of_a.clients.insert(in_a.clone(), one.name().to_owned());
             of_b.clients.insert(in_b.clone(), other.name().to_owned());
         }
-        Differing { ends: [of_a, of_b], is_complete: a.is_complete && b.is_complete }
+        DifferingEnds { ends: [of_a, of_b], is_complete: a.is_complete && b.is_complete }
     }
 }

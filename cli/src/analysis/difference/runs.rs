@@ -1,4 +1,5 @@
-//! Two sets of runs, paired by title or by the name of their file. Their end states are read from the JSON that `run` and `what-if` write.
+//! Compares two sets of stored runs, read from the JSON output of `run` or `what-if`. Runs are paired by
+//! title or by file name.
 
 use std::collections::BTreeMap;
 
@@ -6,52 +7,53 @@ use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::time::Millis;
 use serde::Deserialize;
 
-use super::compare::{alone, common};
+use super::compare::{common_entries, unmatched_keys};
 use super::comparison::{Comparison, Item};
 use super::{EndState, Resource};
 
-/// No tagged enum: serde would keep the whole trace in memory to find the tag.
+/// The JSON output of `run` or `what-if`. It is not a tagged enum, because serde would buffer the whole trace
+/// to find the tag.
 #[derive(Deserialize)]
-struct Output {
+struct StoredOutput {
     schema: String,
-    runs: Option<Vec<Run>>,
-    run: Option<Run>,
+    runs: Option<Vec<StoredRun>>,
+    run: Option<StoredRun>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Run {
+struct StoredRun {
     title: String,
     #[serde(default)]
     path: String,
     #[serde(rename = "final")]
-    last: Status,
-    clients: Vec<Client>,
-    outages: Vec<Outage>,
+    last: StoredStatus,
+    clients: Vec<StoredRequest>,
+    outages: Vec<StoredOutage>,
     #[serde(default)]
-    data_loss: Vec<Failover>,
+    data_loss: Vec<StoredFailover>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Failover {
+struct StoredFailover {
     role: String,
     loss: String,
     estimate_ms: Option<u64>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Status {
-    resources: BTreeMap<String, ResourceStatus>,
+struct StoredStatus {
+    resources: BTreeMap<String, StoredResource>,
 }
 
 #[derive(Debug, Deserialize)]
-struct ResourceStatus {
+struct StoredResource {
     state: String,
     node: String,
     effective: Option<String>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Client {
+struct StoredRequest {
     at_ms: u64,
     client: String,
     action: String,
@@ -60,19 +62,19 @@ struct Client {
 }
 
 #[derive(Debug, Deserialize)]
-struct Outage {
+struct StoredOutage {
     object: String,
     from_ms: u64,
     to_ms: Option<u64>,
 }
 
-// Earlier name.
 #[deprecated(note = "renamed to `end_states`")]
+#[doc(hidden)]
 pub use end_states as courses;
 
-/// Compares runs of one title, and of the others those of one file name.
+/// Pairs runs by title, then the remaining ones by file name, and compares each pair.
 pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndState>) -> Comparison {
-    // Two runs are meant for each other whatever they are called.
+    // If each side has only one run, the two are paired even if their titles differ.
     if a.len() == 1 && b.len() == 1 && a.keys().ne(b.keys()) {
         let titles = format!("{} | {}", a.keys().next().expect("one"), b.keys().next().expect("one"));
         let renamed =
@@ -88,20 +90,20 @@ pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndSta
         }
     }
     let mut comparison = Comparison::of("runs");
-    for ([title, _], (of_a, of_b)) in common(&a, &b) {
+    for ([title, _], (of_a, of_b)) in common_entries(&a, &b) {
         comparison.compare(title, of_a, of_b);
     }
     comparison.add_unmatched(Item::Run, &a, &b);
     comparison
 }
 
-/// The titles that the other side doesn't have, by the names of their files.
+/// Returns the titles that `others` lacks, grouped by scenario file name.
 fn unpaired_by_file(
     runs: &BTreeMap<String, EndState>,
     others: &BTreeMap<String, EndState>,
 ) -> BTreeMap<String, Vec<String>> {
     let mut titles: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for title in alone(runs, others).0 {
+    for title in unmatched_keys(runs, others).0 {
         if let Some(file) = &runs[title].file {
             titles.entry(file.to_lowercase()).or_default().push(title.to_owned());
         }
@@ -109,12 +111,12 @@ fn unpaired_by_file(
     titles
 }
 
-/// The end states of a JSON text by title; further runs of one title are numbered. The error says why it is none of ours.
+/// Parses `runs/1` or `what-if/1` JSON into end states by title. Duplicate titles get a number.
 pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     let runs = match serde_json::from_str(json) {
-        Ok(Output { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
-        Ok(Output { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],
-        Ok(Output { schema, .. }) => {
+        Ok(StoredOutput { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
+        Ok(StoredOutput { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],
+        Ok(StoredOutput { schema, .. }) => {
             return Err(format!("it is neither runs/1 nor what-if/1: `{schema}` has no runs here"));
         }
         Err(why) => return Err(format!("it is neither runs/1 nor what-if/1: {why}")),
@@ -130,7 +132,7 @@ pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     Ok(titled.collect())
 }
 
-fn end_state(run: Run) -> EndState {
+fn end_state(run: StoredRun) -> EndState {
     let resources = run.last.resources.into_iter().map(|(name, last)| {
         (name, Resource { state: last.state, node: last.node, effective: last.effective })
     });
@@ -141,7 +143,7 @@ fn end_state(run: Run) -> EndState {
     };
     let mut asked: BTreeMap<String, u64> = BTreeMap::new();
     for client in run.clients {
-        // The location in force is part of the answer, not of the question.
+        // The target also names the resolved location, which is a result and must not be part of the key.
         let store = client.target.split(' ').next().unwrap_or_default();
         let question = format!("{} {} {store} at {} ms", client.client, client.action, client.at_ms);
         let times = asked.entry(question.clone()).or_default();

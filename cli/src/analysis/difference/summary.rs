@@ -1,4 +1,4 @@
-//! What got better and what got worse in a comparison: one row for each thing and kind of change.
+//! Summarizes a comparison as table rows: one for each object and kind of change.
 
 use std::collections::BTreeMap;
 
@@ -8,9 +8,9 @@ use callboard_sim::model::time::Millis;
 
 use super::compare::Difference;
 use super::comparison::{Comparison, Item};
-use super::estates::NOTHING;
+use super::estates::NO_FAULT;
 
-/// A kind of change, the most important first.
+/// A kind of change. The variants are sorted by importance, highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ChangeKind {
     RisksData,
@@ -31,30 +31,30 @@ pub(crate) enum Direction {
     Neither,
 }
 
-/// How a thing is on one side.
+/// The result for an object in one of the two compared inputs.
 #[derive(Debug, Clone)]
-pub(crate) enum Condition {
+pub(crate) enum ObjectResult {
     /// A state with its node: `Online@N1`.
     State(String),
     WrongConfiguration,
-    /// `None` if it stays offline.
+    /// The total outage time; `None` if the resource stays offline.
     Outage(Option<Millis>),
-    /// The verdict for a client.
+    /// The verdict on a client's request.
     Access(String),
     /// The data that is lost or at risk.
     Data(DataLoss),
 }
 
-/// One thing that differs, in the most telling of the cases in which it does.
+/// An object that differs, shown with the most significant of the cases in which it does.
 #[derive(Debug, Clone)]
 pub(crate) struct ChangeRow {
     kind: ChangeKind,
     pub(crate) object: String,
-    pub(crate) conditions: [Condition; 2],
+    pub(crate) conditions: [ObjectResult; 2],
     pub(crate) when: String,
     pub(crate) cases: usize,
-    /// By how many milliseconds an outage differs.
-    by: u64,
+    /// The difference between the two outage times, in milliseconds.
+    outage_delta_ms: u64,
 }
 
 impl ChangeRow {
@@ -71,6 +71,7 @@ impl ChangeRow {
     }
 }
 
+/// The improvements and regressions that a comparison found.
 #[derive(Debug, Default)]
 pub(crate) struct Summary {
     /// The number of cases in which something is better.
@@ -78,20 +79,21 @@ pub(crate) struct Summary {
     /// The number of cases in which something is worse.
     pub(crate) worse: usize,
     pub(crate) rows: Vec<ChangeRow>,
-    /// What only the first side has, and what only the second has.
+    /// The items that only the first input has, and those that only the second has.
     pub(crate) unmatched: [Vec<(Item, String)>; 2],
 }
 
 impl Summary {
-    /// `is_service` tells the resources that people ask about from the disks and addresses that go with them.
+    /// Builds the summary. `is_service` selects the resources that users care about, as opposed to supporting
+    /// disks and addresses.
     pub(crate) fn of(comparison: &Comparison, is_service: &dyn Fn(&str) -> bool) -> Summary {
-        // A day without faults says most, then the loss of a node.
-        let weight = |when: &str| (when == NOTHING, comparison.losses.contains(when));
+        // The case without a fault is the most significant, followed by the loss of a node.
+        let weight = |when: &str| (when == NO_FAULT, comparison.losses.contains(when));
         let mut summary = Summary { unmatched: comparison.unmatched.clone(), ..Summary::default() };
         let mut rows: BTreeMap<(ChangeKind, String), ChangeRow> = BTreeMap::new();
         for (cases, difference) in &comparison.differences {
             let when = cases.iter().max_by_key(|when| weight(when)).map_or("", String::as_str);
-            let changes = changes(difference, is_service, when, cases.len());
+            let changes = change_rows(difference, is_service, when, cases.len());
             let count =
                 |direction| cases.len() * usize::from(changes.iter().any(|row| row.direction() == direction));
             summary.better += count(Direction::Better);
@@ -100,7 +102,10 @@ impl Summary {
                 let key = (row.kind, row.object.clone());
                 let merged = match rows.remove(&key) {
                     None => row,
-                    Some(known) if (known.by, weight(&known.when)) >= (row.by, weight(when)) => {
+                    Some(known)
+                        if (known.outage_delta_ms, weight(&known.when))
+                            >= (row.outage_delta_ms, weight(when)) =>
+                    {
                         ChangeRow { cases: known.cases + row.cases, ..known }
                     }
                     Some(known) => ChangeRow { cases: known.cases + row.cases, ..row },
@@ -112,22 +117,22 @@ impl Summary {
     }
 }
 
-fn changes(
+fn change_rows(
     difference: &Difference,
     is_service: &dyn Fn(&str) -> bool,
     when: &str,
     cases: usize,
 ) -> Vec<ChangeRow> {
-    let row = |kind, object: &String, conditions, by| ChangeRow {
+    let row = |kind, object: &String, conditions, outage_delta_ms| ChangeRow {
         kind,
         object: object.clone(),
         conditions,
         when: when.to_owned(),
         cases,
-        by,
+        outage_delta_ms,
     };
     let state = |text: &String, is_wrong| {
-        if is_wrong { Condition::WrongConfiguration } else { Condition::State(text.clone()) }
+        if is_wrong { ObjectResult::WrongConfiguration } else { ObjectResult::State(text.clone()) }
     };
     let mut all = Vec::new();
     for (kind, list) in [
@@ -147,7 +152,7 @@ fn changes(
             all.push(row(
                 kind,
                 &outage.object,
-                lengths.map(|ms| Condition::Outage(ms.map(Millis))),
+                lengths.map(|ms| ObjectResult::Outage(ms.map(Millis))),
                 a.abs_diff(b),
             ));
         }
@@ -159,20 +164,12 @@ fn changes(
             || of_services.is_empty()
             || row.kind == ChangeKind::Stops && !of_services.contains(&ChangeKind::Stops)
     });
-    all.extend(difference.data_loss.iter().map(|(role, losses)| {
-        let is_comparable = match losses {
-            [DataLoss::Possible { estimate: a }, DataLoss::Possible { estimate: b }] => {
-                a.is_some() && b.is_some()
-            }
-            _ => !losses.contains(&DataLoss::Unknown),
-        };
-        let kind = match (is_comparable, losses[0] < losses[1]) {
-            (false, _) => ChangeKind::Other,
-            (true, true) => ChangeKind::RisksData,
-            (true, false) => ChangeKind::ProtectsData,
-        };
-        row(kind, role, losses.map(Condition::Data), 0)
-    }));
+    all.extend(
+        difference
+            .data_loss
+            .iter()
+            .map(|(role, losses)| row(data_loss_kind(losses), role, losses.map(ObjectResult::Data), 0)),
+    );
     all.extend(difference.clients.iter().map(|client| {
         let verdicts = [&client.a, &client.b];
         let kind = match verdicts.map(|verdict| verdict == Verdict::Allowed.name()) {
@@ -180,7 +177,22 @@ fn changes(
             [_, true] => ChangeKind::GainsAccess,
             _ => ChangeKind::Other,
         };
-        row(kind, &client.object, verdicts.map(|verdict| Condition::Access(verdict.clone())), 0)
+        row(kind, &client.object, verdicts.map(|verdict| ObjectResult::Access(verdict.clone())), 0)
     }));
     all
+}
+
+/// Classifies a change in data loss. An unknown loss or estimate is neither better nor worse.
+fn data_loss_kind(losses: &[DataLoss; 2]) -> ChangeKind {
+    let is_comparable = match losses {
+        [DataLoss::Possible { estimate: a }, DataLoss::Possible { estimate: b }] => {
+            a.is_some() && b.is_some()
+        }
+        _ => !losses.contains(&DataLoss::Unknown),
+    };
+    match (is_comparable, losses[0] < losses[1]) {
+        (false, _) => ChangeKind::Other,
+        (true, true) => ChangeKind::RisksData,
+        (true, false) => ChangeKind::ProtectsData,
+    }
 }

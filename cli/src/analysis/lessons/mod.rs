@@ -14,6 +14,7 @@ use crate::library;
 pub use answer::{Answer, Disagreement, answer};
 pub use cited::{Cited, cited};
 #[deprecated(note = "renamed to `Situation`")]
+#[doc(hidden)]
 pub use facts::Situation as Stage;
 pub use facts::{Fact, Situation};
 

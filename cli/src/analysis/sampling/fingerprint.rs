@@ -1,14 +1,15 @@
-//! Tells whether shards are of one estate. What its files say decides: not their place, layout or encoding, nor the version of
-//! the program.
+//! Fingerprints an estate, so that `merge` can check that all shards sampled the same one.
+//!
+//! Only the content of the files counts, not their path, formatting or encoding, nor the program version.
 
 use callboard_validator::source::Sources;
 use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::text::fingerprint;
 
-/// Of an estate, which was read first, and the files that it names.
+/// Hashes an estate file, which must be the first source, and the files that it refers to.
 pub(crate) fn of(sources: &Sources) -> String {
-    let estate = sources.first().map(|id| of_value(&tree::parse(id, &sources.get(id).text).0));
+    let estate = sources.first().map(|id| hash_value(&tree::parse(id, &sources.get(id).text).0));
     let artefacts = sources
         .iter()
         .skip(1)
@@ -17,15 +18,15 @@ pub(crate) fn of(sources: &Sources) -> String {
     fingerprint(&estate.as_deref().into_iter().chain(artefacts).collect::<Vec<_>>())
 }
 
-fn of_value(value: &Tree) -> String {
+fn hash_value(value: &Tree) -> String {
     let parts = match &value.node {
         Node::Table(entries) => {
             let mut entries: Vec<String> =
-                entries.iter().map(|(key, value)| fingerprint(&[&key.value, &of_value(value)])).collect();
+                entries.iter().map(|(key, value)| fingerprint(&[&key.value, &hash_value(value)])).collect();
             entries.sort();
             entries
         }
-        Node::Array(items) => items.iter().map(of_value).collect(),
+        Node::Array(items) => items.iter().map(hash_value).collect(),
         Node::String(text) => vec![text.clone()],
         Node::Integer(number) => vec![number.to_string()],
         Node::Float(number) => vec![number.to_string()],

@@ -1,4 +1,5 @@
-//! Samples: many simulated runs, shared among the cores, until they are enough or somebody interrupts.
+//! Monte Carlo sampling: simulates runs on all cores until the count or precision is reached, or the user
+//! interrupts.
 
 pub(crate) mod fingerprint;
 pub mod shard_range;
@@ -9,9 +10,14 @@ pub mod worker_pool;
 use callboard_sim::sample::rare::RareTally;
 use callboard_sim::sample::tally::Tally;
 
-// Earlier names.
+#[deprecated(note = "renamed to `shard_range`")]
+#[doc(hidden)]
 pub use shard_range as part;
+#[deprecated(note = "renamed to `simulate`")]
+#[doc(hidden)]
 pub use simulate as drawing;
+#[deprecated(note = "renamed to `worker_pool`")]
+#[doc(hidden)]
 pub use worker_pool as crowd;
 
 impl worker_pool::Sum for Tally {

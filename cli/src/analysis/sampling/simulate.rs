@@ -14,37 +14,39 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::progress::Progress;
 
-// Earlier names.
 #[deprecated(note = "renamed to `SamplingOptions`")]
+#[doc(hidden)]
 pub use SamplingOptions as Terms;
 #[deprecated(note = "renamed to `runs`")]
+#[doc(hidden)]
 pub use runs as lives;
 
-/// Each thread has a cache of its own: more than this would cost memory and gain nothing.
+/// Maximum threads per core. Each thread has its own cache, so more would only cost memory.
 const THREADS_PER_CORE: usize = 4;
 
-/// How many runs, and how they are drawn.
+/// The size, seed and stopping rule of a sample.
 #[derive(Debug, Clone)]
 pub struct SamplingOptions {
-    /// The runs, by number.
+    /// The numbers of the runs to simulate.
     pub lives: Range<u64>,
     /// Seed for random times and choices.
     pub seed: u64,
     /// Number of threads; the result is the same (default: one per core).
     pub threads: Option<usize>,
-    /// The half-width of the interval, as a share of the unavailability, at which it is enough.
+    /// The relative precision at which to stop early: the confidence interval's half-width divided by the
+    /// mean unavailability.
     pub precision: Option<f64>,
-    /// How sure the interval is to be.
+    /// The confidence level of the interval.
     pub confidence: Confidence,
 }
 
 impl SamplingOptions {
-    fn are_met_by(&self, half: f64, mean: f64) -> bool {
+    fn is_precise_enough(&self, half: f64, mean: f64) -> bool {
         mean > 0.0 && self.precision.is_some_and(|wanted| half <= wanted * mean)
     }
 }
 
-/// Simulates runs of the length that the study says.
+/// Simulates fixed-length runs of the estate, and adds up their downtime.
 pub fn runs(
     options: &SamplingOptions,
     study: &SampledEstate,
@@ -53,7 +55,7 @@ pub fn runs(
     let parts = study.watch.parts(&study.scenario.estate);
     let is_enough = |tally: &Tally| {
         let found = estimate::unavailability(tally, study.length(), parts, options.confidence);
-        found.is_some_and(|found| options.are_met_by(found.high - found.mean, found.mean))
+        found.is_some_and(|found| options.is_precise_enough(found.high - found.mean, found.mean))
     };
     let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, Tally> {
@@ -64,10 +66,11 @@ pub fn runs(
         })
     };
     let nothing = Tally::of_nothing(study.causes().count(), study.scenario.estate.rates.package_runs.len());
-    draw(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
+    run_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
 
-/// Simulates cycles from recovery to recovery, with failures more frequent than they are.
+/// Estimates rare outages by importance sampling: simulates failure-and-repair cycles with raised failure
+/// rates.
 pub fn cycles(
     options: &SamplingOptions,
     study: &SampledEstate,
@@ -77,7 +80,9 @@ pub fn cycles(
     let parts = study.watch.parts(&study.scenario.estate);
     let is_enough = |tally: &RareTally| {
         let found = tally.share(parts);
-        found.is_some_and(|(share, error)| options.are_met_by(options.confidence.normal() * error, share))
+        found.is_some_and(|(share, error)| {
+            options.is_precise_enough(options.confidence.normal() * error, share)
+        })
     };
     let (cache, stop) = (&CacheSize::default(), &*io.stop.clone());
     let worker = || -> Worker<'_, RareTally> {
@@ -91,22 +96,23 @@ pub fn cycles(
     };
     let nothing = RareTally::default();
     let pool = WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop };
-    Ok(draw(options, &pool, cache, io))
+    Ok(run_pool(options, &pool, cache, io))
 }
 
-/// The most that the caches of all threads have taken, in bytes.
+/// The sum of the peak cache sizes of all threads, in bytes.
 #[derive(Default)]
 struct CacheSize(AtomicUsize);
 
 impl CacheSize {
-    /// The cache of one thread takes so much by now. One that is of no use is dropped, and then takes nothing.
+    /// Records one thread's current cache size. `own` tracks that thread's peak, because a cache that does
+    /// not help is dropped.
     fn update(&self, own: &mut usize, now: usize) {
         self.0.fetch_add(now.saturating_sub(*own), Ordering::Relaxed);
         *own = now.max(*own);
     }
 }
 
-fn draw<S: Sum>(
+fn run_pool<S: Sum>(
     options: &SamplingOptions,
     pool: &WorkerPool<'_, '_, S>,
     cache: &CacheSize,
@@ -121,6 +127,6 @@ fn draw<S: Sum>(
     };
     let progress = Progress::start("simulating runs", io);
     let Range { start, end } = options.lives;
-    let drawn = pool.draw(&request, |simulated| progress.at(simulated - start, end - start));
-    Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..drawn })
+    let result = pool.run(&request, |simulated| progress.at(simulated - start, end - start));
+    Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })
 }

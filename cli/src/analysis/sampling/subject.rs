@@ -1,4 +1,4 @@
-//! What counts as available, by the names of an estate.
+//! Resolves `sample --of`: the roles or resources whose availability is measured.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -9,23 +9,23 @@ use callboard_validator::words::names::{means_resource, means_role};
 
 use crate::error::Error;
 
-/// The word for the cluster's quorum.
-const QUORUM: &str = "quorum";
-/// The word for the share of nodes that run.
-const NODES: &str = "nodes";
+/// The `--of` keyword that measures whether the cluster has quorum.
+const QUORUM_KEYWORD: &str = "quorum";
+/// The `--of` keyword that measures the fraction of nodes that are up.
+const NODES_KEYWORD: &str = "nodes";
 
-/// What is watched, and how reports say it.
+/// The part of the cluster whose availability a sample measures.
 #[derive(Debug, Clone)]
 pub struct Subject {
-    /// What is watched.
+    /// The condition that counts as available.
     pub watch: Availability,
-    /// In words.
+    /// The description for reports, such as `SQL and SSIS`.
     pub text: String,
 }
 
 const ANY_OF: &str = "any of ";
 
-/// A subject as results and shards store it: the inverse of [`Subject::text`].
+/// A subject parsed back from [`Subject::text`], which is how results and shards store it.
 pub(crate) enum StoredSubject<'a> {
     Quorum,
     Nodes,
@@ -38,37 +38,37 @@ pub(crate) enum StoredSubject<'a> {
 impl<'a> StoredSubject<'a> {
     pub(crate) fn parse(text: &'a str) -> Self {
         match (text, text.strip_prefix(ANY_OF)) {
-            (QUORUM, _) => StoredSubject::Quorum,
-            (NODES, _) => StoredSubject::Nodes,
+            (QUORUM_KEYWORD, _) => StoredSubject::Quorum,
+            (NODES_KEYWORD, _) => StoredSubject::Nodes,
             (_, Some(names)) => StoredSubject::Any(names.split(" or ").collect()),
             _ => StoredSubject::All(text.split(" and ").collect()),
         }
     }
 }
 
-/// Groups and resources by name, `quorum` or `nodes`; without a name every group but the core group. With `any` one of
-/// them is enough.
+/// Resolves role and resource names, `quorum` or `nodes`. No names means every role except the core group.
+/// With `any`, one of them being online is enough.
 pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, Error> {
     if let [name] = names {
         let of = |watch| Ok(Subject { watch, text: name.to_lowercase() });
         match name.to_lowercase().as_str() {
-            QUORUM => return of(Availability::Quorum),
-            NODES => return of(Availability::Nodes),
+            QUORUM_KEYWORD => return of(Availability::Quorum),
+            NODES_KEYWORD => return of(Availability::Nodes),
             _ => {}
         }
     }
-    let parts: Vec<Part> = match names.is_empty() {
-        true => roles(estate),
+    let parts: Vec<NamedResources> = match names.is_empty() {
+        true => default_roles(estate),
         false => names
             .iter()
-            .flat_map(|list| lists::names(list, |name| part(estate, name).is_ok()))
-            .map(|name| part(estate, name))
+            .flat_map(|list| lists::names(list, |name| resolve_name(estate, name).is_ok()))
+            .map(|name| resolve_name(estate, name))
             .collect::<Result<_, _>>()?,
     };
     let (named, resources): (Vec<String>, Vec<Vec<ResourceId>>) = parts.into_iter().unzip();
     let (glue, kind) = if any { (" or ", ANY_OF) } else { (" and ", "") };
     let text = match named.len() {
-        0 => NODES.to_owned(),
+        0 => NODES_KEYWORD.to_owned(),
         1 => named[0].clone(),
         _ => format!("{kind}{}", named.join(glue)),
     };
@@ -80,31 +80,33 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
     Ok(Subject { watch, text })
 }
 
-type Part = (String, Vec<ResourceId>);
+type NamedResources = (String, Vec<ResourceId>);
 
-/// Every group but the core group that has anything to bring online. What is switched off counts only if everything is.
-fn roles(estate: &Estate) -> Vec<Part> {
+/// Returns every non-empty role except the core group. Roles that start offline are included only if all
+/// roles do.
+fn default_roles(estate: &Estate) -> Vec<NamedResources> {
     let roles = estate.groups.pairs().filter(|(_, group)| !group.core && !group.resources.is_empty());
-    let (running, off): (Vec<Part>, Vec<Part>) = roles
-        .map(|(id, _)| role(estate, id))
+    let (running, off): (Vec<NamedResources>, Vec<NamedResources>) = roles
+        .map(|(id, _)| role_resources(estate, id))
         .partition(|(_, needed)| needed.iter().any(|one| estate.resources[*one].starts_online));
     if running.is_empty() { off } else { running }
 }
 
-fn role(estate: &Estate, role: GroupId) -> Part {
+fn role_resources(estate: &Estate, role: GroupId) -> NamedResources {
     (estate.groups[role].name.clone(), estate.needed_in(role).collect())
 }
 
-fn part(estate: &Estate, name: &str) -> Result<Part, Error> {
+fn resolve_name(estate: &Estate, name: &str) -> Result<NamedResources, Error> {
     if let Some(group) = estate.groups.find(|group| means_role(name, &group.name)) {
-        return Ok(role(estate, group));
+        return Ok(role_resources(estate, group));
     }
     if let Some(resource) = estate.resources.find(|resource| means_resource(name, &resource.name)) {
         return Ok((estate.resources[resource].name.clone(), vec![resource]));
     }
     let names = estate.groups.iter().map(|group| group.name.as_str());
-    let names =
-        names.chain(estate.resources.iter().map(|resource| resource.name.as_str())).chain([QUORUM, NODES]);
+    let names = names
+        .chain(estate.resources.iter().map(|resource| resource.name.as_str()))
+        .chain([QUORUM_KEYWORD, NODES_KEYWORD]);
     Err(Error::UnknownName {
         kind: "role or resource",
         name: name.to_owned(),

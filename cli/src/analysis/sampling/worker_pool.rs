@@ -1,4 +1,5 @@
-//! Many simulated runs, shared among threads in blocks. No result depends on which thread simulated which.
+//! A thread pool that simulates runs in blocks. The result does not depend on which thread simulates which
+//! run.
 
 use std::ops::Range;
 use std::sync::Mutex;
@@ -6,76 +7,84 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 use std::time::Duration;
 
-/// Runs that a thread takes at once.
-const BLOCK: u64 = 16;
-/// Runs after which it is first checked whether they are enough; each further check is at twice as many.
+/// The number of runs that a thread claims at a time.
+const BLOCK_SIZE: u64 = 16;
+/// The number of runs before the first check of the stopping rule. The number doubles for each further check.
 const FIRST_CHECK: u64 = 256;
 /// How often progress is reported.
 const REPORT_INTERVAL: Duration = Duration::from_millis(250);
 
-// Earlier names.
 #[deprecated(note = "renamed to `PoolResult`")]
+#[doc(hidden)]
 pub use PoolResult as Drawn;
 #[deprecated(note = "renamed to `Request`")]
+#[doc(hidden)]
 pub use Request as Asked;
 #[deprecated(note = "renamed to `WorkerPool`")]
+#[doc(hidden)]
 pub use WorkerPool as Crowd;
 
-/// What a pool is to simulate.
+/// The runs that a worker pool should simulate, and on how many threads.
 #[derive(Debug, Clone)]
 pub struct Request {
-    /// The runs, by number.
+    /// The numbers of the runs to simulate.
     pub lives: Range<u64>,
-    /// How many threads.
+    /// The number of worker threads.
     pub threads: usize,
-    /// Whether fewer runs may be enough.
+    /// Whether the pool may stop early once the stopping rule is met.
     pub may_end: bool,
 }
 
-/// What the runs of a pool add up to.
+/// The accumulated result of a worker pool.
 #[derive(Debug, Clone)]
 pub struct PoolResult<S> {
-    /// The sums.
+    /// The totals over all simulated runs.
     pub sum: S,
-    /// Whether every run that was asked for was simulated, or fewer were enough.
+    /// Whether all requested runs were simulated or the stopping rule was met.
     pub complete: bool,
-    /// What the caches of the workers took, where their maker counts it.
+    /// The peak memory of the workers' caches. The pool leaves it 0 for the caller to fill in.
     pub cache_bytes: usize,
 }
 
-/// What is added up: in whatever order, to the same.
+/// An accumulator of run results. Merging must give the same result in any order.
 pub trait Sum: Clone + Send {
-    /// Adds another.
+    /// Adds the totals of `other` to this accumulator.
     fn merge(&mut self, other: &Self);
-    /// How many runs are in it.
+    /// Returns the number of accumulated runs.
     fn lives(&self) -> u64;
 }
 
-/// Simulates one run after another, each by its number, and adds it.
+/// A closure that simulates the run with the given number, and adds its result to the accumulator.
 pub type Worker<'a, S> = Box<dyn FnMut(u64, &mut S) + 'a>;
 
 /// Threads that simulate runs and add them up.
 pub struct WorkerPool<'a, 'w, S> {
-    /// Nothing added up yet.
+    /// The empty accumulator.
     pub nothing: S,
     /// Makes a worker for a thread.
     pub worker: &'a (dyn Fn() -> Worker<'w, S> + Sync),
-    /// Whether what was added up is enough.
+    /// The stopping rule: returns true if the totals so far are precise enough.
     pub is_enough: &'a dyn Fn(&S) -> bool,
-    /// Set when somebody interrupts.
+    /// The flag that Ctrl-C sets.
     pub stop: &'a AtomicBool,
 }
 
 impl<S: Sum> WorkerPool<'_, '_, S> {
-    /// Simulates until there are as many runs as asked for, until they are enough, or until somebody interrupts. `tell`
-    /// hears how many there are, a few times a second.
-    pub fn draw(&self, request: &Request, mut tell: impl FnMut(u64)) -> PoolResult<S> {
+    #[deprecated(note = "renamed to `run`")]
+    #[doc(hidden)]
+    pub fn draw(&self, request: &Request, on_progress: impl FnMut(u64)) -> PoolResult<S> {
+        self.run(request, on_progress)
+    }
+
+    /// Simulates until all requested runs are done, the stopping rule is met, or the user interrupts. Calls
+    /// `on_progress` with the run count a few times per second.
+    pub fn run(&self, request: &Request, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {
             let check = request.lives.start + (sum.lives() * 2).max(FIRST_CHECK);
             let end = if request.may_end { check.min(request.lives.end) } else { request.lives.end };
-            sum.merge(&self.round(request.threads, next..end, &mut tell));
+            sum.merge(&self.simulate_range(request.threads, next..end, &mut on_progress));
             next = end;
             if self.stop.load(Ordering::Relaxed) || (request.may_end && (self.is_enough)(&sum)) {
                 break;
@@ -85,7 +94,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
         PoolResult { complete: enough && sum.lives() == next - request.lives.start, sum, cache_bytes: 0 }
     }
 
-    fn round(&self, threads: usize, lives: Range<u64>, tell: &mut impl FnMut(u64)) -> S {
+    fn simulate_range(&self, threads: usize, lives: Range<u64>, on_progress: &mut impl FnMut(u64)) -> S {
         let sum = Mutex::new(self.nothing.clone());
         let (next, simulated) = (AtomicU64::new(lives.start), AtomicU64::new(0));
         let worker = self.worker;
@@ -95,11 +104,11 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
                 let mut own = nothing.lock().expect("no thread panics while it copies").clone();
                 let mut simulate = worker();
                 loop {
-                    let from = next.fetch_add(BLOCK, Ordering::Relaxed);
+                    let from = next.fetch_add(BLOCK_SIZE, Ordering::Relaxed);
                     if from >= lives.end || stop.load(Ordering::Relaxed) {
                         break;
                     }
-                    let to = from.saturating_add(BLOCK).min(lives.end);
+                    let to = from.saturating_add(BLOCK_SIZE).min(lives.end);
                     (from..to)
                         .take_while(|_| !stop.load(Ordering::Relaxed))
                         .for_each(|number| simulate(number, &mut own));
@@ -107,8 +116,9 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
                 }
                 sum.lock().expect("no thread panics while it adds").merge(&own);
             };
-            let useful = usize::try_from((lives.end - lives.start).div_ceil(BLOCK)).unwrap_or(usize::MAX);
-            // Where the system has no more threads to give, those that there are do the work.
+            let useful =
+                usize::try_from((lives.end - lives.start).div_ceil(BLOCK_SIZE)).unwrap_or(usize::MAX);
+            // If the system refuses to spawn more threads, the existing ones do all the work.
             let workers: Vec<_> = (0..threads.max(1).min(useful))
                 .map_while(|_| thread::Builder::new().spawn_scoped(scope, work).ok())
                 .collect();
@@ -118,7 +128,7 @@ impl<S: Sum> WorkerPool<'_, '_, S> {
             while workers.iter().any(|worker| !worker.is_finished()) {
                 let so_far = simulated.load(Ordering::Relaxed);
                 thread::park_timeout(REPORT_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));
-                tell(lives.start + so_far);
+                on_progress(lives.start + so_far);
             }
         });
         sum.into_inner().expect("no thread panics while it adds")

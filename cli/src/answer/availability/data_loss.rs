@@ -9,28 +9,28 @@ use callboard_sim::run::Failover;
 use callboard_sim::verdict::Effects;
 use callboard_sim::world::World;
 
-use super::{READ_REPLICAS, group};
+use super::{READ_REPLICAS, group_name};
 use crate::answer::wording::{node, nodes};
 use crate::text::phrases::{agree, duration, host, list};
 
-/// Maximum groups that get a sentence of their own.
+/// Maximum number of availability groups that get their own sentence.
 const MAX_LISTED: usize = 2;
 
-/// A clause for each failover that has happened and can have lost data.
+/// Returns a clause for each completed failover that may have lost data.
 pub(in crate::answer) fn losses(estate: &Estate, world: &World, effects: &Effects) -> Vec<String> {
     let clause = |failover: &Failover| {
         let to = node(estate, failover.to);
         format!(
             "committed data of {} can be lost: {to} {}",
-            databases(estate, failover),
-            lag(estate, world, failover)
+            database_names(estate, failover),
+            describe_lag(estate, world, failover)
         )
     };
     effects.availability.losses().take(MAX_LISTED).map(clause).collect()
 }
 
-/// The sentences about the failovers that groups wait for.
-pub(in crate::answer) fn awaited(estate: &Estate, world: &World, effects: &Effects) -> Vec<String> {
+/// Returns a sentence on data loss for each availability group that is waiting for a manual failover.
+pub(in crate::answer) fn pending_failovers(estate: &Estate, world: &World, effects: &Effects) -> Vec<String> {
     let is_lost = |one: &Failover| {
         effects.lost.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
     };
@@ -38,10 +38,13 @@ pub(in crate::answer) fn awaited(estate: &Estate, world: &World, effects: &Effec
         effects.availability.failovers.iter().filter(|one| one.at.is_none() && is_lost(one)).collect();
     waiting.sort_by_key(|failover| std::cmp::Reverse(failover.loss));
     let sentence = |failover: &Failover| {
-        let (to, data) = (node(estate, failover.to), databases(estate, failover));
+        let (to, data) = (node(estate, failover.to), database_names(estate, failover));
         match failover.loss {
             DataLoss::Possible { .. } => {
-                format!("going on with {to} can lose data of {data}: it {}", lag(estate, world, failover))
+                format!(
+                    "going on with {to} can lose data of {data}: it {}",
+                    describe_lag(estate, world, failover)
+                )
             }
             _ if failover.rests_on.is_some() => {
                 format!(
@@ -54,8 +57,8 @@ pub(in crate::answer) fn awaited(estate: &Estate, world: &World, effects: &Effec
     waiting.into_iter().take(MAX_LISTED).map(sentence).collect()
 }
 
-/// The sentence for a run all of whose failovers have happened and lose nothing.
-pub(in crate::answer) fn none(estate: &Estate, effects: &Effects) -> Option<String> {
+/// Returns the "no data is lost" sentence, if every failover has completed without loss.
+pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &Effects) -> Option<String> {
     let all = &effects.availability.failovers;
     if all.is_empty() || all.iter().any(|one| one.at.is_none() || one.loss != DataLoss::None) {
         return None;
@@ -71,11 +74,12 @@ pub(in crate::answer) fn none(estate: &Estate, effects: &Effects) -> Option<Stri
     Some(format!("No committed data is lost: {} {why}", nodes(estate, targets)))
 }
 
-/// What the estate does not tell about the data.
+/// Lists the facts about data loss that the estate does not state.
 pub(in crate::answer) fn unknown(estate: &Estate, effects: &Effects) -> Vec<String> {
     let groups = |wanted: fn(&Failover) -> bool| {
         let failovers = effects.availability.failovers.iter().filter(|one| wanted(one));
-        let names: BTreeSet<String> = failovers.map(|one| group(estate, one.availability_group)).collect();
+        let names: BTreeSet<String> =
+            failovers.map(|one| group_name(estate, one.availability_group)).collect();
         (!names.is_empty()).then(|| list(names, "and"))
     };
     let unstated =
@@ -90,8 +94,8 @@ pub(in crate::answer) fn unknown(estate: &Estate, effects: &Effects) -> Vec<Stri
     unstated.into_iter().chain(unmeasured).collect()
 }
 
-/// A loss, for a cell of a table.
-pub(in crate::answer) fn in_short(loss: DataLoss) -> String {
+/// Describes a data loss in a few words, for a table cell.
+pub(in crate::answer) fn short_label(loss: DataLoss) -> String {
     match loss {
         DataLoss::None => "no data at risk".to_owned(),
         DataLoss::Unknown => "data loss unknown".to_owned(),
@@ -102,16 +106,16 @@ pub(in crate::answer) fn in_short(loss: DataLoss) -> String {
     }
 }
 
-/// The databases of a group, or the group where they are not known.
-fn databases(estate: &Estate, failover: &Failover) -> String {
+/// Names the databases of an availability group, or the group itself if they are unknown.
+fn database_names(estate: &Estate, failover: &Failover) -> String {
     match estate.availability_group(failover.availability_group).and_then(|group| group.databases.as_ref()) {
         Some(names) if !names.is_empty() => list(names.iter().map(|name| host(name)), "and"),
-        _ => group(estate, failover.availability_group),
+        _ => group_name(estate, failover.availability_group),
     }
 }
 
-/// Why the new primary can lack data, and how much, as a predicate.
-fn lag(estate: &Estate, world: &World, failover: &Failover) -> String {
+/// Describes why and how far the new primary lags behind, such as "is asynchronous".
+fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
     let is_asynchronous = failover.replica.is_some_and(|one| !world.replica(one).modes.is_synchronous());
     let state = match (is_asynchronous, failover.at) {
         (true, _) => "is asynchronous",

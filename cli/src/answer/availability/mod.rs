@@ -1,4 +1,4 @@
-//! Words for the effects of a run on availability groups.
+//! Describes the effects of a run on SQL Server availability groups.
 
 pub(super) mod data_loss;
 pub(super) mod notes;
@@ -11,11 +11,11 @@ use callboard_sim::model::ids::ResourceId;
 
 use super::wording::role;
 
-/// The way to learn the replicas of a group and their states.
+/// The advice on how to find out the replicas of an availability group and their states.
 pub(super) const READ_REPLICAS: &str =
     "run the query of `callboard import --query` on the primary, and import its result";
 
-/// A group, by the name of its role.
-fn group(estate: &Estate, availability_group: ResourceId) -> String {
+/// Returns the quoted name of an availability group's role.
+fn group_name(estate: &Estate, availability_group: ResourceId) -> String {
     role(estate, estate.resources[availability_group].group)
 }

@@ -1,4 +1,4 @@
-//! Sentences about what a failover leaves behind: suspended replicas, clients of the listener, and SSISDB.
+//! Sentences about the side effects of a failover: suspended replicas, listener clients, and SSISDB.
 
 use std::collections::BTreeSet;
 
@@ -8,23 +8,24 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::run::ListenerChange;
 use callboard_sim::verdict::{Effects, MissingEvidence};
 
-use super::{data_loss, group, recovery};
+use super::{data_loss, group_name, recovery};
 use crate::answer::wording::{nodes, resource};
 use crate::json::answer::AnswerV1;
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::text::phrases::{duration, list};
 
-/// Adds those sentences, and the same for programs.
+/// Adds the side effects of the failovers to the answer, as sentences and as JSON fields.
 pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, effects: &Effects) {
     let availability = &effects.availability;
     answer.data_loss = availability.failovers.iter().map(|one| DataLossV1::of(estate, one)).collect();
     answer.unknown.extend(data_loss::unknown(estate, effects));
     let is_back = |one: &&_| effects.lost.iter().all(|lost| !lost.impact.resources.contains(*one));
     let blocked: Vec<String> =
-        availability.blocked.iter().filter(is_back).map(|one| group(estate, *one)).collect();
+        availability.blocked.iter().filter(is_back).map(|one| group_name(estate, *one)).collect();
     if !blocked.is_empty() {
         answer.sentences.push(format!(
-            "While too few secondaries are synchronized, the cluster shows {} as Online, but nothing can be committed (988).",
+            "While too few secondaries are synchronized, the cluster shows {} as Online, but nothing can \
+             be committed (988).",
             list(blocked, "and")
         ));
     }
@@ -35,8 +36,9 @@ pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, effects: &E
         .extend(restarts.into_iter().map(|remedy| format!("{remedy}: the cluster does not do that.")));
     for one in &availability.suspended {
         answer.sentences.push(format!(
-            "Data movement of {} to {} is suspended, so no replica can take over, and the log of the primary grows.",
-            group(estate, one.availability_group),
+            "Data movement of {} to {} is suspended, so no replica can take over, and the log of the \
+             primary grows.",
+            group_name(estate, one.availability_group),
             nodes(estate, one.nodes)
         ));
         answer.to_do.push(recovery::resume(estate, one.availability_group, one.nodes, one.diverged));
@@ -50,7 +52,7 @@ pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, effects: &E
     add_catalog(answer, estate, effects);
 }
 
-/// One sentence for all listeners whose clients notice the same.
+/// Adds one sentence for each set of listeners whose clients see the same delay.
 fn add_listeners(answer: &mut AnswerV1, estate: &Estate, listeners: &[&ListenerChange]) {
     let mut delays: Vec<ClientDelay> = Vec::new();
     for delay in listeners.iter().map(|change| change.delay(false)) {
@@ -64,14 +66,16 @@ fn add_listeners(answer: &mut AnswerV1, estate: &Estate, listeners: &[&ListenerC
         answer.sentences.push(match delay {
             ClientDelay::None => format!("All clients of {names} connect at once."),
             ClientDelay::TriesOfflineAddress => format!(
-                "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the address that is \
-                 offline, before a failover as after it: about every second connection waits {} or times out. \
-                 For those, set RegisterAllProvidersIP to 0 and a short HostRecordTTL.",
+                "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the \
+                 address that is offline, before a failover as after it: about every second connection \
+                 waits {} or times out. For those, set RegisterAllProvidersIP to 0 and a short \
+                 HostRecordTTL.",
                 duration(OFFLINE_ADDRESS_TIMEOUT)
             ),
             ClientDelay::KeepsOldAddress { up_to } => format!(
-                "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address for up to {} \
-                 (HostRecordTTL) plus the time of DNS replication, because RegisterAllProvidersIP is 0.",
+                "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address \
+                 for up to {} (HostRecordTTL) plus the time of DNS replication, because \
+                 RegisterAllProvidersIP is 0.",
                 duration(up_to)
             ),
         });
@@ -83,9 +87,10 @@ fn add_catalog(answer: &mut AnswerV1, estate: &Estate, effects: &Effects) {
     for (of, duty) in &effects.availability.catalog_duties {
         match duty {
             CatalogDuty::RemoveBeforeUpdate => {
-                let name = group(estate, *of);
+                let name = group_name(estate, *of);
                 answer.sentences.push(format!(
-                    "An update of SQL Server can't patch SSISDB inside {name}: it can fail, and the instance then does not start (912)."
+                    "An update of SQL Server can't patch SSISDB inside {name}: it can fail, and the \
+                     instance then does not start (912)."
                 ));
                 answer.to_do.insert(
                     0,

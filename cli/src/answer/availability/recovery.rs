@@ -1,4 +1,4 @@
-//! Sentences for an availability group that stays down and for an order to it that fails, with what a person has to do.
+//! Explains why an availability group stays down or refuses an action, and what an administrator must do.
 
 use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::model::availability_group::SystemPermission;
@@ -9,13 +9,13 @@ use callboard_sim::verdict::OrderFailure;
 use callboard_sim::verdict::availability::{GroupCause, GroupOutage, Obstacle, ReplicaRefusal, UnfitReplica};
 use callboard_sim::world::reason::Reason;
 
-use super::group;
+use super::group_name;
 use crate::answer::wording::{node, nodes};
 use crate::text::phrases::{duration, list};
 use crate::text::tsql;
 
-/// An obstacle as a clause.
-fn obstacle(estate: &Estate, obstacle: Obstacle, on: NodeId) -> String {
+/// Describes why a replica cannot become the primary, as a clause.
+fn describe_obstacle(estate: &Estate, obstacle: Obstacle, on: NodeId) -> String {
     let on = node(estate, on);
     match obstacle {
         Obstacle::SystemLacksPermissions => format!("NT AUTHORITY\\SYSTEM lacks permissions on {on} (41131)"),
@@ -35,17 +35,18 @@ fn obstacle(estate: &Estate, obstacle: Obstacle, on: NodeId) -> String {
     }
 }
 
-fn obstacles(estate: &Estate, unfit: &[UnfitReplica]) -> String {
-    let mut clauses: Vec<String> = unfit.iter().map(|one| obstacle(estate, one.obstacle, one.node)).collect();
+fn describe_obstacles(estate: &Estate, unfit: &[UnfitReplica]) -> String {
+    let mut clauses: Vec<String> =
+        unfit.iter().map(|one| describe_obstacle(estate, one.obstacle, one.node)).collect();
     clauses.dedup();
     list(clauses, "and")
 }
 
-/// The reason why a group stays down, as a clause.
+/// Describes why an availability group stays down, as a clause.
 pub(in crate::answer) fn reason(estate: &Estate, outage: &GroupOutage) -> String {
-    let name = group(estate, outage.availability_group);
+    let name = group_name(estate, outage.availability_group);
     let primary = || match outage.primary_obstacle {
-        Some(one) => obstacle(estate, one, outage.primary),
+        Some(one) => describe_obstacle(estate, one, outage.primary),
         None => format!("{name} has failed"),
     };
     match &outage.cause {
@@ -57,7 +58,7 @@ pub(in crate::answer) fn reason(estate: &Estate, outage: &GroupOutage) -> String
             "the cluster shows {name} as Online, but nothing can be committed (988): \
              REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}{}{}",
             if unfit.is_empty() { "" } else { ", and " },
-            obstacles(estate, unfit)
+            describe_obstacles(estate, unfit)
         ),
         GroupCause::FailoverThreshold { limit, period } => format!(
             "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
@@ -68,12 +69,12 @@ pub(in crate::answer) fn reason(estate: &Estate, outage: &GroupOutage) -> String
             format!("{}, and there is no other replica", primary())
         }
         GroupCause::NoTarget(unfit) => {
-            format!("{}, and no replica takes over: {}", primary(), obstacles(estate, unfit))
+            format!("{}, and no replica takes over: {}", primary(), describe_obstacles(estate, unfit))
         }
     }
 }
 
-/// What a person does for a group that stays down.
+/// Returns the advice for bringing an availability group back online.
 pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String {
     let (resource, name) = (outage.availability_group, &estate.resources[outage.availability_group].name);
     if let GroupCause::TooFewSecondaries { unfit, .. } = &outage.cause {
@@ -97,7 +98,7 @@ pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String 
             return format!(
                 "Resume {}, and bring {} online there.",
                 node(estate, outage.primary),
-                group(estate, resource)
+                group_name(estate, resource)
             );
         }
         Some(one) if one.obstacle == Obstacle::SystemLacksPermissions && !is_lossless => {
@@ -108,7 +109,7 @@ pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String 
         }
         _ => {}
     }
-    let restore = restore(estate, outage, is_lossless);
+    let restore = lossless_repair(estate, outage, is_lossless);
     let Some((recovery, on)) = outage.recovery else {
         return match restore {
             Some(restore) => {
@@ -117,17 +118,19 @@ pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String 
                 let otherwise = nearest.filter(is_stale).map(|one| {
                     format!(
                         " If you can't, {} and force a failover there, which can lose data.",
-                        lower(&remedy(estate, one))
+                        lowercase_first(&remedy(estate, one))
                     )
                 });
                 format!("{restore}: that loses nothing.{}", otherwise.unwrap_or_default())
             }
-            None => format!("Repair a replica of {}, then bring the role online.", group(estate, resource)),
+            None => {
+                format!("Repair a replica of {}, then bring the role online.", group_name(estate, resource))
+            }
         };
     };
     let on = node(estate, on);
     let go_on = |run: &str| match recovery.action {
-        RecoveryAction::StartRole => format!("Bring {} online.", group(estate, resource)),
+        RecoveryAction::StartRole => format!("Bring {} online.", group_name(estate, resource)),
         RecoveryAction::PlannedFailover => format!("{run} on {on}: {}", tsql::failover(name)),
         RecoveryAction::ForcedFailover if recovery.forces_quorum => {
             format!("force quorum on {on} and run there: {}", tsql::forced_failover(name))
@@ -140,8 +143,8 @@ pub(in crate::answer) fn to_do(estate: &Estate, outage: &GroupOutage) -> String 
     }
 }
 
-/// The repair after which a group comes back with all its data.
-fn restore(estate: &Estate, outage: &GroupOutage, can_go_on_without_loss: bool) -> Option<String> {
+/// Returns the repair that brings an availability group back without data loss, if one is needed.
+fn lossless_repair(estate: &Estate, outage: &GroupOutage, can_go_on_without_loss: bool) -> Option<String> {
     let Some(first) = outage.absent.first().filter(|_| !can_go_on_without_loss) else {
         let is_stopped = outage.cause == GroupCause::NoQuorum;
         return is_stopped.then(|| "Bring the lost nodes, network or witness back".to_owned());
@@ -150,16 +153,16 @@ fn restore(estate: &Estate, outage: &GroupOutage, can_go_on_without_loss: bool) 
         outage.absent.iter().filter(|one| one.obstacle == first.obstacle).map(|one| one.node).collect();
     let any = list(alike.iter().map(|one| node(estate, one)), "or");
     let then = if outage.cause == GroupCause::ForcedQuorum { " and force the failover there" } else { "" };
-    Some(bring_back(first.obstacle, &any) + then)
+    Some(restore_replica_advice(first.obstacle, &any) + then)
 }
 
-/// One of this module's sentences, to go on within another.
-fn lower(sentence: &str) -> String {
+/// Lowercases the first letter of a sentence, which must be ASCII, to embed it in another.
+fn lowercase_first(sentence: &str) -> String {
     let (first, rest) = sentence.split_at(1);
     first.to_lowercase() + rest
 }
 
-fn bring_back(absence: Obstacle, nodes: &str) -> String {
+fn restore_replica_advice(absence: Obstacle, nodes: &str) -> String {
     match absence {
         Obstacle::InstanceStopped => format!("Start SQL Server on {nodes}"),
         Obstacle::InstanceHangs => format!("Restart SQL Server on {nodes}"),
@@ -167,7 +170,7 @@ fn bring_back(absence: Obstacle, nodes: &str) -> String {
     }
 }
 
-/// What removes an obstacle, as a sentence without its period.
+/// Returns the advice for making a replica able to take over, without a final period.
 pub(super) fn remedy(estate: &Estate, unfit: &UnfitReplica) -> String {
     let (on, replica) = (node(estate, unfit.node), &estate.replicas[unfit.replica]);
     match unfit.obstacle {
@@ -188,19 +191,20 @@ pub(super) fn remedy(estate: &Estate, unfit: &UnfitReplica) -> String {
         }
         Obstacle::Asynchronous => format!("Make {on} synchronous, and wait until it is synchronized"),
         Obstacle::InstanceStopped | Obstacle::InstanceHangs | Obstacle::NotInCluster | Obstacle::NodeDown => {
-            bring_back(unfit.obstacle, &on)
+            restore_replica_advice(unfit.obstacle, &on)
         }
     }
 }
 
-/// A failed order as a clause, and what to do. `what` is the clause for the same failure of any role.
-pub(in crate::answer) fn of_order(
+/// Returns why an action on an availability group failed, and the advice. `what` is the generic failure
+/// clause for any role.
+pub(in crate::answer) fn explain_failed_action(
     estate: &Estate,
     failure: OrderFailure,
     refusal: &ReplicaRefusal,
     what: &str,
 ) -> (String, Option<String>) {
-    let name = group(estate, refusal.availability_group);
+    let name = group_name(estate, refusal.availability_group);
     let why = match (refusal.reason, refusal.unfit.as_slice(), refusal.target) {
         (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
         | (Some(reason), [], _) => reason.to_string(),
@@ -208,7 +212,7 @@ pub(in crate::answer) fn of_order(
         (_, [UnfitReplica { obstacle: Obstacle::Asynchronous, node: on, .. }], _) => {
             format!("{} is asynchronous, so it is never synchronized", node(estate, *on))
         }
-        (_, unfit, _) => obstacles(estate, unfit),
+        (_, unfit, _) => describe_obstacles(estate, unfit),
     };
     let clause = match refusal.reason.map(Reason::sql_error) {
         Some(Some(number)) => {
@@ -219,16 +223,20 @@ pub(in crate::answer) fn of_order(
     };
     let stays = refusal.primary.filter(|_| matches!(failure, OrderFailure::Refused(Verb::Failover, _)));
     let stays = stays.map(|on| format!(". Role {name} stays online on {}", node(estate, on)));
-    (clause + &stays.unwrap_or_default(), way_forward(estate, failure, refusal))
+    (clause + &stays.unwrap_or_default(), advice_after_refusal(estate, failure, refusal))
 }
 
-fn way_forward(estate: &Estate, failure: OrderFailure, refusal: &ReplicaRefusal) -> Option<String> {
+fn advice_after_refusal(estate: &Estate, failure: OrderFailure, refusal: &ReplicaRefusal) -> Option<String> {
     let name = &estate.resources[refusal.availability_group].name;
     let is_by_cluster =
         matches!(failure, OrderFailure::DrainFailed(_) | OrderFailure::Refused(Verb::Move, _));
     match (refusal.reason, refusal.alternative) {
         (Some(Reason::AutomaticNeedsSynchronous), _) => {
-            return Some("Make a replica synchronous before it gets automatic failover, and manual before it becomes asynchronous.".to_owned());
+            return Some(
+                "Make a replica synchronous before it gets automatic failover, and manual before it \
+                     becomes asynchronous."
+                    .to_owned(),
+            );
         }
         (Some(Reason::TooManyReplicasInMode), _) => {
             return Some("First take another replica out of that mode.".to_owned());
@@ -258,21 +266,22 @@ fn way_forward(estate: &Estate, failure: OrderFailure, refusal: &ReplicaRefusal)
         remedy(estate, unfit) + if is_statement { "" } else { "." }
     });
     match (instead, remedy) {
-        (Some(instead), Some(remedy)) => Some(format!("{instead} Or {}", lower(&remedy))),
+        (Some(instead), Some(remedy)) => Some(format!("{instead} Or {}", lowercase_first(&remedy))),
         (instead, remedy) => instead.or(remedy),
     }
 }
 
-/// The advice for a move or drain that the cluster refuses to a group without stated replicas.
+/// Returns the advice to fail over in SQL Server, for when the cluster refuses to move an availability group
+/// whose replicas are unknown.
 pub(in crate::answer) fn fail_over_instead(estate: &Estate, resource: ResourceId) -> String {
     format!(
         "SQL Server decides where {} may go. To move it, run on a synchronized secondary: {}",
-        group(estate, resource),
+        group_name(estate, resource),
         tsql::failover(&estate.resources[resource].name)
     )
 }
 
-/// The advice after a forced failover has suspended replicas.
+/// Returns the advice for resuming the replicas that a forced failover has suspended.
 pub(super) fn resume(estate: &Estate, resource: ResourceId, suspended: NodeSet, diverged: NodeSet) -> String {
     let known = estate.availability_group(resource).and_then(|group| group.databases.as_ref()?.first());
     let statement = tsql::resume(known.map_or("NAME", String::as_str));

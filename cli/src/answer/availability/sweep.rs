@@ -1,4 +1,5 @@
-//! What a sweep says about availability groups: after which faults each is down, for how long, and what a person must do.
+//! Describes a sweep's results for availability groups: which faults take each down, for how long, and how to
+//! recover.
 
 use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::model::availability_group::DataLoss;
@@ -7,9 +8,9 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::{Downtime, FaultSequence, GroupSweep};
 
-use super::{READ_REPLICAS, group};
-use crate::answer::actions::phrase;
-use crate::answer::obstacles;
+use super::{READ_REPLICAS, group_name};
+use crate::answer::actions::describe_action;
+use crate::answer::failure_causes;
 use crate::answer::wording::node;
 use crate::json::answer::AnswerV1;
 use crate::json::availability::DowntimeV1;
@@ -18,13 +19,14 @@ use crate::text::plural;
 
 const MAX_LISTED: usize = 4;
 
-/// Adds the ways in which groups stay down, the first few of them in short.
+/// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
 pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, found: &GroupSweep) {
     let unplaced: Vec<String> =
-        estate.unplaced_availability_groups.iter().map(|one| group(estate, *one)).collect();
+        estate.unplaced_availability_groups.iter().map(|one| group_name(estate, *one)).collect();
     if !unplaced.is_empty() {
         answer.unknown.push(format!(
-            "where {} may fail over to; here every node has a synchronized replica with automatic failover. To find out, {READ_REPLICAS}",
+            "where {} may fail over to; here every node has a synchronized replica with automatic \
+             failover. To find out, {READ_REPLICAS}",
             list(unplaced, "and")
         ));
     }
@@ -55,7 +57,7 @@ pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, found: &Gro
         if has_several {
             "An availability group".to_owned()
         } else {
-            group(estate, found.downtimes[0].availability_group)
+            group_name(estate, found.downtimes[0].availability_group)
         },
         list(counts, "and"),
         match count(&|one, _| one.loss != DataLoss::None) {
@@ -65,32 +67,32 @@ pub(in crate::answer) fn add(answer: &mut AnswerV1, estate: &Estate, found: &Gro
     ));
     for downtime in found.downtimes.iter().take(MAX_LISTED) {
         let subject = if has_several {
-            format!("{} is ", group(estate, downtime.availability_group))
+            format!("{} is ", group_name(estate, downtime.availability_group))
         } else {
             String::new()
         };
         answer.sentences.push(format!(
             "- If {}: {subject}{}; {}. {}",
-            faults(estate, downtime),
-            length(downtime),
-            data(estate, downtime),
+            describe_faults(estate, downtime),
+            describe_duration(downtime),
+            describe_data_loss(estate, downtime),
             short_to_do(estate, downtime)
         ));
     }
 }
 
-/// Every way in full, as a heading and its lines.
-pub(crate) fn in_full(estate: &Estate, found: &GroupSweep) -> Vec<String> {
+/// Returns the lines of `--show groups`, which describe every case in full.
+pub(crate) fn detail_lines(estate: &Estate, found: &GroupSweep) -> Vec<String> {
     let mut lines = Vec::new();
     for downtime in &found.downtimes {
         let (why, to_do) = reason_and_to_do(estate, downtime);
-        lines.push(format!("  If {}:", faults(estate, downtime)));
+        lines.push(format!("  If {}:", describe_faults(estate, downtime)));
         lines.push(format!(
             "    {} is {}: {why}.",
-            group(estate, downtime.availability_group),
-            length(downtime)
+            group_name(estate, downtime.availability_group),
+            describe_duration(downtime)
         ));
-        lines.push(format!("    {}", sentence(&data(estate, downtime))));
+        lines.push(format!("    {}", sentence(&describe_data_loss(estate, downtime))));
         lines.push(format!("    To do: {to_do}"));
     }
     lines.push(match found.longest_outage {
@@ -103,7 +105,7 @@ pub(crate) fn in_full(estate: &Estate, found: &GroupSweep) -> Vec<String> {
     lines
 }
 
-/// Gives each row of the JSON result what a person must do.
+/// Fills in the `to_do` field of each row of the JSON result.
 pub(crate) fn add_advice(rows: &mut [DowntimeV1], estate: &Estate, found: &GroupSweep) {
     for (row, downtime) in rows.iter_mut().zip(&found.downtimes) {
         row.to_do = reason_and_to_do(estate, downtime).1;
@@ -111,7 +113,7 @@ pub(crate) fn add_advice(rows: &mut [DowntimeV1], estate: &Estate, found: &Group
 }
 
 fn reason_and_to_do(estate: &Estate, downtime: &Downtime) -> (String, String) {
-    obstacles::of_role(
+    failure_causes::explain_offline_role(
         estate,
         estate.resources[downtime.availability_group].group,
         &downtime.cause,
@@ -119,10 +121,10 @@ fn reason_and_to_do(estate: &Estate, downtime: &Downtime) -> (String, String) {
     )
 }
 
-/// The first sequence, and the number of the others.
-pub(crate) fn faults(estate: &Estate, downtime: &Downtime) -> String {
+/// Describes the first fault sequence that causes the downtime, and counts the others.
+pub(crate) fn describe_faults(estate: &Estate, downtime: &Downtime) -> String {
     let first = &downtime.sequences[0];
-    let phrases: Vec<String> = first.faults.iter().map(|fault| phrase(estate, fault)).collect();
+    let phrases: Vec<String> = first.faults.iter().map(|fault| describe_action(estate, fault)).collect();
     let text = match (phrases.as_slice(), first.at_once) {
         ([one, other], false) if one == other => format!("{one} twice"),
         (_, false) => phrases.join(" and then "),
@@ -134,7 +136,7 @@ pub(crate) fn faults(estate: &Estate, downtime: &Downtime) -> String {
     }
 }
 
-fn length(downtime: &Downtime) -> String {
+fn describe_duration(downtime: &Downtime) -> String {
     let luck = if downtime.by_chance { "with bad luck " } else { "" };
     match downtime.back_after {
         Some(time) => format!("{luck}down for {}, until a retry", duration(time)),
@@ -142,7 +144,7 @@ fn length(downtime: &Downtime) -> String {
     }
 }
 
-pub(crate) fn data(estate: &Estate, downtime: &Downtime) -> String {
+pub(crate) fn describe_data_loss(estate: &Estate, downtime: &Downtime) -> String {
     let with = downtime.failover.map_or("another replica".to_owned(), |failover| node(estate, failover.to));
     match downtime.loss {
         DataLoss::None => "no data is at risk".to_owned(),
@@ -154,7 +156,7 @@ pub(crate) fn data(estate: &Estate, downtime: &Downtime) -> String {
     }
 }
 
-/// The advice without its T-SQL.
+/// Returns the recovery advice without T-SQL statements.
 fn short_to_do(estate: &Estate, downtime: &Downtime) -> String {
     let recovery = match &downtime.cause {
         OfflineCause::AvailabilityGroup(outage) => outage.recovery,

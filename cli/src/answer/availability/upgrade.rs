@@ -1,4 +1,4 @@
-//! Sentences about a rolling upgrade: what a person does around the patches, and what is at risk meanwhile.
+//! Sentences about a rolling upgrade: the manual steps around the patches, and the risks in the meantime.
 
 use std::collections::BTreeSet;
 
@@ -7,16 +7,16 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::verdict::availability::Upgrade;
 
-use super::group;
+use super::group_name;
 use crate::answer::wording::{node, nodes};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list};
 use crate::text::{plural, tsql};
 
-/// Maximum failovers that are spelled out.
+/// Maximum number of failovers that are listed as separate steps.
 const MAX_LISTED: usize = 3;
 
-/// The risks that are worth a sentence each. That a group needs a person while its failover is manual is said only once.
+/// Filters out the risks that only follow from manual failover mode, which [`add_steps`] reports once.
 pub(in crate::answer) fn other_risks(estate: &Estate, upgrade: &Upgrade, risks: &[Risk]) -> Vec<Risk> {
     let manual: BTreeSet<_> =
         upgrade.made_manual.iter().map(|(one, _)| estate.resources[*one].group).collect();
@@ -28,14 +28,14 @@ pub(in crate::answer) fn other_risks(estate: &Estate, upgrade: &Upgrade, risks: 
     risks
 }
 
-/// Adds the steps of a person, in their order.
+/// Adds the manual steps of the upgrade to the answer, in order.
 pub(in crate::answer) fn add_steps(answer: &mut AnswerV1, estate: &Estate, upgrade: &Upgrade) {
     let on =
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
     let (manual, synchronous) = (on(&upgrade.made_manual), on(&upgrade.made_synchronous));
     if !manual.is_empty() {
         let groups: BTreeSet<String> =
-            upgrade.made_manual.iter().map(|(one, _)| group(estate, *one)).collect();
+            upgrade.made_manual.iter().map(|(one, _)| group_name(estate, *one)).collect();
         answer.sentences.push(format!(
             "Automatic failover is off meanwhile: if the primary fails, {} {} offline until somebody acts.",
             list(groups.iter().cloned(), "and"),

@@ -1,11 +1,11 @@
-//! `apply`.
+//! The `apply` command: rehearses a stored plan again, writes its script, or runs that script.
 
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
 use super::powershell;
-use super::stored::Stored;
+use super::stored::LoadedPlan;
 use crate::commands::{Format, write_folder};
 use crate::disk::{name_of, write};
 use crate::error::Error;
@@ -19,12 +19,12 @@ use crate::plan::script::{ansible, script};
 use crate::text::phrases::argument;
 use crate::text::{plural, printable, printable_lines};
 
-const SCRIPT: &str = "apply.ps1";
+const SCRIPT_FILE: &str = "apply.ps1";
 
 /// Rehearse a plan again, write its script, or run that script
 ///
-/// Only `--backend powershell` touches a cluster. `-o FOLDER` says where apply.ps1, checklist.md and ansible.yml go (default:
-/// beside the plan).
+/// Only `--backend powershell` touches a cluster. `-o FOLDER` says where apply.ps1, checklist.md and
+/// ansible.yml go (default: beside the plan).
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard apply plan.json --current exports
@@ -32,7 +32,7 @@ const SCRIPT: &str = "apply.ps1";
 pub(crate) struct Args {
     /// The file that `callboard plan` wrote
     plan: PathBuf,
-    /// What to do with it
+    /// How to apply the plan
     #[arg(long, value_enum, default_value_t)]
     backend: Backend,
     /// First compare the plan with a fresh export of the cluster
@@ -44,7 +44,7 @@ pub(crate) struct Args {
     #[arg(from_global)]
     output: Option<PathBuf>,
     #[command(flatten)]
-    switches: powershell::Switches,
+    switches: powershell::ScriptOptions,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, ValueEnum)]
@@ -65,23 +65,27 @@ impl Args {
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    if args.backend != Backend::Powershell && args.switches.of_script().next().is_some() {
+    if args.backend != Backend::Powershell && args.switches.script_switches().next().is_some() {
         return Err(Error::Usage {
             what: "--backend",
             help: "--what-if, --step, --undo and --done are for --backend powershell".to_owned(),
         });
     }
-    let stored = Stored::read(&args.plan, io)?;
+    let stored = LoadedPlan::read(&args.plan, io)?;
     let result = match stored.may_run(args.current.as_deref(), io)? {
-        Ok(done) => hand_over(args, &stored, done, io)?,
+        Ok(done) => run_backend(args, &stored, done, io)?,
         Err(refusal) => refusal,
     };
     match args.format {
         Format::Json => write_json(&result, io.out)?,
         Format::Text => {
             let mut lines = vec![result.message.clone()];
-            for (step, applied) in
-                stored.made.steps.iter().zip(&result.steps).filter(|(_, applied)| !applied.after.is_empty())
+            for (step, applied) in stored
+                .document
+                .steps
+                .iter()
+                .zip(&result.steps)
+                .filter(|(_, applied)| !applied.after.is_empty())
             {
                 lines.push(format!(
                     "Step {}, {}: {}",
@@ -103,8 +107,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     })
 }
 
-fn hand_over(args: &Args, stored: &Stored, done: usize, io: &mut Io<'_>) -> Result<ApplyV1, Error> {
-    let plan = &stored.made;
+fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -> Result<ApplyV1, Error> {
+    let plan = &stored.document;
     let folder = args.output.as_deref().or(args.plan.parent()).unwrap_or(Path::new(""));
     let mut lines = if plan.steps.is_empty() {
         vec!["Nothing to do: the plan has no steps.".to_owned()]
@@ -121,39 +125,43 @@ fn hand_over(args: &Args, stored: &Stored, done: usize, io: &mut Io<'_>) -> Resu
         [vec![first], plan.interruption_lines(), vec![next]].concat()
     } else {
         let files =
-            [(SCRIPT, script(plan)), ("checklist.md", checklist(plan)), ("ansible.yml", ansible(plan))];
+            [(SCRIPT_FILE, script(plan)), ("checklist.md", checklist(plan)), ("ansible.yml", ansible(plan))];
         let mut kept = Vec::new();
         if stored.is_of_another_version() {
             for (name, text) in &files {
-                kept.extend(set_aside(folder, name, text, &plan.hash, io)?);
+                kept.extend(back_up_outdated(folder, name, text, &plan.hash, io)?);
             }
         }
         write_folder(
             folder,
             files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into(),
-            is_never_replaced,
+            keep_existing,
             io,
         )?;
         if args.backend == Backend::Powershell {
-            return powershell::run(&folder.join(SCRIPT), plan, &args.switches, io);
+            return powershell::run(&folder.join(SCRIPT_FILE), plan, &args.switches, io);
         }
         vec![
-            format!("Wrote {}, with checklist.md and ansible.yml beside it.", name_of(&folder.join(SCRIPT))),
+            format!(
+                "Wrote {}, with checklist.md and ansible.yml beside it.",
+                name_of(&folder.join(SCRIPT_FILE))
+            ),
             r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned(),
         ]
         .into_iter()
         .chain(kept)
         .collect()
     };
-    lines.extend(stored.news());
+    lines.extend(stored.new_risks());
     if args.current.is_some() {
-        lines.insert(1, stored.progress(done));
+        lines.insert(1, stored.describe_progress(done));
     }
-    Ok(ApplyV1::untouched(plan, done, 0, &lines))
+    Ok(ApplyV1::unchanged(plan, done, 0, &lines))
 }
 
-/// Renames a file that another version wrote for the same plan, and says so. It may have been signed or ticked.
-fn set_aside(
+/// Renames a file that another callboard version wrote for the same plan to `NAME.old`, and returns a note
+/// about it. The user may have signed it or ticked its boxes.
+fn back_up_outdated(
     folder: &Path,
     name: &str,
     new: &str,
@@ -161,10 +169,10 @@ fn set_aside(
     io: &mut Io<'_>,
 ) -> Result<Option<String>, Error> {
     let (path, copy) =
-        (inputs::within(folder, name, io)?, inputs::within(folder, &format!("{name}.old"), io)?);
-    let old = write::present(&path, false).ok().flatten().unwrap_or_default();
+        (inputs::output_path(folder, name, io)?, inputs::output_path(folder, &format!("{name}.old"), io)?);
+    let old = write::read_existing(&path, false).ok().flatten().unwrap_or_default();
     let is_outdated =
-        String::from_utf8_lossy(&old).contains(hash) && is_never_replaced(&old, new.as_bytes()).is_err();
+        String::from_utf8_lossy(&old).contains(hash) && keep_existing(&old, new.as_bytes()).is_err();
     if !is_outdated || copy.symlink_metadata().is_ok() {
         return Ok(None);
     }
@@ -173,8 +181,9 @@ fn set_aside(
     Ok(Some(format!("The {name} of the earlier version is kept as {name}.old.")))
 }
 
-/// The script of another plan is that plan's way back. This plan's own may have been signed, and its check list ticked.
-fn is_never_replaced(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+/// Accepts an existing file, without replacing it, only if it equals the new one apart from a signature or
+/// ticked boxes. The script of another plan is needed to undo that plan.
+fn keep_existing(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
     match old.strip_prefix(&*String::from_utf8_lossy(new)) {
         Some(signature)

@@ -1,8 +1,8 @@
-//! `gate`.
+//! The `gate` command: checks in a pipeline that an approved plan still matches the cluster.
 
 use std::path::PathBuf;
 
-use super::stored::Stored;
+use super::stored::LoadedPlan;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -18,24 +18,24 @@ pub(crate) struct Args {
     /// The hash that a person approved, as `plan` and its check list print it
     #[arg(long, value_name = "HASH")]
     approved: String,
-    /// A fresh export of the cluster. It may fit any point of the plan
+    /// A fresh export of the cluster, taken before, during or after the change
     #[arg(long, value_name = "EXPORT")]
     current: PathBuf,
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let stored = Stored::read(&args.plan, io)?;
-    // The right hash is not told: it has to come from the person who approves.
-    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.made.hash) {
+    let stored = LoadedPlan::read(&args.plan, io)?;
+    // The error does not reveal the right hash, which must come from the approver.
+    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.document.hash) {
         true => stored.may_run(Some(&args.current), io)?.map_err(|refusal| refusal.message),
         false => Err("The approved hash is not that of this plan. Ask a person to review it.".to_owned()),
     };
     match verdict {
         Ok(done) => {
-            for line in [format!("Go. {}", stored.progress(done))]
+            for line in [format!("Go. {}", stored.describe_progress(done))]
                 .into_iter()
-                .chain(stored.news())
-                .chain(stored.made.override_line())
+                .chain(stored.new_risks())
+                .chain(stored.document.override_line())
             {
                 writeln!(io.out, "{}", printable(&line))?;
             }

@@ -1,4 +1,4 @@
-//! `plan`, `apply` and `gate`.
+//! The commands that change a cluster: `plan`, `apply` and `gate`.
 
 pub(crate) mod apply;
 pub(crate) mod gate;

@@ -1,4 +1,4 @@
-//! `plan`.
+//! The `plan` command: finds and rehearses the steps from one estate to another.
 
 use std::path::PathBuf;
 
@@ -7,29 +7,29 @@ use clap::ValueEnum;
 use jiff::Timestamp;
 
 use super::stored;
-use crate::commands::described;
-use crate::commands::options::files::reserve;
+use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::view::{AnswerFormat, View, sections};
+use crate::commands::read_description;
 use crate::disk::name_of;
-use crate::disk::write::{self, NewContent};
+use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::answer::Answered;
 use crate::json::plan::PlanV1;
-use crate::json::plan::{EstateV1, OriginV1};
+use crate::json::plan::{EmbeddedEstateV1, OriginV1};
 use crate::json::write_json;
 use crate::plan::checklist::checklist;
 use crate::plan::planner::other_cluster;
-use crate::plan::stored::Defect;
+use crate::plan::stored::PlanFileError;
 use crate::progress::Progress;
 use crate::text::printable;
 use crate::{answer, inputs, render};
 
 /// Find and rehearse the steps from one estate to another
 ///
-/// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for `apply` and
-/// `gate`. The exit code is 1 if the gate is closed.
+/// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
+/// `apply` and `gate`. The exit code is 1 if the gate is closed.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", sections(render::plan::SECTIONS)))]
 #[command(after_help = "Examples:
@@ -37,29 +37,32 @@ use crate::{answer, inputs, render};
   callboard plan shipped:k2d --change patch
   callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
-    /// The cluster as it is: an estate, or its exports. Or, alone, a stored plan to make again
+    /// The current cluster, as an estate or its exports. Alone: a stored plan to make again
     current: PathBuf,
-    /// The cluster as it should be
+    /// The desired cluster
     #[arg(conflicts_with = "change")]
     desired: Option<PathBuf>,
     /// A change that two estates cannot describe
     #[arg(long, value_enum)]
     change: Option<NamedChange>,
-    /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL Server, which Get-HotFix does not list
-    #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = update)]
+    /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL
+    /// Server, which Get-HotFix does not list
+    #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = parse_update)]
     update: Option<String>,
-    /// With patch and no --update: a node is done if it was restarted after this time, such as 2026-03-14T20:00Z [default: the present]
-    #[arg(long, value_name = "TIME", value_parser = time,  conflicts_with_all = ["desired", "update"])]
+    /// With patch and no --update: a node is done if it was restarted after this time, such as
+    /// 2026-03-14T20:00Z [default: the present]
+    #[arg(long, value_name = "TIME", value_parser = parse_time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,
-    /// A resource, role or network that only gets another name. Needed for a disk; most others are recognized
-    #[arg(long = "rename", value_name = "OLD=NEW", value_parser = rename, requires = "desired")]
+    /// Treat a resource, role or network as renamed, not replaced. Needed for a disk; most other renames are
+    /// detected
+    #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
     renames: Vec<[String; 2]>,
-    /// Open the gate although the rehearsal objects. The reason appears in every output
-    #[arg(long = "override", value_name = "REASON", value_parser = reason)]
+    /// Open the gate although the rehearsal found problems. The reason appears in every output
+    #[arg(long = "override", value_name = "REASON", value_parser = parse_reason)]
     overridden: Option<String>,
     /// Output format [default: text; for -o NAME.json, the plan in the file and text on the screen]
     #[arg(long, value_enum)]
-    format: Option<Format>,
+    format: Option<PlanFormat>,
     #[command(flatten)]
     view: View,
     #[arg(from_global)]
@@ -73,14 +76,14 @@ enum NamedChange {
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
-enum Format {
+enum PlanFormat {
     Text,
     Json,
     Brief,
     Checklist,
 }
 
-fn update(written: &str) -> Result<String, &'static str> {
+fn parse_update(written: &str) -> Result<String, &'static str> {
     written
         .trim()
         .trim_start_matches(['K', 'k', 'B', 'b'])
@@ -90,23 +93,24 @@ fn update(written: &str) -> Result<String, &'static str> {
         .map_err(|_| "name an update such as KB5031989")
 }
 
-fn time(written: &str) -> Result<Timestamp, &'static str> {
+fn parse_time(written: &str) -> Result<Timestamp, &'static str> {
     written
         .parse()
         .map_err(|_| "write it with its time zone, as in 2026-03-14T20:00Z or 2026-03-14T21:00+01:00")
 }
 
-fn rename(written: &str) -> Result<[String; 2], &'static str> {
+fn parse_rename(written: &str) -> Result<[String; 2], &'static str> {
     let (old, new) = written.split_once('=').ok_or("write it as OLD=NEW")?;
     Ok([old, new].map(|name| name.trim().to_owned()))
 }
 
-fn reason(written: &str) -> Result<String, &'static str> {
+fn parse_reason(written: &str) -> Result<String, &'static str> {
     if written.contains(char::is_alphanumeric) { Ok(written.trim().to_owned()) } else { Err("say why") }
 }
 
 impl Args {
-    /// The file that gets the plan while the answer goes to the screen.
+    /// Returns the `.json` output path if the plan is to be saved there while the text answer goes to the
+    /// screen.
     pub(crate) fn plan_file(&self) -> Option<&PathBuf> {
         self.output
             .as_ref()
@@ -116,8 +120,8 @@ impl Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
-    let file = args.plan_file().map(|path| reserve(path, io)).transpose()?;
-    if let Some(NewContent { path, replaces: Some(bytes), .. }) = &file
+    let file = args.plan_file().map(|path| prepare_output_file(path, io)).transpose()?;
+    if let Some(PendingWrite { path, replaces: Some(bytes), .. }) = &file
         && !bytes.is_empty()
         && !decode(bytes.clone()).is_ok_and(|old| old.text.contains("\"plan/1\""))
     {
@@ -129,12 +133,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let origin = if args.desired.is_none() && args.change.is_none() {
         stored_origin(args, io)?
     } else {
-        let Some(origin) = origin(args, io)? else { return Ok(Exit::Stale) };
+        let Some(origin) = read_origin(args, io)? else { return Ok(Exit::Stale) };
         origin
     };
     let progress = Progress::start("rehearsing", io);
     let plan = origin.plan()?;
-    let mut made = PlanV1::of(&plan, origin);
+    let mut document = PlanV1::of(&plan, origin);
     drop(progress);
     let next = match args.plan_file() {
         Some(path) => answer::plan::hand_over(&name_of(path)),
@@ -142,34 +146,35 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
     };
-    made.seal(&answer::plan::of(&plan, &made, &next));
-    let answer = answer::plan::of(&plan, &made, &next);
+    document.seal(&answer::plan::of(&plan, &document, &next));
+    let answer = answer::plan::of(&plan, &document, &next);
     let show = |format, io: &mut Io<'_>| {
         args.view.write(
             format,
             &answer,
-            || &made,
-            (render::plan::SECTIONS, &|name, out| render::plan::section(&made, &answer, name, out)),
+            || &document,
+            (render::plan::SECTIONS, &|name, out| render::plan::section(&document, &answer, name, out)),
             io,
         )
     };
-    match args.format.unwrap_or(Format::Text) {
-        Format::Text => show(AnswerFormat::Text, io)?,
-        Format::Json => show(AnswerFormat::Json, io)?,
-        Format::Brief => show(AnswerFormat::Brief, io)?,
-        Format::Checklist => io.out.write_all(checklist(&made).as_bytes())?,
+    match args.format.unwrap_or(PlanFormat::Text) {
+        PlanFormat::Text => show(AnswerFormat::Text, io)?,
+        PlanFormat::Json => show(AnswerFormat::Json, io)?,
+        PlanFormat::Brief => show(AnswerFormat::Brief, io)?,
+        PlanFormat::Checklist => io.out.write_all(checklist(&document).as_bytes())?,
     }
     if let Some(mut file) = file {
-        write_json(&Answered { answer: Some(&answer), result: &made }, &mut file.bytes)?;
+        write_json(&Answered { answer: Some(&answer), result: &document }, &mut file.bytes)?;
         write::write(&[file])?;
     }
-    Ok(if made.gate.open { Exit::Ok } else { Exit::Failed })
+    Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
 }
 
-/// Reads the estates. Gives none, after a message, if they describe two clusters.
-fn origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
-    let current = described(&args.current, io)?;
-    let desired = args.desired.as_ref().map(|path| described(path, io)).transpose()?;
+/// Reads the current and desired estates. Prints an error and returns `None` if they describe different
+/// clusters.
+fn read_origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
+    let current = read_description(&args.current, io)?;
+    let desired = args.desired.as_ref().map(|path| read_description(path, io)).transpose()?;
     if let Some((one, other)) = desired.as_ref().and_then(|desired| other_cluster(&current, desired)) {
         writeln!(
             io.err,
@@ -179,17 +184,18 @@ fn origin(args: &Args, io: &mut Io<'_>) -> Result<Option<OriginV1>, Error> {
         return Ok(None);
     }
     Ok(Some(OriginV1 {
-        current: EstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
+        current: EmbeddedEstateV1::of(&current.reduced_for(desired.as_ref().unwrap_or(&current))),
         since: (desired.is_none() && args.update.is_none())
             .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
-        desired: desired.map(|desired| EstateV1::of(&desired.reduced_for(&current))),
+        desired: desired.map(|desired| EmbeddedEstateV1::of(&desired.reduced_for(&current))),
         renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
     }))
 }
 
-/// The estates of a stored plan. Its override is dropped, because this version may have other objections.
+/// Reads the estates embedded in a stored plan. Its override is dropped, because this version may raise other
+/// objections.
 fn stored_origin(args: &Args, io: &mut Io<'_>) -> Result<OriginV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
@@ -201,7 +207,7 @@ fn stored_origin(args: &Args, io: &mut Io<'_>) -> Result<OriginV1, Error> {
     match stored::open(&args.current, io) {
         Ok((_, Ok(file))) => Ok(OriginV1 { overridden: args.overridden.clone(), ..file.origin }),
         Err(error) if inputs::ends_with(&name_of(&args.current), &["json"]) => Err(error),
-        Ok((_, Err(Defect::NotAPlan))) | Err(_) => Err(usage()),
+        Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
         Ok((name, Err(defect))) => Err(stored::unreadable(&name, defect)),
     }
 }

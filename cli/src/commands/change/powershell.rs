@@ -1,4 +1,5 @@
-//! Starts the change script, and believes only the `apply/1` that it prints.
+//! Runs the change script in PowerShell. The result is taken only from the `apply/1` JSON that the script
+//! prints.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -13,29 +14,29 @@ use crate::text::printable;
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "With --backend powershell")]
-pub(super) struct Switches {
+pub(super) struct ScriptOptions {
     /// Show every change, and make none
     #[arg(long)]
     what_if: bool,
     /// Do only the next step
     #[arg(long)]
     step: bool,
-    /// Go back
+    /// Undo the steps that are done
     #[arg(long)]
     undo: bool,
-    /// You have done the step that the script asked for and cannot check
+    /// Confirm that you have done the manual step that the script cannot check
     #[arg(long)]
     done: bool,
-    /// Do not ask first
+    /// Do not ask for confirmation
     #[arg(long, short)]
     yes: bool,
-    /// The PowerShell to start
+    /// The PowerShell program to start
     #[arg(long, value_name = "PROGRAM", default_value = "powershell.exe")]
     powershell: PathBuf,
 }
 
-impl Switches {
-    pub(super) fn of_script(&self) -> impl Iterator<Item = &'static str> {
+impl ScriptOptions {
+    pub(super) fn script_switches(&self) -> impl Iterator<Item = &'static str> {
         [(self.what_if, "-WhatIf"), (self.step, "-Step"), (self.undo, "-Undo"), (self.done, "-Done")]
             .into_iter()
             .filter(|(is_set, _)| *is_set)
@@ -46,17 +47,17 @@ impl Switches {
 pub(super) fn run(
     script: &Path,
     plan: &PlanV1,
-    switches: &Switches,
+    switches: &ScriptOptions,
     io: &mut Io<'_>,
 ) -> Result<ApplyV1, Error> {
     if !switches.yes && !switches.what_if {
-        ask(plan, switches, io)?;
+        confirm(plan, switches, io)?;
     }
     let output = Command::new(&switches.powershell)
         .args(["-NoProfile", "-NonInteractive", "-File"])
         .arg(std::path::absolute(script)?)
         .arg("-Json")
-        .args(switches.of_script())
+        .args(switches.script_switches())
         .stdin(Stdio::null())
         .output()
         .map_err(|why| Error::Refused {
@@ -81,13 +82,13 @@ pub(super) fn run(
             "Run the same command with --what-if: it shows how far the plan has come.".to_owned(),
         ];
         lines.extend(cut(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned));
-        let mut unknown = ApplyV1::untouched(plan, 0, 1, &lines);
+        let mut unknown = ApplyV1::unchanged(plan, 0, 1, &lines);
         unknown.changed = !switches.what_if;
         unknown
     }))
 }
 
-fn ask(plan: &PlanV1, switches: &Switches, io: &mut Io<'_>) -> Result<(), Error> {
+fn confirm(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(), Error> {
     let refused = |why: &str| Error::Refused { why: format!("nothing was changed: {why}") };
     let person = io
         .asked

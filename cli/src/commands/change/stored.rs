@@ -1,69 +1,74 @@
-//! The stored plan that `apply` and `gate` share: whether it may run, and from which step.
+//! Loads a stored plan for `apply` and `gate`, and decides whether it may run and from which step.
 
 use std::path::Path;
 
 use callboard_validator::change::{Description, LiveCluster, Setting, Value};
 use callboard_validator::files::Origin;
 
-use crate::commands::described;
+use crate::commands::read_description;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::apply::{ApplyV1, DifferenceV1};
+use crate::json::apply::{ApplyV1, SettingMismatchV1};
 use crate::json::plan::PlanV1;
-use crate::plan::planner::position::{self, Difference};
+use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::{Plan, other_cluster};
-use crate::plan::stored::{Command, Defect, Deviation, StoredPlan};
+use crate::plan::stored::{CommandMismatch, PlanCommand, PlanFileError, StoredPlan};
 use crate::text::phrases::{argument, list};
 use crate::{cluster_exports, inputs};
 
-/// In place of a value that may hold a password.
-const HIDDEN: &str = "not shown";
+/// The placeholder for a value that may contain a password.
+const HIDDEN_VALUE: &str = "not shown";
 
-/// A plan from a file, rehearsed again.
-pub(crate) struct Stored {
+/// A plan that was read from a file and rehearsed again.
+pub(crate) struct LoadedPlan {
     pub(crate) name: String,
     file: StoredPlan,
     pub(crate) plan: Plan,
-    /// The new rehearsal, with the hash of the file.
-    pub(crate) made: PlanV1,
+    /// The plan as this version rehearsed it, carrying the hash from the file.
+    pub(crate) document: PlanV1,
 }
 
-/// Reads a plan, and gives the name of its file too.
-pub(super) fn open(path: &Path, io: &mut Io<'_>) -> Result<(String, Result<StoredPlan, Defect>), Error> {
+/// Reads a plan file. Returns its name and the result of parsing it.
+pub(super) fn open(
+    path: &Path,
+    io: &mut Io<'_>,
+) -> Result<(String, Result<StoredPlan, PlanFileError>), Error> {
     let name = inputs::file(path, io)?;
     let file = StoredPlan::parse(&inputs::text(&name, Origin::Typed, io)?);
     Ok((name, file))
 }
 
-pub(super) fn unreadable(name: &str, defect: Defect) -> Error {
+pub(super) fn unreadable(name: &str, defect: PlanFileError) -> Error {
     let why = match defect {
-        Defect::NotAPlan => {
+        PlanFileError::NotAPlan => {
             "it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`"
         }
-        Defect::NoEstates => "it does not carry its estates; make the plan again",
-        Defect::Edited => "it was edited: its content does not fit its hash; make the plan again",
+        PlanFileError::NoEstates => "it does not carry its estates; make the plan again",
+        PlanFileError::Edited => "it was edited: its content does not fit its hash; make the plan again",
     };
     Error::Unreadable { name: name.to_owned(), why: why.to_owned() }
 }
 
-impl Stored {
-    pub(crate) fn read(path: &Path, io: &mut Io<'_>) -> Result<Stored, Error> {
+impl LoadedPlan {
+    pub(crate) fn read(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
         io.keep_input();
         let (name, file) = open(path, io)?;
         let file = file.map_err(|defect| unreadable(&name, defect))?;
         let plan = file.origin.plan()?;
-        let made = PlanV1 { hash: file.hash.clone(), ..PlanV1::of(&plan, file.origin.clone()) };
-        Ok(Stored { name, file, plan, made })
+        let document = PlanV1 { hash: file.hash.clone(), ..PlanV1::of(&plan, file.origin.clone()) };
+        Ok(LoadedPlan { name, file, plan, document })
     }
 
     pub(super) fn is_of_another_version(&self) -> bool {
-        self.file.version.as_deref() != Some(self.made.version)
+        self.file.version.as_deref() != Some(self.document.version)
     }
 
     /// Refuses a plan that this version would not run as the file states it, so that nobody approves its hash.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
-        if self.file.deviation(&self.made).is_none() && (self.file.gate.open || !self.made.gate.open) {
+        if self.file.first_mismatch(&self.document).is_none()
+            && (self.file.gate.open || !self.document.gate.open)
+        {
             return Ok(());
         }
         let why =
@@ -71,17 +76,17 @@ impl Stored {
         Err(Error::Refused { why })
     }
 
-    /// How many steps are done by an export, or why the plan must not run.
+    /// Checks that the plan may run. Returns the number of steps that `export` shows as done, or the refusal.
     pub(super) fn may_run(
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
     ) -> Result<Result<usize, ApplyV1>, Error> {
-        if let Some(deviation) = self.file.deviation(&self.made) {
-            return Ok(Err(self.planned_otherwise(&deviation)));
+        if let Some(deviation) = self.file.first_mismatch(&self.document) {
+            return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
-        if !self.made.gate.open || !self.file.gate.open {
-            return Ok(Err(self.closed()));
+        if !self.document.gate.open || !self.file.gate.open {
+            return Ok(Err(self.refuse_closed_gate()));
         }
         let Some(export) = export else { return Ok(Ok(0)) };
         let mut pending_restarts = Vec::new();
@@ -97,7 +102,7 @@ impl Stored {
                 )));
             }
         }
-        let (export, start) = (described(export, io)?, self.plan.start.description());
+        let (export, start) = (read_description(export, io)?, self.plan.start.description());
         if let Some((found, planned)) = other_cluster(&export, start) {
             let line = format!("The export is of the cluster {found}. The plan is for {planned}.");
             return Ok(Err(self.refusal(Exit::Stale, &[line])));
@@ -106,7 +111,7 @@ impl Stored {
         let export = LiveCluster::new(export, Description::default())?;
         let done = match position::of(&self.plan, &export) {
             Ok(done) => done,
-            Err(differences) => return Ok(Err(self.stale(&differences))),
+            Err(differences) => return Ok(Err(self.refuse_stale(&differences))),
         };
         let Some(node) = position::blocking_restart(&self.plan, done, &pending_restarts) else {
             return Ok(Ok(done));
@@ -116,21 +121,22 @@ impl Stored {
         Ok(Err(self.refusal(Exit::Stale, &[line])))
     }
 
-    pub(super) fn progress(&self, done: usize) -> String {
-        match self.made.steps.get(done) {
+    pub(super) fn describe_progress(&self, done: usize) -> String {
+        match self.document.steps.get(done) {
             Some(next) => format!(
                 "The export fits the plan. Next is step {} of {}: {}.",
                 next.id,
-                self.made.steps.len(),
+                self.document.steps.len(),
                 next.title
             ),
             None => "The export fits the end of the plan: nothing is left to do.".to_owned(),
         }
     }
 
-    /// Harm that this rehearsal finds, and that the approver did not read in the file.
-    pub(super) fn news(&self) -> Vec<String> {
-        let interrupted = self.made.interruptions.iter().map(|one| one.of.clone());
+    /// Lists the interruptions and objections that the new rehearsal found but the approved file does not
+    /// mention.
+    pub(super) fn new_risks(&self) -> Vec<String> {
+        let interrupted = self.document.interruptions.iter().map(|one| one.of.clone());
         let new: Vec<String> =
             interrupted.filter(|name| self.file.interruptions.iter().all(|old| old.of != *name)).collect();
         let mut lines = Vec::new();
@@ -140,15 +146,15 @@ impl Stored {
                 list(new, "and")
             ));
         }
-        if self.made.gate.objections.len() > self.file.gate.objections.len() {
+        if self.document.gate.objections.len() > self.file.gate.objections.len() {
             lines.push("The override now covers more objections than the plan lists:".to_owned());
-            lines.extend(self.made.gate.objections.iter().map(|one| format!("  {one}")));
+            lines.extend(self.document.gate.objections.iter().map(|one| format!("  {one}")));
         }
         lines
     }
 
     fn refusal(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
-        ApplyV1::untouched(&self.made, 0, exit.code().into(), lines)
+        ApplyV1::unchanged(&self.document, 0, exit.code().into(), lines)
     }
 
     fn how_to_plan_again(&self) -> String {
@@ -158,51 +164,54 @@ impl Stored {
         )
     }
 
-    fn closed(&self) -> ApplyV1 {
+    fn refuse_closed_gate(&self) -> ApplyV1 {
         let mut lines = vec!["The gate of this plan is closed.".to_owned()];
-        lines.extend(self.made.gate.texts().cloned());
-        lines.extend(self.made.gate.open.then(|| self.how_to_plan_again()));
+        lines.extend(self.document.gate.texts().cloned());
+        lines.extend(self.document.gate.open.then(|| self.how_to_plan_again()));
         self.refusal(Exit::Failed, &lines)
     }
 
-    fn planned_otherwise(&self, deviation: &Deviation<'_>) -> ApplyV1 {
-        let [expected, found] = [&deviation.stored, &deviation.planned].map(|one| describe(one.as_ref()));
+    fn refuse_changed_commands(&self, deviation: &CommandMismatch<'_>) -> ApplyV1 {
+        let [expected, found] =
+            [&deviation.stored, &deviation.planned].map(|one| describe_command(one.as_ref()));
         let writer = self.file.version.as_deref().unwrap_or("before 0.1.2");
         let mut lines = vec![
             format!(
-                "callboard {} would run other commands than this plan, which is of version {writer}. The first difference:",
-                self.made.version
+                "callboard {} would run other commands than this plan, which is of version {writer}. The \
+                 first difference:",
+                self.document.version
             ),
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
-        lines.extend(self.made.gate.texts().cloned());
+        lines.extend(self.document.gate.texts().cloned());
         lines.push(self.how_to_plan_again());
         lines.push(
             "If the change has begun, its apply.ps1 still goes on or back without callboard.".to_owned(),
         );
         let mut result = self.refusal(Exit::Stale, &lines);
-        result.differences = vec![DifferenceV1 { setting: "Commands".to_owned(), expected, found }];
+        result.differences = vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }];
         result
     }
 
-    fn stale(&self, all: &[Difference]) -> ApplyV1 {
+    fn refuse_stale(&self, all: &[SettingMismatch]) -> ApplyV1 {
         let first = if all.iter().all(|one| one.found == Value::Unknown) {
-            "The export does not show how far the plan has come. Run collect.ps1 on each node, and name the folder."
+            "The export does not show how far the plan has come. Run collect.ps1 on each node, and name \
+             the folder."
         } else {
             "The plan is stale: the export fits none of its points."
         };
         let (mut lines, mut differences) = (vec![first.to_owned()], Vec::new());
-        for Difference { setting, expected, found } in all {
+        for SettingMismatch { setting, expected, found } in all {
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
             lines.push(if is_secret {
-                format!("  {setting}: differs; it may hold a password, and is {HIDDEN}")
+                format!("  {setting}: differs; it may hold a password, and is {HIDDEN_VALUE}")
             } else {
                 format!("  {setting}: should be {expected}, is {found}")
             });
-            let [expected, found] =
-                [expected, found].map(|value| if is_secret { HIDDEN.to_owned() } else { value.to_string() });
-            differences.push(DifferenceV1 { setting: setting.to_string(), expected, found });
+            let [expected, found] = [expected, found]
+                .map(|value| if is_secret { HIDDEN_VALUE.to_owned() } else { value.to_string() });
+            differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
         let mut result = self.refusal(Exit::Stale, &lines);
         result.differences = differences;
@@ -210,13 +219,13 @@ impl Stored {
     }
 }
 
-fn describe(command: Option<&Command<'_>>) -> String {
+fn describe_command(command: Option<&PlanCommand<'_>>) -> String {
     let Some(command) = command else { return "no further command".to_owned() };
     format!(
         "{}step {} ({}): {}",
         if command.is_undo { "the undo of " } else { "" },
         command.step,
         command.title,
-        if command.sensitive { HIDDEN.to_owned() } else { command.call.to_string() }
+        if command.sensitive { HIDDEN_VALUE.to_owned() } else { command.call.to_string() }
     )
 }

@@ -14,7 +14,11 @@ use crate::io::Io;
 pub use code_or_message::rule;
 
 // Earlier names.
+#[deprecated(note = "renamed to `code_or_message`")]
+#[doc(hidden)]
 pub use code_or_message as words;
+#[deprecated(note = "renamed to `moment`")]
+#[doc(hidden)]
 pub use moment as played;
 
 /// Explain a rule, a message or a code: what it means, why it appears, how to fix it

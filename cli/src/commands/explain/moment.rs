@@ -53,7 +53,7 @@ impl Moment {
         let estate = inputs::estate(&args.estate, io)?;
         let Question { chain, asked, report, .. } =
             what_if::question(&estate, asked, what_if::until("--at", args.at.as_deref()), io)?;
-        let played = what_if::play(&chain, &asked, args.seed)?;
+        let played = what_if::simulate(&chain, &asked, args.seed)?;
         Ok(Moment { path: estate, chain, played, seed: args.seed, report })
     }
 

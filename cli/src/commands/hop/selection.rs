@@ -80,7 +80,11 @@ fn checked(
     let is_known = |wanted: &str| known.iter().any(|name| matches(name, wanted));
     let words = written.iter().flat_map(|list| lists::names(list, is_known));
     words
-        .map(|word| if is_known(word) { Ok(word.to_owned()) } else { Err(Error::none_of(kind, word, known)) })
+        .map(
+            |word| {
+                if is_known(word) { Ok(word.to_owned()) } else { Err(Error::unknown_name(kind, word, known)) }
+            },
+        )
         .collect()
 }
 

@@ -1,4 +1,4 @@
-//! What every command takes: where its result goes, and which files it may read.
+//! The global options: where the result is written, and which files may be read.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -8,8 +8,8 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::check;
 use callboard_validator::words::releases;
 
-use crate::disk::restricted::Restricted;
-use crate::disk::write::{self, NewContent};
+use crate::disk::restricted::RestrictedFiles;
+use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of, path_of};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -26,31 +26,32 @@ pub(crate) struct FileOptions {
     /// Begin the result with a byte order mark, which Excel needs to read a CSV file as UTF-8
     #[arg(long, global = true)]
     bom: bool,
-    /// Refuse files outside this folder that an estate names or a link leads to; for builds that check other people's files
+    /// Refuse files outside this folder that an estate names or a link leads to; for builds that check other
+    /// people's files
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
     /// The release of Windows Server, such as 2019, for exports that don't name it
-    #[arg(long, global = true, value_name = "RELEASE", value_parser = release)]
+    #[arg(long, global = true, value_name = "RELEASE", value_parser = parse_release)]
     windows_server: Option<WindowsVersion>,
 }
 
 impl FileOptions {
-    /// For a command that has its own use for `--output`.
+    /// Clears `--output`, for a command that handles that option itself.
     pub(crate) fn without_output(self) -> FileOptions {
         FileOptions { output: None, ..self }
     }
 
-    /// Runs a command with the files that it may read, and puts its result where it is wanted.
+    /// Runs a command with file access restricted as the options say, and redirects its result to `--output`.
     pub(crate) fn run(
         &self,
         command: &dyn Fn(&mut Io<'_>) -> Result<Exit, Error>,
         io: &mut Io<'_>,
     ) -> Result<Exit, Error> {
         let output = self.output.as_deref().filter(|path| *path != Path::new(STANDARD_INPUT));
-        let file = output.map(|path| reserve(path, io)).transpose()?;
-        let folder = self.confine_to.as_deref().map(real_folder).transpose()?;
+        let file = output.map(|path| prepare_output_file(path, io)).transpose()?;
+        let folder = self.confine_to.as_deref().map(canonical_folder).transpose()?;
         let output_was_read = AtomicBool::new(false);
-        let files = Restricted {
+        let files = RestrictedFiles {
             files: io.files.as_ref(),
             folder: folder.clone(),
             output_was_read: &output_was_read,
@@ -75,7 +76,7 @@ impl FileOptions {
         write!(within.out, "{mark}")?;
         let done = command(&mut within);
         drop(within);
-        // A command that failed without a result leaves the last one in place.
+        // If the command failed without output, an existing result file is kept.
         if let Some(file) =
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > mark.len())
         {
@@ -88,7 +89,7 @@ impl FileOptions {
                 return Err(Error::Unwritable { name: name_of(&file.path), why });
             }
 
-            let files = [NewContent { bytes: result, ..file }];
+            let files = [PendingWrite { bytes: result, ..file }];
             if let Err(not_written) = write::write(&files) {
                 io.out.write_all(&files[0].bytes)?;
                 return Err(not_written.into());
@@ -98,34 +99,34 @@ impl FileOptions {
     }
 }
 
-fn real_folder(path: &Path) -> Result<PathBuf, Error> {
+fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
     let real = path_of(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
     real.ok_or_else(|| Error::Unreadable { name: name_of(path), why: "there is no such folder".to_owned() })
 }
 
-/// Makes sure, before any work, that the result can be written and replaces nothing that people wrote.
-pub(crate) fn reserve(path: &Path, io: &mut Io<'_>) -> Result<NewContent, Error> {
+/// Checks before any work is done that the output file is writable and is not one of the user's input files.
+pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
     let name = name_of(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
     inputs::refuse_shipped(&name)?;
-    inputs::clean([path].into_iter(), io)?;
+    inputs::remove_stale_temp_files([path].into_iter(), io)?;
     write::can_write(path, true).map_err(refused)?;
-    let replaces = write::present(path, false).map_err(refused)?;
-    if replaces.clone().is_some_and(|bytes| is_state(&bytes) || check::describes_cluster(&name, bytes)) {
+    let replaces = write::read_existing(path, false).map_err(refused)?;
+    if replaces.clone().is_some_and(|bytes| is_state_file(&bytes) || check::describes_cluster(&name, bytes)) {
         return Err(refused(
             "it describes a cluster, and a result never replaces that: name another file".to_owned(),
         ));
     }
-    Ok(NewContent { path: path.to_owned(), bytes: Vec::new(), replaces, is_asked_for: false })
+    Ok(PendingWrite { path: path.to_owned(), bytes: Vec::new(), replaces, is_user_named: false })
 }
 
-/// Of `serve` or `import`.
-fn is_state(bytes: &[u8]) -> bool {
+/// Returns true if the bytes are a state file of `serve` or `import`.
+fn is_state_file(bytes: &[u8]) -> bool {
     let start = String::from_utf8_lossy(&bytes[..bytes.len().min(200)]);
     [r#""schema":"serve-state/"#, r#""schema":"import-state/"#].iter().any(|sign| start.contains(sign))
 }
 
-fn release(written: &str) -> Result<WindowsVersion, String> {
+fn parse_release(written: &str) -> Result<WindowsVersion, String> {
     releases::windows(written)
         .ok_or_else(|| format!("one of: {}", WindowsVersion::ALL.map(|(_, name)| name).join(", ")))
 }

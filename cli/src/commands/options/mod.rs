@@ -8,27 +8,27 @@ pub(crate) mod view;
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
-/// Output format.
+/// The output format of a command that has only text and JSON.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum Format {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// For programs.
+    /// JSON for programs.
     Json,
 }
 
-/// The severity from which on findings fail the command.
+/// The lowest severity of a finding that fails the command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FailOn {
     /// Only errors.
     #[value(alias = "errors")]
     #[default]
     Error,
-    /// Warnings too.
+    /// Errors and warnings.
     #[value(aliases = ["warn", "warnings"])]
     Warning,
-    /// Anything.
+    /// Every finding.
     #[value(aliases = ["information", "note"])]
     Info,
 }

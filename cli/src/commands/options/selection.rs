@@ -1,4 +1,4 @@
-//! Which rules count: `--only`, `--ignore`, `--per-file-ignore`.
+//! Filters findings by rule: `--only`, `--ignore` and `--per-file-ignore`.
 
 use std::str::FromStr;
 
@@ -11,65 +11,72 @@ use globset::{GlobBuilder, GlobSet};
 use crate::disk::wildcards;
 use crate::error::Error;
 
-/// What a user wants to hear about.
+/// The options that select which findings are reported.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Selection {
-    /// Report only these rules: codes or prefixes, such as SSIS or CLU01. Unreadable files are always reported
+    /// Report only these rules: codes or prefixes, such as SSIS or CLU01. Unreadable files are always
+    /// reported
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
-    only: Vec<Codes>,
+    only: Vec<CodePrefix>,
     /// Do not report these rules: codes or prefixes
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
-    ignore: Vec<Codes>,
+    ignore: Vec<CodePrefix>,
     /// Do not report these rules in matching files; a pattern without `/` matches the file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
-    /// Leave out the warnings and notes that the estate accepts with [[acknowledge]]; GitHub makes an alert of each
+    /// Leave out the warnings and notes that the estate accepts with [[acknowledge]]; GitHub makes an alert
+    /// of each
     #[arg(long)]
     hide_acknowledged: bool,
 }
 
 impl Selection {
-    /// The rules that are left for any file.
+    /// Returns the rules that `--only` and `--ignore` leave enabled, or an error if there are none.
     pub fn rules(&self) -> Result<Vec<&'static Rule>, Error> {
-        let left: Vec<&Rule> =
-            RULES.iter().copied().filter(|rule| self.names(rule.code) && !self.ignores(rule.code)).collect();
+        let left: Vec<&Rule> = RULES
+            .iter()
+            .copied()
+            .filter(|rule| self.selects(rule.code) && !self.ignores(rule.code))
+            .collect();
         if left.is_empty() { Err(Error::NothingSelected) } else { Ok(left) }
     }
 
-    /// Leaves in the report on the file `name` what is wanted.
+    /// Removes the deselected findings from the report on the file `name`.
     pub fn apply(&self, name: &str, report: &mut Report) {
         let Report { findings, not_checked, sources, .. } = report;
         findings.retain(|finding| {
             let path = finding.place.map_or(name, |place| &sources.get(place.source).name);
-            let wanted = self.names(finding.code) || self.cannot_do_without(finding);
+            let wanted = self.selects(finding.code) || self.blocks_selected_rules(finding);
             let ignored = self.ignores(finding.code)
                 || self.ignores_in(path, finding.code)
                 || self.hide_acknowledged
                     && finding.acknowledged.is_some()
                     && finding.severity < Severity::Error;
-            wanted && !ignored || is_unread(finding)
+            wanted && !ignored || is_unreadable_file(finding)
         });
         not_checked.retain(|skipped| {
-            self.names(skipped.code) && !self.ignores(skipped.code) && !self.ignores_in(name, skipped.code)
+            self.selects(skipped.code) && !self.ignores(skipped.code) && !self.ignores_in(name, skipped.code)
         });
     }
 
-    fn names(&self, code: &str) -> bool {
-        self.only.is_empty() || self.only.iter().any(|codes| codes.cover(code))
+    fn selects(&self, code: &str) -> bool {
+        self.only.is_empty() || self.only.iter().any(|codes| codes.matches(code))
     }
 
     fn ignores(&self, code: &str) -> bool {
-        self.ignore.iter().any(|codes| codes.cover(code))
+        self.ignore.iter().any(|codes| codes.matches(code))
     }
 
     fn ignores_in(&self, path: &str, code: &str) -> bool {
-        self.per_file_ignore.iter().any(|one| one.is_about(path) && one.codes.iter().any(|it| it.cover(code)))
+        self.per_file_ignore
+            .iter()
+            .any(|one| one.matches_path(path) && one.codes.iter().any(|it| it.matches(code)))
     }
 
-    /// Whether a finding says that a file could not be read as it was meant, so that what is wanted was not judged.
-    fn cannot_do_without(&self, finding: &Finding) -> bool {
+    /// Returns true if a finding is a read error that prevented the selected rules from being checked.
+    fn blocks_selected_rules(&self, finding: &Finding) -> bool {
         let needs_configuration = |rule: &&Rule| {
-            self.names(rule.code)
+            self.selects(rule.code)
                 && rule.checks.iter().any(|check| matches!(check, Check::NeedsEstateForConfiguration))
         };
         finding.severity == Severity::Error
@@ -78,28 +85,29 @@ impl Selection {
     }
 }
 
-/// Whether a file was not read at all: nobody can ignore that, since nothing in it was judged.
-fn is_unread(finding: &Finding) -> bool {
-    const UNREAD: [&str; 4] = ["SYN001", "SYN004", "SYN007", "SYN008"];
-    finding.severity == Severity::Error && UNREAD.contains(&finding.code)
+/// Returns true if a finding says that a file could not be read at all. Such a finding cannot be ignored,
+/// because nothing was checked.
+fn is_unreadable_file(finding: &Finding) -> bool {
+    const UNREADABLE_FILE_CODES: [&str; 4] = ["SYN001", "SYN004", "SYN007", "SYN008"];
+    finding.severity == Severity::Error && UNREADABLE_FILE_CODES.contains(&finding.code)
 }
 
-/// A code, or what codes begin with.
+/// A rule code, or a prefix of rule codes.
 #[derive(Debug, Clone)]
-struct Codes(String);
+struct CodePrefix(String);
 
-impl Codes {
-    fn cover(&self, code: &str) -> bool {
+impl CodePrefix {
+    fn matches(&self, code: &str) -> bool {
         code.starts_with(&self.0)
     }
 }
 
-impl FromStr for Codes {
+impl FromStr for CodePrefix {
     type Err = String;
 
     fn from_str(word: &str) -> Result<Self, String> {
-        let codes = Codes(word.trim().to_uppercase());
-        if !codes.0.is_empty() && RULES.iter().any(|rule| codes.cover(rule.code)) {
+        let codes = CodePrefix(word.trim().to_uppercase());
+        if !codes.0.is_empty() && RULES.iter().any(|rule| codes.matches(rule.code)) {
             return Ok(codes);
         }
         let families = ["SSIS", "DEL", "CLU", "SYN", "EXP"];
@@ -110,23 +118,23 @@ impl FromStr for Codes {
     }
 }
 
-/// Patterns are compiled by recursion.
-const MOST_BRACES: usize = 64;
+/// Maximum number of braces in a glob pattern, because the glob compiler is recursive.
+const MAX_BRACES: usize = 64;
 
-/// Codes, and the files in which they do not count.
+/// One `--per-file-ignore` value: a glob and the rule codes to ignore in matching files.
 #[derive(Debug, Clone)]
 struct PerFileIgnore {
     files: GlobSet,
-    /// Whether the pattern is that of a file name, without folders.
-    name_alone: bool,
-    codes: Vec<Codes>,
+    /// Whether the glob has no `/`, and so matches only the file name.
+    matches_name_only: bool,
+    codes: Vec<CodePrefix>,
 }
 
 impl PerFileIgnore {
-    fn is_about(&self, path: &str) -> bool {
+    fn matches_path(&self, path: &str) -> bool {
         let path = path.strip_prefix("./").unwrap_or(path);
         let file_name = path.rsplit_once('/').map_or(path, |(_, name)| name);
-        self.files.is_match(if self.name_alone { file_name } else { path })
+        self.files.is_match(if self.matches_name_only { file_name } else { path })
     }
 }
 
@@ -140,8 +148,8 @@ impl FromStr for PerFileIgnore {
             .ok_or("write a pattern, a colon and codes, such as `old/*.toml:SSIS022`")?;
         let glob = glob.replace('\\', "/");
         let glob = glob.strip_prefix("./").unwrap_or(&glob);
-        if glob.matches('{').count() > MOST_BRACES {
-            return Err(format!("a pattern has at most {MOST_BRACES} pairs of braces"));
+        if glob.matches('{').count() > MAX_BRACES {
+            return Err(format!("a pattern has at most {MAX_BRACES} pairs of braces"));
         }
         let files = GlobBuilder::new(glob)
             .literal_separator(true)
@@ -151,7 +159,11 @@ impl FromStr for PerFileIgnore {
             .map_err(|error| error.to_string())?;
         let codes = codes
             .split(',')
-            .map(|code| code.parse::<Codes>().map_err(|why| format!("`{}`: {why}", code.trim())));
-        Ok(PerFileIgnore { files, name_alone: !glob.contains('/'), codes: codes.collect::<Result<_, _>>()? })
+            .map(|code| code.parse::<CodePrefix>().map_err(|why| format!("`{}`: {why}", code.trim())));
+        Ok(PerFileIgnore {
+            files,
+            matches_name_only: !glob.contains('/'),
+            codes: codes.collect::<Result<_, _>>()?,
+        })
     }
 }

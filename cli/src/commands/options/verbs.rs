@@ -1,28 +1,28 @@
-//! Verbs on a command line, in their order: what stands between two `--then` belongs together.
+//! Parses the actions on a `what-if` command line, which are separated by `--then`.
 
 use callboard_validator::asked::RequestedAction;
 use clap::{Arg, ArgAction, ArgMatches, Command, Error, FromArgMatches};
 
-/// `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
+/// The actions of a command line: `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
 pub struct Verbs(pub Vec<RequestedAction>);
 
-// Earlier name.
 #[deprecated(note = "renamed to `FollowingVerbs`")]
+#[doc(hidden)]
 pub use FollowingVerbs as Thens;
 
-/// `[--then VERB ...]...`
+/// The actions of a command line that has only `[--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
 pub struct FollowingVerbs(pub Vec<RequestedAction>);
 
-const VERB: &str = "verb";
-const THEN: &str = "then";
-const AT: &str = "verb-at";
+const VERB_ARG: &str = "verb";
+const THEN_ARG: &str = "then";
+const AT_ARG: &str = "verb-at";
 
 impl clap::Args for Verbs {
     fn augment_args(command: Command) -> Command {
-        let verb = Arg::new(VERB).required(true).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
-        let at = Arg::new(AT).long("at").value_name("T").action(ArgAction::Append);
+        let verb = Arg::new(VERB_ARG).required(true).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
+        let at = Arg::new(AT_ARG).long("at").value_name("T").action(ArgAction::Append);
         command
             .arg(verb.help(
                 "What happens, such as `patch N2`, `lose N1` or `move SQL to=N2`; --help lists the verbs",
@@ -30,7 +30,7 @@ impl clap::Args for Verbs {
             .arg(at.help(
                 "When the preceding verb starts, such as 60s (default: as soon as the cluster is stable)",
             ))
-            .arg(then())
+            .arg(then_argument())
     }
 
     fn augment_args_for_update(command: Command) -> Command {
@@ -40,7 +40,7 @@ impl clap::Args for Verbs {
 
 impl clap::Args for FollowingVerbs {
     fn augment_args(command: Command) -> Command {
-        command.arg(then())
+        command.arg(then_argument())
     }
 
     fn augment_args_for_update(command: Command) -> Command {
@@ -48,14 +48,14 @@ impl clap::Args for FollowingVerbs {
     }
 }
 
-fn then() -> Arg {
-    let then = Arg::new(THEN).long(THEN).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
+fn then_argument() -> Arg {
+    let then = Arg::new(THEN_ARG).long(THEN_ARG).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
     then.action(ArgAction::Append).help("What happens next; add `at=T` to set its time")
 }
 
 impl FromArgMatches for Verbs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(Verbs(in_order(arguments_of(matches, &[VERB, THEN, AT]))))
+        Ok(Verbs(group_into_actions(ordered_words(matches, &[VERB_ARG, THEN_ARG, AT_ARG]))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -66,7 +66,7 @@ impl FromArgMatches for Verbs {
 
 impl FromArgMatches for FollowingVerbs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(FollowingVerbs(in_order(arguments_of(matches, &[THEN]))))
+        Ok(FollowingVerbs(group_into_actions(ordered_words(matches, &[THEN_ARG]))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -75,28 +75,28 @@ impl FromArgMatches for FollowingVerbs {
     }
 }
 
-/// A word and what it is.
-enum Argument {
-    /// The verb behind `--then`.
+/// One command-line word of an action.
+enum ActionWord {
+    /// The verb directly after `--then`, which starts a new action.
     Then(String),
-    /// Another word of a verb.
+    /// A word that belongs to the current action.
     Word(String),
-    /// A moment.
+    /// The value of `--at`.
     At(String),
 }
 
-/// Every word, in the order of the command line.
-fn arguments_of(matches: &ArgMatches, of: &[&str]) -> Vec<Argument> {
-    let mut words: Vec<(usize, Argument)> = Vec::new();
+/// Collects the values of the given clap arguments in command-line order.
+fn ordered_words(matches: &ArgMatches, of: &[&str]) -> Vec<ActionWord> {
+    let mut words: Vec<(usize, ActionWord)> = Vec::new();
     for argument in of {
         let Some(indices) = matches.indices_of(argument) else { continue };
         let mut indices = indices;
         for group in matches.get_occurrences::<String>(argument).into_iter().flatten() {
             for (position, word) in group.enumerate() {
                 let found = match *argument {
-                    THEN if position == 0 => Argument::Then(word.clone()),
-                    AT => Argument::At(word.clone()),
-                    _ => Argument::Word(word.clone()),
+                    THEN_ARG if position == 0 => ActionWord::Then(word.clone()),
+                    AT_ARG => ActionWord::At(word.clone()),
+                    _ => ActionWord::Word(word.clone()),
                 };
                 words.push((indices.next().expect("every value has an index"), found));
             }
@@ -106,17 +106,17 @@ fn arguments_of(matches: &ArgMatches, of: &[&str]) -> Vec<Argument> {
     words.into_iter().map(|(_, word)| word).collect()
 }
 
-fn in_order(words: Vec<Argument>) -> Vec<RequestedAction> {
+fn group_into_actions(words: Vec<ActionWord>) -> Vec<RequestedAction> {
     let mut asked: Vec<RequestedAction> = Vec::new();
     for word in words {
-        if matches!(word, Argument::Then(_)) || asked.is_empty() {
+        if matches!(word, ActionWord::Then(_)) || asked.is_empty() {
             asked.push(RequestedAction::default());
         }
         let last = asked.last_mut().expect("one was just pushed");
         match word {
-            Argument::Then(word) | Argument::Word(word) => last.words.push(word),
-            Argument::At(at) if last.at.is_none() => last.at = Some(at),
-            Argument::At(at) => last.words.push(format!("at={at}")),
+            ActionWord::Then(word) | ActionWord::Word(word) => last.words.push(word),
+            ActionWord::At(at) if last.at.is_none() => last.at = Some(at),
+            ActionWord::At(at) => last.words.push(format!("at={at}")),
         }
     }
     asked

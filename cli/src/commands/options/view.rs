@@ -1,4 +1,4 @@
-//! How much of a result is shown, and for whom: `--format`, `-v` and `--show`.
+//! The options that select the output format and level of detail: `--format`, `-v` and `--show`.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ValueEnum};
@@ -11,35 +11,35 @@ use crate::json::write_json;
 use crate::render::layout::Layout;
 use crate::render::{self, Section};
 
-/// The formats of every command that has an answer.
+/// The output formats of a command that gives a short answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub(crate) enum AnswerFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// The full result, for programs.
+    /// The full result as JSON.
     Json,
-    /// The answer alone, in at most 30 lines.
+    /// Only the answer, in at most 30 lines.
     Brief,
 }
 
-/// The same where there are lines too.
+/// The output formats of a command that also supports `--format lines`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub(crate) enum LinesFormat {
-    /// For people.
+    /// Text for people.
     #[default]
     Text,
-    /// The full result, for programs.
+    /// The full result as JSON.
     Json,
-    /// The answer alone, in at most 30 lines.
+    /// Only the answer, in at most 30 lines.
     Brief,
     /// One line of key=value for each fact, for `grep`.
     Lines,
 }
 
 impl LinesFormat {
-    /// Nothing for lines.
-    pub(crate) fn of_answer(self) -> Option<AnswerFormat> {
+    /// Converts to an [`AnswerFormat`]; `None` for `lines`.
+    pub(crate) fn answer_format(self) -> Option<AnswerFormat> {
         match self {
             LinesFormat::Text => Some(AnswerFormat::Text),
             LinesFormat::Json => Some(AnswerFormat::Json),
@@ -59,18 +59,18 @@ pub(crate) struct View {
     show: Vec<String>,
 }
 
-/// Tells `--show` which sections a command has.
+/// Returns a function that sets the allowed values of `--show` to a command's section names.
 pub(crate) fn sections(names: &'static [&'static str]) -> impl FnOnce(Arg) -> Arg {
     move |show| show.value_parser(PossibleValuesParser::new(names))
 }
 
 impl View {
-    /// As with `--show`.
+    /// Returns the view that `--show SECTION` selects.
     pub(crate) fn showing(section: &str) -> View {
         View { verbose: false, show: vec![section.to_owned()] }
     }
 
-    /// Writes an answer: as JSON with the full result, or as text with those of its sections that are asked for.
+    /// Writes an answer as JSON with the full result, or as text followed by the requested sections.
     pub(crate) fn write<T: Serialize>(
         &self,
         format: AnswerFormat,

@@ -1,11 +1,12 @@
-//! Where a redacted copy and its private list go. The folder is handed on as a whole, so it holds the copy and nothing else.
+//! Chooses and checks the paths for a redacted copy and its private name list. The whole folder gets shared,
+//! so it must contain only the copy.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::redact::Redaction;
 
-use crate::disk::write::{self, NewContent};
+use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
 use crate::inputs;
@@ -20,10 +21,10 @@ impl Destination {
     pub(super) fn new(folder: &Path, private_list: Option<&Path>) -> Result<Destination, Error> {
         inputs::refuse_shipped(&name_of(folder))?;
         let Some(name) = folder.file_name().filter(|_| folder != Path::new(STANDARD_INPUT)) else {
-            return Err(refused(folder, "the copy needs a folder of its own: name a new one with -o"));
+            return Err(unwritable(folder, "the copy needs a folder of its own: name a new one with -o"));
         };
         if folder.exists() && !fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none()) {
-            return Err(refused(folder, "it is there already: name a new or empty folder with -o"));
+            return Err(unwritable(folder, "it is there already: name a new or empty folder with -o"));
         }
         let beside = folder.with_file_name(format!("{}.private.json", name.display()));
         let private_list = private_list.map_or(beside, Path::to_owned);
@@ -31,35 +32,35 @@ impl Destination {
         if fs::symlink_metadata(&private_list).is_ok() {
             let why =
                 "it is there already, and an earlier copy may need it: name another file with --private-list";
-            return Err(refused(&private_list, why));
+            return Err(unwritable(&private_list, why));
         }
         Ok(Destination { folder: folder.to_owned(), private_list })
     }
 
-    /// Writes all files, or none.
+    /// Writes the copy and the private list: all files or none.
     pub(super) fn write(&self, redaction: Redaction) -> Result<(), Error> {
-        fs::create_dir_all(&self.folder).map_err(|error| refused(&self.folder, &error.to_string()))?;
-        // Only a folder that is there can be recognized under another name.
+        fs::create_dir_all(&self.folder).map_err(|error| unwritable(&self.folder, &error.to_string()))?;
+        // The folder is created first, because only existing paths can be canonicalized.
         let folder_of_list = Path::new(".").join(&self.private_list).with_file_name("").canonicalize();
         if folder_of_list.is_ok_and(|found| self.folder.canonicalize().is_ok_and(|folder| found == folder)) {
-            return Err(refused(
+            return Err(unwritable(
                 &self.private_list,
                 "it would be handed on with the copy: name a file outside that folder",
             ));
         }
         let mut list = Vec::new();
         write_json(&redaction.private_list, &mut list)?;
-        let new = |(name, bytes)| NewContent {
+        let new = |(name, bytes)| PendingWrite {
             path: self.folder.join(name),
             bytes,
             replaces: None,
-            is_asked_for: false,
+            is_user_named: false,
         };
-        let copy: Vec<NewContent> = redaction.files.0.into_iter().map(new).collect();
+        let copy: Vec<PendingWrite> = redaction.files.0.into_iter().map(new).collect();
         Ok(write::write_with_private(&copy, &self.private_list, &list)?)
     }
 }
 
-fn refused(path: &Path, why: &str) -> Error {
+fn unwritable(path: &Path, why: &str) -> Error {
     Error::Unwritable { name: name_of(path), why: why.to_owned() }
 }

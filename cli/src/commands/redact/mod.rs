@@ -1,4 +1,4 @@
-//! `redact`.
+//! The `redact` command: copies an estate with all names replaced.
 
 mod destination;
 mod restore;
@@ -20,8 +20,9 @@ use destination::Destination;
 
 /// Copy an estate without your names, to show it to others
 ///
-/// Names, addresses, accounts, paths and comments are replaced, in the estate and in each file that it points at. Findings and
-/// results stay the same. `-o FOLDER` says where the copy goes (default: redacted). A private list translates an answer back.
+/// Names, addresses, accounts, paths and comments are replaced, in the estate and in each file that it points
+/// at. Findings and results stay the same. `-o FOLDER` says where the copy goes (default: redacted). A
+/// private list translates an answer back.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard redact estate.toml -o redacted
@@ -43,13 +44,13 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    /// Whether `--output` names the folder of the copy, and not a file for what is printed.
+    /// Returns true if `--output` names the folder for the copy, and not a file for the printed result.
     pub(crate) fn writes_folder(&self) -> bool {
         self.restore.is_none()
     }
 }
 
-/// Reads, redacts, writes the copy and the list, and says where they are.
+/// Runs `callboard redact`.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.keep_input();
 

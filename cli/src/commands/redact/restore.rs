@@ -1,4 +1,4 @@
-//! `redact --restore`.
+//! `redact --restore`: puts the original names back into an answer about a redacted copy.
 
 use callboard_validator::files::Origin;
 use callboard_validator::redact::PrivateList;
@@ -21,14 +21,14 @@ pub(super) fn run(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Err
         serde_json::from_str(&inputs::text(list, Origin::Typed, io)?).map_err(not_a_list)?;
     let text = inputs::text(answer, Origin::Typed, io)?.replace("\r\n", "\n");
     let restored = match FileFormat::of("", &text) {
-        FileFormat::Json => list.restore(&text, &inside_json_string),
+        FileFormat::Json => list.restore(&text, &escape_json),
         _ => list.restore(&text, &|name| printable(name).into_owned()),
     };
     write!(io.out, "{}", printable_lines(&restored))?;
     Ok(Exit::Ok)
 }
 
-fn inside_json_string(name: &str) -> String {
+fn escape_json(name: &str) -> String {
     let mut json = Vec::new();
     write_json(&name, &mut json).expect("memory can be written");
     let quoted = json.trim_ascii_end();

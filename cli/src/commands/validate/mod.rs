@@ -1,4 +1,4 @@
-//! `validate`.
+//! The `validate` command: checks files against the rules.
 
 mod clusters;
 pub mod show_harm;
@@ -16,11 +16,11 @@ use jiff::civil::Date;
 use super::options::selection::Selection;
 use super::{FailOn, Format};
 use crate::commands::options::view::{View, sections};
-use crate::disk::identity;
+use crate::disk::canonical_path;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::{self, Checked, FindingsFormat};
-use crate::inputs::{self, InFolder};
+use crate::inputs::{self, ScannedFiles};
 use crate::io::Io;
 use crate::progress::Progress;
 use crate::render;
@@ -57,7 +57,7 @@ pub struct Args {
     view: View,
 }
 
-/// Reads, checks, renders.
+/// Runs `callboard validate`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(code) = &args.show_harm {
         return show_harm::run(code, args.format.try_into()?, io);
@@ -81,9 +81,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         suggest::run(&reports, args.write, io)?;
         return Ok(exit);
     }
-    // JUnit has a verdict for each file, and SARIF counts repetitions.
+    // JUnit needs a verdict for each file, and SARIF counts duplicates itself.
     if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
-        drop_repetitions(&mut reports);
+        remove_duplicates(&mut reports);
     }
     let checked = Checked { names: &names, reports: &reports, rules: &rules, fail_on };
     formats::write(args.format, checked, io)?;
@@ -98,7 +98,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(exit)
 }
 
-/// Checks each file by itself, then the files that no estate names with each other. Tells too whether all could be read.
+/// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the
+/// reports, and whether every file was readable.
 fn check_all(
     targets: &Targets,
     today: Option<Date>,
@@ -109,22 +110,25 @@ fn check_all(
     let (mut read, mut checked) = (BTreeSet::new(), BTreeSet::new());
     let mut alone: Vec<String> = Vec::new();
     let mut all_read = true;
-    for name in targets.asked.iter().chain(&targets.beside) {
-        // An estate is judged for itself, whatever a scenario changes of it.
-        if is_artefact(name) && read.contains(&identity(name)) || !checked.insert(identity(name)) {
+    for name in targets.primary_files.iter().chain(&targets.supporting_files) {
+        // An estate is checked even if a scenario has already read it, because the scenario may override
+        // parts of it.
+        if is_supporting_file(name) && read.contains(&canonical_path(name))
+            || !checked.insert(canonical_path(name))
+        {
             continue;
         }
         let is_typed = !targets.in_folders.contains(name);
-        let in_folder = InFolder(files);
+        let in_folder = ScannedFiles(files);
         let report = check::check_on(if is_typed { files } else { &in_folder }, name, today);
         match Error::unreadable(&report, name) {
             Some(error) if is_typed => return Err(error),
             Some(_) => all_read = false,
-            None if is_artefact(name) => alone.push(name.clone()),
+            None if is_supporting_file(name) => alone.push(name.clone()),
             None => {}
         }
-        if !is_artefact(name) {
-            read.extend(report.sources.names().map(identity));
+        if !is_supporting_file(name) {
+            read.extend(report.sources.names().map(canonical_path));
         }
         names.push(name.clone());
         reports.push(report);
@@ -145,15 +149,16 @@ fn check_all(
     Ok((names, reports, all_read))
 }
 
-/// Leaves each finding once, although every scenario reads its estate again: with the estate, where that was checked itself.
-fn drop_repetitions(reports: &mut [Report]) {
+/// Removes duplicate findings, which arise because every scenario reads its estate again. The estate's own
+/// report keeps them if there is one.
+fn remove_duplicates(reports: &mut [Report]) {
     let mut reports: Vec<&mut Report> = reports.iter_mut().collect();
     let names_an_estate =
         |report: &Report| report.sources.names().skip(1).any(|name| inputs::ends_with(name, &["toml"]));
     reports.sort_by_key(|report| names_an_estate(report));
     let mut seen = BTreeSet::new();
     for Report { findings, sources, .. } in reports {
-        let files: Vec<PathBuf> = sources.names().map(identity).collect();
+        let files: Vec<PathBuf> = sources.names().map(canonical_path).collect();
         findings.retain(|finding| {
             finding.place.is_none_or(|place| {
                 let file = files[place.source.number() as usize].clone();
@@ -170,13 +175,13 @@ fn drop_repetitions(reports: &mut [Report]) {
     }
 }
 
-/// Whether a name is that of a configuration file or a registry export.
-fn is_artefact(name: &str) -> bool {
+/// Returns true for the name of an SSIS configuration file or a registry export.
+fn is_supporting_file(name: &str) -> bool {
     let lower = name.to_lowercase();
     lower.ends_with(".reg") || lower.ends_with(".xml")
 }
 
-/// `--show-harm` knows fewer formats.
+/// Fails for the formats that `--show-harm` does not support.
 impl TryFrom<FindingsFormat> for Format {
     type Error = Error;
 

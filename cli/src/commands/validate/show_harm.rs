@@ -1,6 +1,6 @@
-//! `validate --show-harm`.
+//! `validate --show-harm`: simulates the problem that a rule warns about.
 
-use crate::analysis::outcome::{Outcome, Terms};
+use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::commands::options::view::{AnswerFormat, View};
 use callboard_validator::rule::{Harm, Rule};
 
@@ -16,7 +16,7 @@ use crate::library::Library;
 pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rule = explain::rule(code)?;
     match rule.harm {
-        Harm::Scenario(path) => play(rule, path, format, io),
+        Harm::Scenario(path) => simulate_harm(rule, path, format, io),
         Harm::None(why) => {
             let note = format!("{}: there is nothing to simulate: {why}", rule.code);
             match format {
@@ -28,8 +28,8 @@ pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
 }
 
-fn play(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let Ok(outcome) = Outcome::of(&Library, path, Terms::default()) else {
+fn simulate_harm(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let Ok(outcome) = Outcome::of(&Library, path, RunOptions::default()) else {
         return Err(Error::Unreadable { name: path.to_owned(), why: "the library is damaged".to_owned() });
     };
     let format = match format {

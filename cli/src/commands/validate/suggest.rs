@@ -1,4 +1,4 @@
-//! `validate --suggest` and `--write`.
+//! `validate --suggest` and `--write`: prints or applies automatic fixes.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -7,8 +7,8 @@ use callboard_validator::artefact::text::{decode, encode};
 use callboard_validator::finding::Report;
 use callboard_validator::suggestion::{Corrected, corrected};
 
-use crate::disk::write::{self, CHANGED, NewContent};
-use crate::disk::{STANDARD_INPUT, identity, path_of};
+use crate::disk::write::{self, CHANGED_SINCE_READ, PendingWrite};
+use crate::disk::{STANDARD_INPUT, canonical_path, path_of};
 use crate::error::Error;
 use crate::formats::patch;
 use crate::inputs;
@@ -16,18 +16,18 @@ use crate::io::Io;
 use crate::text::phrases::agree;
 use crate::text::{plural, printable};
 
-/// Prints what the suggestions of the reports make of the files, as a patch; with `write` the files are changed.
+/// Prints the automatic fixes as a patch. With `write`, changes the files instead.
 pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
     if write {
         let read: Vec<PathBuf> =
             reports.iter().flat_map(|report| report.sources.names()).map(path_of).collect();
-        inputs::clean(read.iter().map(PathBuf::as_path), io)?;
+        inputs::remove_stale_temp_files(read.iter().map(PathBuf::as_path), io)?;
     }
     let mut files: Vec<Corrected> = Vec::new();
     // One file may have been read under several names.
     let mut known: BTreeMap<PathBuf, usize> = BTreeMap::new();
     for file in reports.iter().flat_map(|report| corrected(report, |_| true)) {
-        let place = identity(&file.name);
+        let place = canonical_path(&file.name);
         match known.get(&place).map(|index| &files[*index]) {
             None => {
                 known.insert(place, files.len());
@@ -44,8 +44,8 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     if write {
         let asked_for: Vec<&str> =
             reports.iter().filter_map(|report| report.sources.names().next()).collect();
-        let change = |file| change(file, asked_for.contains(&file.name.as_str()));
-        let changes: Vec<NewContent> = files.iter().map(change).collect::<Result<_, _>>()?;
+        let change = |file| pending_write(file, asked_for.contains(&file.name.as_str()));
+        let changes: Vec<PendingWrite> = files.iter().map(change).collect::<Result<_, _>>()?;
         write::write(&changes)?;
     }
     for file in &files {
@@ -54,7 +54,9 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         } else {
             let before =
                 io.files.read_named(&file.name).unwrap_or_else(|_| encode(&file.before, file.encoding));
-            if patch::write(file, [&before, &stored_like(&before, file)?], io.out)? == patch::Form::Binary {
+            if patch::write(file, [&before, &encode_like(&before, file)?], io.out)?
+                == patch::PatchKind::Binary
+            {
                 writeln!(
                     io.err,
                     "`{}` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't",
@@ -83,29 +85,29 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
     Ok(())
 }
 
-/// What is to be written, if the file still has the text that was checked.
-fn change(file: &Corrected, is_asked_for: bool) -> Result<NewContent, Error> {
+/// Prepares the corrected file for writing. Fails if the file has changed since it was checked.
+fn pending_write(file: &Corrected, is_user_named: bool) -> Result<PendingWrite, Error> {
     let refused = |why: String| Error::Unwritable { name: file.name.clone(), why };
     if file.name == STANDARD_INPUT {
         return Err(refused("it came from standard input".to_owned()));
     }
     inputs::refuse_shipped(&file.name)?;
     let path = path_of(&file.name);
-    let before = write::present(&path, is_asked_for).map_err(refused)?;
+    let before = write::read_existing(&path, is_user_named).map_err(refused)?;
     let before = before.ok_or_else(|| refused("there is no such file".to_owned()))?;
     let is_as_read = decode(before.clone()).is_ok_and(|now| now.text == file.before);
     if !is_as_read {
-        return Err(refused(CHANGED.to_owned()));
+        return Err(refused(CHANGED_SINCE_READ.to_owned()));
     }
-    Ok(NewContent { path, bytes: stored_like(&before, file)?, replaces: Some(before), is_asked_for })
+    Ok(PendingWrite { path, bytes: encode_like(&before, file)?, replaces: Some(before), is_user_named })
 }
 
-/// The corrected text in the encoding that the file has.
-fn stored_like(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
+/// Encodes the corrected text in the original file's encoding.
+fn encode_like(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
     let mut bytes = encode(&file.after, file.encoding);
-    // UTF-16 is written with a mark, and read without one too.
-    const MARKS: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];
-    if MARKS.iter().any(|mark| bytes.starts_with(mark) && !before.starts_with(mark)) {
+    // The encoder always writes a UTF-16 byte order mark, but the original may not have had one.
+    const BYTE_ORDER_MARKS: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];
+    if BYTE_ORDER_MARKS.iter().any(|mark| bytes.starts_with(mark) && !before.starts_with(mark)) {
         bytes.drain(..2);
     }
     match decode(bytes.clone()).is_ok_and(|stored| stored.text == file.after) {

@@ -1,11 +1,11 @@
-//! The files and clusters that the paths of a command line stand for.
+//! Resolves the paths on the `validate` command line to files and clusters.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::import::{Imported, Note};
 
-use super::clusters::{self, Exports};
+use super::clusters::{self, ClusterExports};
 use crate::cluster_exports;
 use crate::disk::{files_below, name_of, path_of};
 use crate::error::Error;
@@ -13,16 +13,19 @@ use crate::inputs::{self, Input};
 use crate::io::Io;
 use crate::text::printable;
 
-/// Everything that is to be checked.
+/// The files and imported clusters that `validate` checks.
 #[derive(Default)]
 pub(super) struct Targets {
-    /// Those that a folder holds. One of them that can't be read does not stop the others.
+    /// The files that were found by scanning a folder. If one is unreadable, the others are still checked.
     pub(super) in_folders: BTreeSet<String>,
-    /// Files that were asked for, every estate and scenario of a folder, and the estates of exports.
-    pub(super) asked: Vec<String>,
-    /// Configuration files and exports that lie in a folder: checked alone, unless an estate names them.
-    pub(super) beside: Vec<String>,
-    /// Findings about exports, by the name of their estate, or of the exports if they make none.
+    /// The files named on the command line, the estates and scenarios in folders, and the estates imported
+    /// from exports.
+    pub(super) primary_files: Vec<String>,
+    /// The configuration files and registry exports in folders. Each is checked alone unless an estate refers
+    /// to it.
+    pub(super) supporting_files: Vec<String>,
+    /// The notes from importing exports, keyed by the resulting estate's name, or by the exports' path if the
+    /// import failed.
     pub(super) notes: Vec<(String, Vec<Note>)>,
 }
 
@@ -43,16 +46,17 @@ impl Targets {
     }
 
     fn add_folder(&mut self, path: &Path, folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-        let (found, before) = (clusters::below(folder, io), self.asked.len() + self.beside.len());
+        let (found, before) =
+            (clusters::find_below(folder, io), self.primary_files.len() + self.supporting_files.len());
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
             self.add_files(path, found.is_empty(), io)?;
         } else {
             let artefacts = cluster_exports::artefacts_beside(path, io);
             self.in_folders.extend(artefacts.iter().cloned());
-            self.beside.extend(artefacts);
+            self.supporting_files.extend(artefacts);
         }
         let mut skipped = Vec::new();
-        for Exports { path, imported, .. } in found {
+        for ClusterExports { path, imported, .. } in found {
             let (name, is_cluster) =
                 (name_of(&path), imported.as_ref().map_or(true, |one| one.counts[0] > 0));
             if let Err(error) = imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
@@ -60,7 +64,7 @@ impl Targets {
             }
         }
         for (name, is_cluster, error) in skipped {
-            let has_others = self.asked.len() + self.beside.len() > before;
+            let has_others = self.primary_files.len() + self.supporting_files.len() > before;
             let why = match error {
                 Error::NotImported { why } | Error::Unreadable { why, .. } if has_others => why,
                 error => return Err(error),
@@ -76,9 +80,9 @@ impl Targets {
 
     fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<(), Error> {
         let (estate, notes) = cluster_exports::mount(name, imported, io)?;
-        if !self.asked.contains(&estate) {
+        if !self.primary_files.contains(&estate) {
             self.notes.push((estate.clone(), notes.beyond_estate()));
-            self.asked.push(estate);
+            self.primary_files.push(estate);
         }
         Ok(())
     }
@@ -86,10 +90,10 @@ impl Targets {
     fn add_files(&mut self, path: &Path, needs_one: bool, io: &mut Io<'_>) -> Result<(), Error> {
         let files = match Input::of(path, io)? {
             Input::File(name) => {
-                self.asked.push(name);
+                self.primary_files.push(name);
                 return Ok(());
             }
-            Input::Folder(files) => inputs::ours(files, io)?,
+            Input::Folder(files) => inputs::supported_files(files, io)?,
         };
         if files.is_empty() && needs_one {
             let what = "estate, scenario, configuration file or registry export";
@@ -98,8 +102,8 @@ impl Targets {
         self.in_folders.extend(files.iter().cloned());
         let (described, artefacts): (Vec<String>, Vec<String>) =
             files.into_iter().partition(|name| inputs::ends_with(name, &["toml"]));
-        self.asked.extend(described);
-        self.beside.extend(artefacts);
+        self.primary_files.extend(described);
+        self.supporting_files.extend(artefacts);
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! The part of SARIF 2.1.0 that is written, with its own names.
+//! The subset of the SARIF 2.1.0 object model that callboard writes.
 
 use serde::Serialize;
 
@@ -7,16 +7,16 @@ pub(in crate::formats) struct Log {
     #[serde(rename = "$schema")]
     pub(super) schema: &'static str,
     pub(super) version: &'static str,
-    pub(super) runs: [Run; 1],
+    pub(super) runs: [SarifRun; 1],
 }
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Run {
+pub(super) struct SarifRun {
     pub(super) tool: Tool,
     pub(super) invocations: [Invocation; 1],
     pub(super) artifacts: Vec<Artifact>,
-    pub(super) results: Vec<Outcome>,
+    pub(super) results: Vec<SarifResult>,
     pub(super) column_kind: &'static str,
 }
 
@@ -31,17 +31,17 @@ pub(super) struct Driver {
     pub(super) name: &'static str,
     pub(super) version: &'static str,
     pub(super) semantic_version: &'static str,
-    pub(super) rules: Vec<Descriptor>,
+    pub(super) rules: Vec<RuleDescriptor>,
 }
 
-/// A `reportingDescriptor`.
+/// SARIF's `reportingDescriptor`, which describes a rule.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Descriptor {
+pub(super) struct RuleDescriptor {
     pub(super) id: &'static str,
     pub(super) name: &'static str,
-    pub(super) short_description: Text,
-    pub(super) full_description: Text,
+    pub(super) short_description: Message,
+    pub(super) full_description: Message,
     pub(super) help: Help,
     pub(super) default_configuration: Configuration,
     pub(super) properties: RuleProperties,
@@ -65,7 +65,7 @@ pub(super) struct RuleProperties {
 }
 
 #[derive(Debug, Serialize)]
-pub(super) struct Text {
+pub(super) struct Message {
     pub(super) text: String,
 }
 
@@ -81,7 +81,7 @@ pub(super) struct Invocation {
 pub(super) struct Notification {
     pub(super) associated_rule: RuleReference,
     pub(super) level: &'static str,
-    pub(super) message: Text,
+    pub(super) message: Message,
     pub(super) locations: [Location; 1],
     pub(super) properties: NotificationProperties,
 }
@@ -103,21 +103,21 @@ pub(super) struct Artifact {
     pub(super) roles: [&'static str; 1],
 }
 
-/// A `result`.
+/// SARIF's `result`, which describes a finding.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Outcome {
+pub(super) struct SarifResult {
     pub(super) rule_id: &'static str,
     pub(super) rule_index: usize,
     pub(super) kind: &'static str,
     pub(super) level: &'static str,
-    pub(super) message: Text,
+    pub(super) message: Message,
     pub(super) locations: [Location; 1],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) related_locations: Vec<Location>,
     pub(super) partial_fingerprints: Fingerprints,
     pub(super) occurrence_count: usize,
-    /// Present on every result, so that an empty list says "not suppressed".
+    /// Always serialized, because in SARIF an empty list means "not suppressed".
     pub(super) suppressions: Vec<Suppression>,
     pub(super) properties: ResultProperties,
 }
@@ -126,7 +126,7 @@ pub(super) struct Outcome {
 pub(super) struct Fingerprints {
     #[serde(rename = "finding/v1")]
     pub(super) finding: String,
-    /// The same, under the only name that GitHub reads.
+    /// The same fingerprint, under the only key that GitHub reads.
     #[serde(rename = "primaryLocationLineHash")]
     pub(super) line: String,
 }
@@ -156,7 +156,7 @@ pub(super) struct Location {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) logical_locations: Vec<LogicalLocation>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) message: Option<Text>,
+    pub(super) message: Option<Message>,
 }
 
 #[derive(Debug, Serialize)]

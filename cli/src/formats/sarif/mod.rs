@@ -1,4 +1,5 @@
-//! SARIF 2.1.0. What was not checked is a notification, not a result: code scanning would raise an alert for it.
+//! Writes findings as SARIF 2.1.0. A skipped rule is a notification and not a result, because code scanning
+//! raises an alert for every result.
 
 mod log;
 mod text;
@@ -12,26 +13,26 @@ use callboard_validator::source::Place;
 
 use self::log::*;
 use self::text::{message, uri};
-use super::in_repository;
-use super::{Checked, SourcePosition, heading};
+use super::repository_path;
+use super::{Checked, SourcePosition, rule_heading};
 use crate::text::fingerprint;
 
 const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
-/// The whole log.
+/// Builds the SARIF log for all checked files.
 pub(super) fn log(checked: Checked<'_>) -> Log {
-    let rules = mentioned(checked);
+    let rules = mentioned_rules(checked);
     let mut results = Vec::new();
     let mut seen = BTreeMap::new();
     let mut notifications = Vec::new();
     for (name, report) in checked.files() {
         for finding in &report.findings {
-            add(result(finding, name, report, &rules), &mut results, &mut seen);
+            add_or_count(result(finding, name, report, &rules), &mut results, &mut seen);
         }
         notifications.extend(report.not_checked.iter().map(|skipped| notification(skipped, name, &rules)));
     }
-    tell_apart(&mut results);
+    make_fingerprints_unique(&mut results);
     let driver = Driver {
         name: "callboard",
         version: env!("CARGO_PKG_VERSION"),
@@ -44,7 +45,7 @@ pub(super) fn log(checked: Checked<'_>) -> Log {
         .map(|name| Artifact { location: artifact(name), roles: ["analysisTarget"] })
         .collect();
     let invocation = Invocation { execution_successful: true, tool_execution_notifications: notifications };
-    let run = Run {
+    let run = SarifRun {
         tool: Tool { driver },
         invocations: [invocation],
         artifacts,
@@ -54,8 +55,8 @@ pub(super) fn log(checked: Checked<'_>) -> Log {
     Log { schema: SCHEMA, version: "2.1.0", runs: [run] }
 }
 
-/// The rules that the log names, in the order of codes.
-fn mentioned(checked: Checked<'_>) -> Vec<&'static Rule> {
+/// Returns the rules that have a finding or were skipped, sorted by code.
+fn mentioned_rules(checked: Checked<'_>) -> Vec<&'static Rule> {
     let of = |report: &Report| {
         let findings = report.findings.iter().map(|finding| finding.code);
         findings.chain(report.not_checked.iter().map(|skipped| skipped.code)).collect::<Vec<_>>()
@@ -64,24 +65,24 @@ fn mentioned(checked: Checked<'_>) -> Vec<&'static Rule> {
     RULES.iter().copied().filter(|rule| codes.contains(rule.code)).collect()
 }
 
-fn index(code: &str, rules: &[&Rule]) -> usize {
+fn rule_index(code: &str, rules: &[&Rule]) -> usize {
     rules.iter().position(|rule| rule.code == code).expect("every rule that is mentioned is in the table")
 }
 
-fn descriptor(rule: &'static Rule) -> Descriptor {
-    Descriptor {
+fn descriptor(rule: &'static Rule) -> RuleDescriptor {
+    RuleDescriptor {
         id: rule.code,
         name: rule.name,
-        short_description: Text { text: rule.summary.to_owned() },
-        full_description: Text { text: what_it_checks(rule) },
-        help: Help { text: format!("{}: {}", heading(rule.code), rule.summary), markdown: rule.page },
+        short_description: Message { text: rule.summary.to_owned() },
+        full_description: Message { text: full_description(rule) },
+        help: Help { text: format!("{}: {}", rule_heading(rule.code), rule.summary), markdown: rule.page },
         default_configuration: Configuration { level: level(rule.severity) },
         properties: RuleProperties { grade: rule.grade.name(), sources: rule.sources },
     }
 }
 
-/// The first paragraph of the page, without line breaks. GitHub requires one.
-fn what_it_checks(rule: &Rule) -> String {
+/// Returns the first paragraph of a rule's page on one line. GitHub requires a full description.
+fn full_description(rule: &Rule) -> String {
     let paragraph = rule.page.split("\n\n").find_map(|part| part.strip_prefix("**What it checks.**"));
     paragraph.unwrap_or(rule.summary).split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -94,23 +95,23 @@ fn level(severity: Severity) -> &'static str {
     }
 }
 
-fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> Outcome {
-    let path = SourcePosition::of_finding(finding, report).map_or(name, |spot| spot.path);
-    Outcome {
+fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> SarifResult {
+    let path = SourcePosition::of_finding(finding, report).map_or(name, |position| position.path);
+    SarifResult {
         rule_id: finding.code,
-        rule_index: index(finding.code, rules),
+        rule_index: rule_index(finding.code, rules),
         kind: "fail",
         level: level(finding.severity),
         message: message(&finding.message),
         locations: [Location {
             id: None,
-            physical_location: physical(finding.place, name, report),
+            physical_location: physical_location(finding.place, name, report),
             logical_locations: vec![LogicalLocation { name: finding.object.clone() }],
             message: None,
         }],
-        related_locations: related(finding, report),
+        related_locations: related_locations(finding, report),
         partial_fingerprints: Fingerprints {
-            finding: fingerprint(&[finding.code, &in_repository(path), &finding.object]),
+            finding: fingerprint(&[finding.code, &repository_path(path), &finding.object]),
             line: String::new(),
         },
         occurrence_count: 1,
@@ -124,8 +125,9 @@ fn result(finding: &Finding, name: &str, report: &Report, rules: &[&Rule]) -> Ou
     }
 }
 
-/// Adds a result, or counts it when it is there: an estate of many scenarios is read with each of them.
-fn add(result: Outcome, results: &mut Vec<Outcome>, seen: &mut BTreeMap<String, usize>) {
+/// Adds a result, or increments the count of an identical one. Duplicates arise because each scenario reads
+/// its estate again.
+fn add_or_count(result: SarifResult, results: &mut Vec<SarifResult>, seen: &mut BTreeMap<String, usize>) {
     let whole = serde_json::to_string(&result).expect("strings and numbers can be written");
     if let Some(known) = seen.get(&whole) {
         results[*known].occurrence_count += 1;
@@ -135,8 +137,8 @@ fn add(result: Outcome, results: &mut Vec<Outcome>, seen: &mut BTreeMap<String, 
     }
 }
 
-/// Results of one rule about the same thing in one file are told apart by their order, not by their lines.
-fn tell_apart(results: &mut [Outcome]) {
+/// Makes fingerprints unique by appending a sequence number. Line numbers would change with every edit.
+fn make_fingerprints_unique(results: &mut [SarifResult]) {
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
     for result in results {
         let print = &mut result.partial_fingerprints.finding;
@@ -147,48 +149,52 @@ fn tell_apart(results: &mut [Outcome]) {
     }
 }
 
-/// An acknowledgement stands in the estate and makes a warning information.
+/// Converts an `[[acknowledge]]` entry of the estate into an in-source suppression.
 fn suppressions(finding: &Finding) -> Vec<Suppression> {
     let accepted =
         |reason: &String| Suppression { kind: "inSource", status: "accepted", justification: reason.clone() };
     finding.acknowledged.iter().map(accepted).collect()
 }
 
-fn related(finding: &Finding, report: &Report) -> Vec<Location> {
+fn related_locations(finding: &Finding, report: &Report) -> Vec<Location> {
     let places = finding.related.iter().enumerate();
     places
         .map(|(number, (place, label))| Location {
             id: Some(number + 1),
-            physical_location: physical(Some(*place), "", report),
+            physical_location: physical_location(Some(*place), "", report),
             logical_locations: Vec::new(),
             message: Some(message(label)),
         })
         .collect()
 }
 
-fn physical(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocation {
-    let Some(spot) = place.map(|place| SourcePosition::of(place, report)) else {
+fn physical_location(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocation {
+    let Some(position) = place.map(|place| SourcePosition::of(place, report)) else {
         return PhysicalLocation { artifact_location: artifact(name), region: None };
     };
     let region = Region {
-        start_line: spot.start.line,
-        start_column: spot.start.column,
-        end_line: spot.end.line,
-        end_column: spot.end.column,
+        start_line: position.start.line,
+        start_column: position.start.column,
+        end_line: position.end.line,
+        end_column: position.end.column,
     };
-    PhysicalLocation { artifact_location: artifact(spot.path), region: Some(region) }
+    PhysicalLocation { artifact_location: artifact(position.path), region: Some(region) }
 }
 
 fn artifact(name: &str) -> ArtifactLocation {
-    ArtifactLocation { uri: uri(&in_repository(name)) }
+    ArtifactLocation { uri: uri(&repository_path(name)) }
 }
 
 fn notification(skipped: &NotChecked, name: &str, rules: &[&Rule]) -> Notification {
     let NotChecked { code, object, why, detail } = skipped;
     Notification {
-        associated_rule: RuleReference { id: code, index: index(code, rules) },
+        associated_rule: RuleReference { id: code, index: rule_index(code, rules) },
         level: "note",
-        message: message(&format!("{} was not checked: {object}: {detail} ({})", heading(code), why.name())),
+        message: message(&format!(
+            "{} was not checked: {object}: {detail} ({})",
+            rule_heading(code),
+            why.name()
+        )),
         locations: [Location {
             id: None,
             physical_location: PhysicalLocation { artifact_location: artifact(name), region: None },

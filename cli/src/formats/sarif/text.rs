@@ -1,27 +1,29 @@
-//! How SARIF writes messages and paths.
+//! Escapes messages and paths for SARIF.
 
-use super::log::Text;
-use crate::formats::tidy;
+use super::log::Message;
+use crate::formats::strip_dot_slash;
 
-/// Braces would be placeholders (section 3.11.5 of SARIF 2.1.0), and `](` would make a link (3.11.6).
-pub(super) fn message(text: &str) -> Text {
-    Text { text: text.replace('{', "{{").replace('}', "}}").replace("](", "\\](") }
+/// Escapes a message. Braces would be placeholders (section 3.11.5 of SARIF 2.1.0), and `](` would start a
+/// link (3.11.6).
+pub(super) fn message(text: &str) -> Message {
+    Message { text: text.replace('{', "{{").replace('}', "}}").replace("](", "\\](") }
 }
 
-/// A path as a reference: relative, as the code that is scanned knows it; `file:` for a full path.
+/// Converts a path to a URI reference. A relative path stays relative, and an absolute one gets the `file:`
+/// scheme.
 pub(super) fn uri(name: &str) -> String {
-    let name = tidy(name);
+    let name = strip_dot_slash(name);
     let has_drive = name.get(1..3) == Some(":/") && name.starts_with(|c: char| c.is_ascii_alphabetic());
     match name {
-        _ if has_drive => format!("file:///{}:{}", &name[..1], encoded(&name[2..])),
-        _ if name.starts_with("//") => format!("file:{}", encoded(name)),
-        _ if name.starts_with('/') => format!("file://{}", encoded(name)),
-        _ => encoded(name),
+        _ if has_drive => format!("file:///{}:{}", &name[..1], percent_encode(&name[2..])),
+        _ if name.starts_with("//") => format!("file:{}", percent_encode(name)),
+        _ if name.starts_with('/') => format!("file://{}", percent_encode(name)),
+        _ => percent_encode(name),
     }
 }
 
-/// Everything but what RFC 3986 leaves unreserved.
-fn encoded(path: &str) -> String {
+/// Percent-encodes all bytes except `/` and the unreserved characters of RFC 3986.
+fn percent_encode(path: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte);
     path.bytes()
         .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })

@@ -1,129 +1,129 @@
-//! `comparison/1`.
+//! `comparison/1`: the JSON output of `compare`.
 
 pub mod table;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// The trade-off table, measured.
+/// Microsoft's table of trade-offs between SSIS placements, with simulated values.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ComparisonV1 {
-    /// `comparison/1`.
+    /// Always `comparison/1`.
     pub schema: &'static str,
-    /// What was compared, by column.
+    /// The estate of each column.
     pub estates: ColumnsV1<EstateV1>,
-    /// What to know before reading the table.
+    /// Caveats that apply to the whole table.
     pub notes: Vec<String>,
-    /// The five rows.
+    /// The five rows of Microsoft's table.
     pub rows: Vec<RowV1>,
-    /// What the model leaves out.
+    /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
 }
 
-/// One value per column.
+/// One value for each compared estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ColumnsV1<T> {
-    /// The first estate.
+    /// The value for the first estate, with SSIS in the SQL Server role.
     pub same: T,
-    /// The second.
+    /// The value for the second estate, with SSIS in a separate role.
     pub different: T,
-    /// The third, when there is one.
+    /// The value for the optional third estate, with SSIS outside the cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub standalone: Option<T>,
 }
 
-/// An estate.
+/// One of the compared estates.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct EstateV1 {
-    /// Its file.
+    /// The path of the estate file.
     pub path: String,
-    /// Its name.
+    /// The name of the estate.
     pub name: String,
-    /// Its layout: `same-group`, `different-group` or `stand-alone`.
+    /// The placement of SSIS: `same-group`, `different-group` or `stand-alone`.
     pub placement: &'static str,
     /// Which SSIS and which SQL Server were measured, and where they are.
     pub measured: String,
 }
 
-/// A row.
+/// One criterion of the trade-off table.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RowV1 {
-    /// Its number in the documentation's table, from 1.
+    /// The row's number in Microsoft's table, from 1.
     pub row: u8,
-    /// What is measured.
+    /// The quantity that the row measures.
     pub title: &'static str,
-    /// The cells.
+    /// The measurement for each estate.
     #[serde(flatten)]
     pub cells: ColumnsV1<CellV1>,
     /// The conditions of all cells, each with the name of its column.
     pub conditions: Vec<String>,
 }
 
-/// A cell.
+/// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct CellV1 {
-    /// What was measured, before anything fails.
+    /// The main result, measured before any node is lost.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
     pub unit: &'static str,
     /// Whether the value depends on assumed figures.
     pub assumed: bool,
-    /// The explanation.
+    /// A sentence that explains the value.
     pub detail: String,
     /// When the value applies, and which conditions are met or missing.
     pub conditions: Vec<String>,
     /// The inputs of the measurement.
     pub inputs: Vec<InputV1>,
-    /// Every single measurement.
+    /// The individual measurements behind the value.
     pub parts: Vec<PartV1>,
 }
 
-/// A number or a word.
+/// A measured value: a number or a keyword.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum ValueV1 {
-    /// A number.
+    /// A number in the accompanying unit.
     Number(u64),
-    /// A word.
+    /// A keyword or short phrase, such as `allowed`.
     Word(String),
 }
 
-/// An input of a measurement.
+/// An input value that a measurement depends on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct InputV1 {
-    /// Its name.
+    /// The name of the input.
     pub name: String,
-    /// Its value, with its unit.
+    /// The value, with its unit.
     pub value: String,
-    /// Whether the estate does not state it.
+    /// Whether callboard assumed the value because the estate does not state it.
     pub assumed: bool,
 }
 
-/// A single measurement.
+/// One of the individual measurements behind a cell.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PartV1 {
-    /// In which run: `before`, or the fault or action.
+    /// The situation: `before`, or a fault or action.
     pub when: String,
-    /// What was measured.
+    /// The object or quantity that was measured.
     pub what: String,
-    /// The measurement.
+    /// The measured value.
     pub value: ValueV1,
-    /// Its unit.
+    /// The unit of `value`.
     pub unit: &'static str,
-    /// The capacity, if it is known.
+    /// The capacity that `value` is compared with, if it is known.
     pub of: Option<u64>,
-    /// The explanation.
+    /// A phrase that explains the value.
     pub detail: String,
 }
 
 impl<T> ColumnsV1<T> {
-    /// The columns there are, with their names.
+    /// Iterates over the two or three columns, with their JSON names.
     pub fn named(&self) -> impl Iterator<Item = (&'static str, &T)> {
         let standalone = self.standalone.as_ref().map(|cell| ("standalone", cell));
         [("same", &self.same), ("different", &self.different)].into_iter().chain(standalone)
     }
 
-    /// The same columns of something else.
+    /// Applies a function to the value of each column.
     pub fn map<U>(&self, make: impl Fn(&T) -> U) -> ColumnsV1<U> {
         ColumnsV1 {
             same: make(&self.same),

@@ -1,4 +1,4 @@
-//! `plan/1`: the only source of the script, the check list and the gate.
+//! `plan/1`: the stored plan, from which the script and the check list are generated and which `gate` checks.
 
 mod call;
 mod step;
@@ -9,17 +9,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{Argument, Call};
-pub(crate) use self::step::{ByHandV1, ChangeV1, SideEffectV1, SourceV1, StepV1};
+pub(crate) use self::step::{ByHandV1, PlanChangeV1, RehearsedStepV1, SideEffectV1, SourceV1};
 
-/// A rehearsed change.
+/// A change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct PlanV1 {
-    /// `plan/1`.
+    /// Always `plan/1`.
     pub(crate) schema: &'static str,
-    /// The version of callboard that wrote it. Missing before 0.1.2.
+    /// The version of callboard that wrote the plan. Missing before 0.1.2.
     #[schemars(default)]
     pub(crate) version: &'static str,
-    /// What a person approves: the SHA-256 of all other fields but `answer`.
+    /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
     /// The SHA-256 of `answer` without its `to_do`. Missing before 0.1.2.
     #[schemars(default)]
@@ -28,33 +28,33 @@ pub(crate) struct PlanV1 {
     pub(crate) lineage: LineageV1,
     pub(crate) engine: EngineV1,
     pub(crate) gate: GateV1,
-    pub(crate) interruptions: Vec<InterruptionV1>,
-    /// What is worse afterwards, and does not close the gate.
+    pub(crate) interruptions: Vec<PlanInterruptionV1>,
+    /// Problems that the plan introduces, but that do not close the gate.
     pub(crate) warnings: Vec<WarningV1>,
-    /// Errors of the current estate that stay.
+    /// Errors of the current estate that the plan does not fix.
     pub(crate) older_errors: Vec<WarningV1>,
-    /// Other orders that were simulated, and what came of them.
+    /// Alternative step orders that were simulated, with their results.
     pub(crate) other_orders: Vec<String>,
-    /// Work for a person before the first step.
+    /// Manual work that must be done before the first step.
     #[schemars(default)]
     pub(crate) preparations: Vec<String>,
-    /// Work that no step does.
+    /// Remaining manual work that no step covers.
     pub(crate) not_included: Vec<String>,
     /// The four tasks of Microsoft's procedure, if the plan makes SSIS a cluster resource.
     pub(crate) phases: Vec<PhaseV1>,
-    /// Where the cluster stands before the first step.
+    /// A description of the cluster's state before the first step.
     pub(crate) now: String,
     /// The nodes on which the script must not run, because they leave the cluster.
     pub(crate) not_on: Vec<String>,
-    /// What must be true before a change is made.
+    /// The preconditions that the script checks before it makes a change.
     pub(crate) needs: Vec<FactV1>,
-    pub(crate) steps: Vec<StepV1>,
-    /// What must be true at the end.
+    pub(crate) steps: Vec<RehearsedStepV1>,
+    /// The postconditions that the script checks at the end.
     pub(crate) proofs: Vec<FactV1>,
     pub(crate) origin: OriginV1,
 }
 
-/// The cluster that a plan is for; empty where the estate does not say.
+/// The identity of the cluster that a plan is for. A field is empty if the estate does not state it.
 #[derive(Serialize, Deserialize, JsonSchema)]
 pub(crate) struct LineageV1 {
     pub(crate) cluster: String,
@@ -67,57 +67,61 @@ pub(crate) struct EngineV1 {
     pub(crate) at_least: &'static str,
 }
 
-/// Whether the plan may be handed over.
+/// The safety check that decides whether the plan may be run.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct GateV1 {
     pub(crate) open: bool,
-    /// Old values that were not read, each with the command that reads it. No override opens the gate.
+    /// Current values that are missing from the estate, each with the command that reads it. An override
+    /// cannot accept these.
     pub(crate) unread: Vec<String>,
-    /// Why the script would not reach the desired estate. No override opens the gate.
+    /// The reasons why the script would not reach the desired estate. An override cannot accept these.
     pub(crate) obstacles: Vec<String>,
-    /// Harm that closes the gate, unless there is an override.
+    /// Harmful effects that close the gate, unless there is an override.
     pub(crate) objections: Vec<String>,
-    /// All of these, as data.
+    /// The entries of `unread`, `obstacles` and `objections` as structured data.
     #[schemars(default)]
     pub(crate) reasons: Vec<GateReasonV1>,
-    /// Why somebody accepts the objections.
+    /// The reason given with `--override` for accepting the objections.
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
 }
 
-/// A reason for which the gate closes or warns.
+/// A reason why the gate closes or warns.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct GateReasonV1 {
-    /// Such as `unread`, `step-refused`, `finding`, `wrong-configuration`, `quorum-lost` or `overload`.
+    /// The kind of reason, such as `unread`, `step-refused`, `finding`, `wrong-configuration`, `quorum-lost`
+    /// or `overload`.
     #[schemars(default)]
     pub(crate) kind: &'static str,
-    /// The step that it is about.
+    /// The number of the affected step.
     pub(crate) step: Option<usize>,
-    /// The roles, nodes, resources or settings that it is about.
+    /// The affected roles, nodes, resources or settings.
     #[schemars(default)]
     pub(crate) objects: Vec<String>,
     pub(crate) text: String,
 }
 
-/// Something that clients can't use for a while.
+/// A resource or service that the plan takes offline.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct InterruptionV1 {
+#[schemars(rename = "InterruptionV1")]
+pub(crate) struct PlanInterruptionV1 {
     pub(crate) of: String,
-    /// In all.
+    /// The total offline time.
     pub(crate) seconds: u64,
     pub(crate) from_step: usize,
     pub(crate) to_step: usize,
-    /// It is offline or removed at the end.
+    /// Whether it is still offline, or removed, at the end.
     pub(crate) for_good: bool,
-    /// The time that a person needs comes on top.
+    /// Whether the outage spans a manual step, whose duration is not included in `seconds`.
     pub(crate) waits_for_person: bool,
-    /// Each unbroken outage. It is online between them.
+    /// The separate outages. The resource is online between them.
     #[schemars(default)]
-    pub(crate) outages: Vec<OutageV1>,
+    pub(crate) outages: Vec<PlanOutageV1>,
 }
 
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct OutageV1 {
+#[schemars(rename = "OutageV1")]
+pub(crate) struct PlanOutageV1 {
     pub(crate) from_step: usize,
     pub(crate) to_step: usize,
     pub(crate) seconds: u64,
@@ -125,19 +129,20 @@ pub(crate) struct OutageV1 {
 
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct WarningV1 {
-    /// The code of the rule, if one found it.
+    /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
     #[serde(flatten)]
     pub(crate) reason: GateReasonV1,
 }
 
-/// Something that the script reads and does not change.
+/// A condition that the script checks by reading the cluster.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct FactV1 {
     pub(crate) what: String,
     pub(crate) is: String,
     pub(crate) read: Call,
-    /// Once the plan has begun, it is better finished without.
+    /// Whether it is checked only before the first step, because a started plan should be finished
+    /// regardless.
     pub(crate) only_at_start: bool,
 }
 
@@ -145,27 +150,29 @@ pub(crate) struct FactV1 {
 pub(crate) struct PhaseV1 {
     pub(crate) name: &'static str,
     pub(crate) documented: &'static [&'static str],
-    /// Its steps, `done before`, or `missing`.
+    /// The numbers of the phase's steps, or `done before`, or `missing`.
     pub(crate) state: String,
 }
 
-/// What the plan was made from.
+/// The inputs from which the plan was made.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct OriginV1 {
-    pub(crate) current: EstateV1,
-    /// Without one, the nodes are updated.
-    pub(crate) desired: Option<EstateV1>,
-    /// Pairs of old and new name that `--rename` gave.
+    pub(crate) current: EmbeddedEstateV1,
+    /// The desired estate. A patch plan has none.
+    pub(crate) desired: Option<EmbeddedEstateV1>,
+    /// The pairs of old and new name from `--rename`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) renames: Vec<[String; 2]>,
-    /// The update that each node gets.
+    /// The Windows update that each node gets, such as `KB5031989`.
     pub(crate) update: Option<String>,
-    /// Without an update: a node is done when it has been restarted after this moment.
+    /// For a patch plan without `update`: a node counts as done if it was restarted after this time.
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
 }
 
-/// `estate.toml` and its artifacts, by name. The text of a file in UTF-16 begins with U+FEFF.
+/// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins
+/// with U+FEFF.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct EstateV1(pub(crate) BTreeMap<String, String>);
+#[schemars(rename = "EstateV1")]
+pub(crate) struct EmbeddedEstateV1(pub(crate) BTreeMap<String, String>);

@@ -1,66 +1,71 @@
-//! The steps of `plan/1`.
+//! The JSON types for the steps of `plan/1`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{Call, FactV1};
 
-/// Changes between which the cluster should not be left.
+/// A group of changes that must be made together.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct StepV1 {
+#[schemars(rename = "StepV1")]
+pub(crate) struct RehearsedStepV1 {
     pub(crate) id: usize,
     pub(crate) title: String,
-    /// The task of Microsoft's procedure that it belongs to.
+    /// The task of Microsoft's SSIS procedure that the step belongs to.
     pub(crate) phase: Option<&'static str>,
-    /// The steps of that procedure that it carries out.
+    /// The steps of Microsoft's SSIS procedure that this step carries out, such as `B9`.
     pub(crate) documented: Vec<&'static str>,
-    /// `script` or `person`.
+    /// Who performs the step: `script` or `person`.
     pub(crate) who: &'static str,
-    /// Whether its effect is known. If not, a person does it, and it may interrupt more than `interrupts` lists.
+    /// Whether the step's effect was simulated. If not, a person does it, and it may interrupt more than
+    /// `interrupts` lists.
     #[schemars(default)]
     pub(crate) simulated: bool,
-    /// Microsoft's pages for its procedure.
+    /// Microsoft's documentation pages for the step.
     #[schemars(default)]
     pub(crate) sources: Vec<SourceV1>,
-    /// Where it takes effect: `any-node`, `node:NAME` or `owner-of:ROLE`. The script gets there by PowerShell remoting.
+    /// Where the step takes effect: `any-node`, `node:NAME` or `owner-of:ROLE`. The script gets there by
+    /// PowerShell remoting.
     pub(crate) run_on: String,
     pub(crate) seconds: u64,
-    /// What is offline during the step, or after it.
+    /// The resources and services that are offline during or after the step.
     pub(crate) interrupts: Vec<String>,
-    /// The same with the time of each.
+    /// The entries of `interrupts` with their outage times, as display text.
     pub(crate) interruption: String,
-    /// The way back, in short.
+    /// A short description of how to undo the step.
     pub(crate) undo: String,
-    /// Why the undo does not lead back, if it doesn't.
+    /// The reason why the step cannot be undone, if it cannot.
     pub(crate) no_way_back: Option<String>,
-    /// Where the cluster stands after it.
+    /// A description of the cluster's state after the step.
     pub(crate) now: String,
-    /// The usual cause of its failure.
+    /// The usual cause if the step fails.
     pub(crate) risk: &'static str,
-    /// What is worse after it than before the plan: errors, promises, client access.
+    /// The problems after this step that did not exist before the plan: errors, broken promises and lost
+    /// client access.
     pub(crate) checks: Vec<String>,
-    /// What came of each failure that was simulated, and of the undo.
+    /// The result of each simulated failure during the step, and of its undo.
     pub(crate) failures: Vec<String>,
-    /// What must be true right before it. Otherwise the script stops with exit code 3.
+    /// The preconditions of the step. If one is not met, the script stops with exit code 3.
     #[schemars(default)]
     pub(crate) requires: Vec<FactV1>,
-    /// The same for its undo.
+    /// The preconditions of the step's undo.
     #[schemars(default)]
     pub(crate) undo_requires: Vec<FactV1>,
-    /// What Windows must show after it, beside the new values of its changes.
+    /// The postconditions of the step, in addition to the new values of its changes.
     #[schemars(default)]
     pub(crate) results: Vec<FactV1>,
-    pub(crate) changes: Vec<ChangeV1>,
+    pub(crate) changes: Vec<PlanChangeV1>,
 }
 
 /// One setting, with the commands that read it, change it and change it back.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct ChangeV1 {
+#[schemars(rename = "ChangeV1")]
+pub(crate) struct PlanChangeV1 {
     pub(crate) what: String,
-    /// Missing, with `undo`, where the step has just made the object.
+    /// The old value. Missing, like `undo`, if the step has just created the object.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) from: Option<String>,
-    /// Missing, with `do`, where the step removes the object.
+    /// The new value. Missing, like `do`, if the step removes the object.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) to: Option<String>,
     pub(crate) read: Call,
@@ -68,9 +73,9 @@ pub(crate) struct ChangeV1 {
     pub(crate) make: Option<Call>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) undo: Option<Call>,
-    /// Other settings of the plan that change with it.
+    /// Other settings of the plan that change as a side effect.
     pub(crate) also: Vec<SideEffectV1>,
-    /// The value may hold a password, and is kept from the screen.
+    /// Whether the value may contain a password, and so is never displayed.
     pub(crate) sensitive: bool,
     pub(crate) by_hand: Option<ByHandV1>,
     pub(crate) undo_by_hand: Option<ByHandV1>,
@@ -89,17 +94,17 @@ pub(crate) struct SourceV1 {
     pub(crate) url: String,
 }
 
-/// A change without the script.
+/// Instructions for making a change without the script.
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct ByHandV1 {
     pub(crate) menu: Option<String>,
-    /// What only a person can do.
+    /// The instruction, if only a person can make the change.
     pub(crate) task: Option<String>,
-    /// Otherwise, for Windows PowerShell.
+    /// The Windows PowerShell command, if the change can be scripted.
     pub(crate) command: Option<String>,
 }
 
-impl StepV1 {
+impl RehearsedStepV1 {
     pub(crate) fn needs_person(&self) -> bool {
         self.who == "person"
     }

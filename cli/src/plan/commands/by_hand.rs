@@ -1,4 +1,5 @@
-//! The same changes without the script: where to click, what to paste into a console, and what tends to go wrong.
+//! Instructions for making changes without the script: menu paths, commands to paste, and common causes of
+//! failure.
 
 use callboard_validator::change::{
     AVAILABLE_STORAGE, Key, Kind, LiveCluster, Property, RegistryData, Setting, Value, Volume, Witness,
@@ -7,13 +8,14 @@ use callboard_validator::change::{
 use callboard_validator::words::accounts::built_in_sid;
 
 use super::Transition;
+use crate::json::plan::Call;
 use crate::plan::planner::addresses;
-use crate::plan::planner::step::holder_of;
+use crate::plan::planner::step::object_of;
 use crate::text::powershell::pasted_literal as literal;
 
 const REPLICA_QUERY: &str = "the query of `callboard import --query`";
 
-fn get(kind: Kind, name: &str) -> String {
+fn get_command(kind: Kind, name: &str) -> String {
     let noun = match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return "Get-Cluster".to_owned(),
         Kind::Network => "Network",
@@ -28,7 +30,7 @@ fn get(kind: Kind, name: &str) -> String {
     }
 }
 
-fn list(texts: &[String], glue: &str) -> String {
+fn literal_list(texts: &[String], glue: &str) -> String {
     if texts.is_empty() {
         "''".to_owned()
     } else {
@@ -36,24 +38,24 @@ fn list(texts: &[String], glue: &str) -> String {
     }
 }
 
-/// A command on the node that has the setting.
-fn there(setting: &Setting, command: &str) -> String {
-    let node = match holder_of(setting) {
+/// Wraps a command in `Invoke-Command`, to run it on the node that has the setting.
+fn on_owning_node(setting: &Setting, command: &str) -> String {
+    let node = match object_of(setting) {
         (Kind::Node, node) => literal(node),
-        (kind, disk) => format!("({}).OwnerNode.Name", get(kind, disk)),
+        (kind, disk) => format!("({}).OwnerNode.Name", get_command(kind, disk)),
     };
     format!("Invoke-Command -ComputerName {node} {{ {command} }}")
 }
 
-/// Each language of Windows has its own names for the core role and Available Storage.
+/// Returns a role's name in Windows, which translates the names of the core role and Available Storage.
 fn real_name(cluster: &LiveCluster, role: &str) -> String {
     let stated =
         cluster.read(&Setting::Other { kind: Kind::Role, name: role.to_owned(), key: Key::RealName.name() });
     addresses::text(stated).unwrap_or_else(|| role.to_owned())
 }
 
-/// An account as `icacls` takes it in every language.
-fn trustee(account: &str) -> String {
+/// Formats an account for `icacls`. Built-in accounts are given by SID, because their names are translated.
+fn icacls_account(account: &str) -> String {
     built_in_sid(account).map_or_else(|| account.to_owned(), |sid| format!("*{sid}"))
 }
 
@@ -61,10 +63,10 @@ fn registry_path(key: &str) -> String {
     literal(&format!("HKLM:\\{key}"))
 }
 
-/// The command that shows a setting.
-pub(in crate::plan) fn reading(setting: &Setting) -> String {
-    let (kind, name) = holder_of(setting);
-    let piped = |command: &str| format!("{} | {command} | Format-List *", get(kind, name));
+/// Returns the command that displays a setting's current value.
+pub(in crate::plan) fn command_to_read(setting: &Setting) -> String {
+    let (kind, name) = object_of(setting);
+    let piped = |command: &str| format!("{} | {command} | Format-List *", get_command(kind, name));
     match setting {
         Setting::Property(_, property) if property.is_private() => {
             piped(&format!("Get-ClusterParameter -Name {}", property.name))
@@ -78,14 +80,20 @@ pub(in crate::plan) fn reading(setting: &Setting) -> String {
         }
         Setting::StartType { service, .. }
         | Setting::ServiceAccount { service, .. }
-        | Setting::Service { service, .. } => there(setting, &format!("sc.exe qc {}", literal(service))),
-        Setting::RegistryValue { key, .. } => {
-            there(setting, &format!("Get-ItemProperty -LiteralPath {}", registry_path(key)))
+        | Setting::Service { service, .. } => {
+            on_owning_node(setting, &format!("sc.exe qc {}", literal(service)))
         }
-        Setting::Folder(_, path) => there(setting, &format!("Test-Path -LiteralPath {}", literal(path))),
-        Setting::File(_, path) => there(setting, &format!("Get-Content -LiteralPath {}", literal(path))),
-        Setting::Rights { path, .. } => there(setting, &format!("icacls.exe {}", literal(path))),
-        Setting::Update(_) => there(setting, "Get-HotFix"),
+        Setting::RegistryValue { key, .. } => {
+            on_owning_node(setting, &format!("Get-ItemProperty -LiteralPath {}", registry_path(key)))
+        }
+        Setting::Folder(_, path) => {
+            on_owning_node(setting, &format!("Test-Path -LiteralPath {}", literal(path)))
+        }
+        Setting::File(_, path) => {
+            on_owning_node(setting, &format!("Get-Content -LiteralPath {}", literal(path)))
+        }
+        Setting::Rights { path, .. } => on_owning_node(setting, &format!("icacls.exe {}", literal(path))),
+        Setting::Update(_) => on_owning_node(setting, "Get-HotFix"),
         Setting::Replica(_) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } | Setting::Instance { .. } | Setting::Files { .. } | Setting::FilePaths(_) => {
@@ -97,28 +105,25 @@ pub(in crate::plan) fn reading(setting: &Setting) -> String {
         | Setting::Name { .. }
         | Setting::Owner(_)
         | Setting::State(_)
-        | Setting::Property(..) => format!("{} | Format-List *", get(kind, name)),
+        | Setting::Property(..) => format!("{} | Format-List *", get_command(kind, name)),
     }
 }
 
-/// The commands for what the script does by itself.
-pub(in crate::plan) fn writing(
+/// Returns the console command for a change that the script makes with `call`.
+///
+/// Only the changes for which the script uses its own functions or other parameters are written out here.
+pub(in crate::plan) fn command_to_write(
     &Transition { setting, from, to, before, then, .. }: &Transition<'_>,
+    call: &Call,
 ) -> String {
-    let ((kind, name), text) = (holder_of(setting), literal(&to.to_string()));
-    let object = if kind == Kind::Role { get(kind, &real_name(then, name)) } else { get(kind, name) };
+    let ((kind, name), text) = (object_of(setting), literal(&to.to_string()));
+    let object =
+        if kind == Kind::Role { get_command(kind, &real_name(then, name)) } else { get_command(kind, name) };
     let piped = |command: &str| format!("{object} | {command}");
     match (setting, to) {
-        (Setting::Node(_), _) if *from == Value::None => {
-            format!("Add-ClusterNode -Name {} -NoStorage", literal(name))
+        (Setting::Node(_), _) if call.command == "Resume-ClusterNode" => {
+            piped("Resume-ClusterNode -Failback NoFailback")
         }
-        (Setting::Node(_), Value::None) => piped("Remove-ClusterNode -Force"),
-        (Setting::Node(_), _) if *from == Value::DOWN => piped("Start-ClusterNode"),
-        (Setting::Node(_), _) if *to == Value::DOWN => piped("Stop-ClusterNode"),
-        (Setting::Node(_), _) if *to == Value::PAUSED => piped("Suspend-ClusterNode -Drain -Wait"),
-        (Setting::Node(_), _) => piped("Resume-ClusterNode -Failback NoFailback"),
-        (Setting::Role(_), Value::None) => piped("Remove-ClusterGroup -Force"),
-        (Setting::Role(_), _) => format!("Add-ClusterGroup -Name {}", literal(name)),
         (Setting::Resource(_), Value::Resource { kind, role }) if *from == Value::None => format!(
             "Add-ClusterResource -Name {} -Group {} -ResourceType {}",
             literal(name),
@@ -128,16 +133,14 @@ pub(in crate::plan) fn writing(
         (Setting::Resource(_), Value::Resource { role, .. }) => {
             piped(&format!("Move-ClusterResource -Group {}", literal(&real_name(then, role))))
         }
-        (Setting::Resource(_), _) => piped("Remove-ClusterResource -Force"),
-        (Setting::Owner(_), _) => piped(&format!("Move-ClusterGroup -Node {text}")),
         (Setting::State(_), _) => {
             piped(if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" })
         }
-        (Setting::Name { .. }, _) => format!("({}).Name = {text}", get(kind, &from.to_string())),
+        (Setting::Name { .. }, _) => format!("({}).Name = {text}", get_command(kind, &from.to_string())),
         (Setting::Property(_, of), _)
-            if of.id() == Key::Address && !addresses::companions(before, then, name).is_empty() =>
+            if of.id() == Key::Address && !addresses::subnet_changes(before, then, name).is_empty() =>
         {
-            let companions = addresses::companions(before, then, name).into_iter().map(|(key, value)| {
+            let companions = addresses::subnet_changes(before, then, name).into_iter().map(|(key, value)| {
                 format!(
                     "; {} = {}",
                     if key == Key::Network { "Network" } else { "SubnetMask" },
@@ -149,93 +152,73 @@ pub(in crate::plan) fn writing(
                 String::from_iter(companions)
             ))
         }
-        (Setting::Property(_, of), _) => property(&object, of, to),
+        (Setting::Property(_, of), _) => property_command(&object, of, to),
         (Setting::PreferredOwners(_) | Setting::PossibleOwners(_), _) => {
-            piped(&format!("Set-ClusterOwnerNode -Owners {}", list(&to.names(), ", ")))
+            piped(&format!("Set-ClusterOwnerNode -Owners {}", literal_list(&to.names(), ", ")))
         }
         (Setting::Dependencies(_), _) => {
-            piped(&format!("Set-ClusterResourceDependency -Dependency {}", expression(to)))
+            piped(&format!("Set-ClusterResourceDependency -Dependency {}", dependency_expression(to)))
         }
         (Setting::Witness, Value::Witness(Witness::Share(path), name)) => format!(
             "Set-ClusterQuorum -NodeAndFileShareMajority {}\n(Get-ClusterQuorum).QuorumResource.Name = {}",
             literal(path.as_deref().unwrap_or_default()),
             literal(name)
         ),
-        (Setting::Witness, Value::Witness(Witness::DiskOnly, disk)) => {
-            format!("Set-ClusterQuorum -DiskOnly {}", literal(disk))
-        }
-        (Setting::Witness, Value::Witness(_, disk)) => {
-            format!("Set-ClusterQuorum -NodeAndDiskMajority {}", literal(disk))
-        }
-        (Setting::Witness, _) => "Set-ClusterQuorum -NodeMajority".to_owned(),
         (Setting::Checkpoint { key, .. }, Value::None) => piped(&format!(
             "Get-ClusterCheckpoint | Where-Object {{ $_.Name -eq {} }} | Remove-ClusterCheckpoint -Force",
             literal(key)
         )),
-        (Setting::Checkpoint { key, .. }, _) => {
-            piped(&format!("Add-ClusterCheckpoint -RegistryCheckpoint {}", literal(key)))
-        }
-        (Setting::StartType { service, .. }, _) => {
-            there(setting, &format!("Set-Service -Name {} -StartupType {to}", literal(service)))
-        }
-        (Setting::Service { service, .. }, _) => there(
-            setting,
-            &format!(
-                "{}-Service -Name {}",
-                if *to == Value::RUNNING { "Start" } else { "Stop" },
-                literal(service)
-            ),
-        ),
-        (Setting::RegistryValue { key, name, .. }, _) => there(setting, &registry(key, name, from, to)),
-        (Setting::File(_, path), Value::File(file)) => {
-            let folder = parent_of(path)
-                .map(|folder| format!("New-Item -ItemType Directory -Force -Path {}\n    ", literal(folder)));
-            let lines = list(&file.text.lines().map(str::to_owned).collect::<Vec<_>>(), ",\n        ");
-            there(
-                setting,
-                &format!(
-                    "{}Set-Content -LiteralPath {} -Encoding {} -Value {lines}",
-                    folder.unwrap_or_default(),
-                    literal(path),
-                    if file.is_utf16 { "Unicode" } else { "UTF8" }
-                ),
-            )
-        }
-        (Setting::File(_, path), _) | (Setting::Folder(_, path), Value::None) => {
-            there(setting, &format!("Remove-Item -LiteralPath {}", literal(path)))
-        }
-        (Setting::Folder(_, path), _) => {
-            there(setting, &format!("New-Item -ItemType Directory -Path {}", literal(path)))
-        }
-        (Setting::Rights { path, account, .. }, Value::None) => {
-            there(setting, &format!("icacls.exe {} /remove:g {}", literal(path), literal(&trustee(account))))
-        }
-        (Setting::Rights { path, account, .. }, _) => there(
-            setting,
-            &format!(
-                "icacls.exe {} /grant:r {}",
-                literal(path),
-                literal(&format!("{}:(OI)(CI)({to})", trustee(account)))
-            ),
-        ),
-        (
-            Setting::ServiceAccount { .. }
-            | Setting::Update(_)
-            | Setting::Other { .. }
-            | Setting::Instance { .. }
-            | Setting::Files { .. }
-            | Setting::FilePaths(_)
-            | Setting::Replica(_),
-            _,
-        ) => String::new(),
+        _ => match local_command(setting, from, to) {
+            Some(command) => on_owning_node(setting, &command),
+            None => call.for_console(&object),
+        },
     }
 }
 
-fn property(object: &str, property: &Property, to: &Value) -> String {
+/// Returns the command that changes a service, registry value, file or folder on the node that has it.
+/// Returns `None` for a setting of the cluster.
+fn local_command(setting: &Setting, from: &Value, to: &Value) -> Option<String> {
+    Some(match (setting, to) {
+        (Setting::StartType { service, .. }, _) => {
+            format!("Set-Service -Name {} -StartupType {to}", literal(service))
+        }
+        (Setting::Service { service, .. }, _) => {
+            let verb = if *to == Value::RUNNING { "Start" } else { "Stop" };
+            format!("{verb}-Service -Name {}", literal(service))
+        }
+        (Setting::RegistryValue { key, name, .. }, _) => registry_command(key, name, from, to),
+        (Setting::File(_, path), Value::File(file)) => {
+            let folder = parent_of(path)
+                .map(|folder| format!("New-Item -ItemType Directory -Force -Path {}\n    ", literal(folder)));
+            let lines =
+                literal_list(&file.text.lines().map(str::to_owned).collect::<Vec<_>>(), ",\n        ");
+            format!(
+                "{}Set-Content -LiteralPath {} -Encoding {} -Value {lines}",
+                folder.unwrap_or_default(),
+                literal(path),
+                if file.is_utf16 { "Unicode" } else { "UTF8" }
+            )
+        }
+        (Setting::File(_, path), _) | (Setting::Folder(_, path), Value::None) => {
+            format!("Remove-Item -LiteralPath {}", literal(path))
+        }
+        (Setting::Folder(_, path), _) => format!("New-Item -ItemType Directory -Path {}", literal(path)),
+        (Setting::Rights { path, account, .. }, Value::None) => {
+            format!("icacls.exe {} /remove:g {}", literal(path), literal(&icacls_account(account)))
+        }
+        (Setting::Rights { path, account, .. }, _) => {
+            let grant = format!("{}:(OI)(CI)({to})", icacls_account(account));
+            format!("icacls.exe {} /grant:r {}", literal(path), literal(&grant))
+        }
+        _ => return None,
+    })
+}
+
+fn property_command(object: &str, property: &Property, to: &Value) -> String {
     let value = match to {
         Value::Number(number) => number.to_string(),
         Value::Text(text) => literal(text),
-        _ => list(&to.names(), ", "),
+        _ => literal_list(&to.names(), ", "),
     };
     match property.name {
         "DnsName" => format!(
@@ -253,8 +236,9 @@ fn property(object: &str, property: &Property, to: &Value) -> String {
     }
 }
 
-/// A name with a bracket can't stand in an expression, but its id can.
-fn expression(to: &Value) -> String {
+/// Formats a dependency expression. If a resource name contains a bracket, which is not allowed there,
+/// resource ids are used.
+fn dependency_expression(to: &Value) -> String {
     let Value::Dependencies(parts) = to else { return literal("") };
     let (names, mut place) = (to.names(), 0..);
     let by_id = names.iter().any(|name| name.contains(['[', ']']));
@@ -274,11 +258,15 @@ fn expression(to: &Value) -> String {
     }
     format!(
         "({text} -f {})",
-        names.iter().map(|name| format!("({}).Id", get(Kind::Resource, name))).collect::<Vec<_>>().join(", ")
+        names
+            .iter()
+            .map(|name| format!("({}).Id", get_command(Kind::Resource, name)))
+            .collect::<Vec<_>>()
+            .join(", ")
     )
 }
 
-fn registry(key: &str, name: &str, from: &Value, to: &Value) -> String {
+fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
     let (path, shown) = (registry_path(key), literal(if name.is_empty() { "(default)" } else { name }));
     let Value::Data(data) = to else {
         return format!(
@@ -290,7 +278,9 @@ fn registry(key: &str, name: &str, from: &Value, to: &Value) -> String {
     let value = match data.kind {
         RegistryData::STRING | RegistryData::EXPAND_STRING => literal(&data.text),
         RegistryData::DWORD => format!("0x{:08X}", data.text.parse::<u32>().unwrap_or_default()),
-        RegistryData::MULTI_STRING => list(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", "),
+        RegistryData::MULTI_STRING => {
+            literal_list(&data.text.lines().map(str::to_owned).collect::<Vec<_>>(), ", ")
+        }
         RegistryData::QWORD => format!("([BitConverter]::ToInt64({}, 0))", bytes()),
         _ => format!("({})", bytes()),
     };
@@ -305,9 +295,11 @@ fn registry(key: &str, name: &str, from: &Value, to: &Value) -> String {
     )
 }
 
-/// The way through today's tools, if they have one.
-pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> Option<String> {
-    let (kind, name) = holder_of(setting);
+/// Returns the menu path for a change in Failover Cluster Manager or another Windows tool, if there is one.
+pub(in crate::plan) fn menu_path(
+    &Transition { setting, from, to, then, .. }: &Transition<'_>,
+) -> Option<String> {
+    let (kind, name) = object_of(setting);
     let place = match kind {
         Kind::Node => "Nodes, ",
         Kind::Network => "Networks, ",
@@ -333,7 +325,8 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
                     "Failover Cluster Manager: Storage, Disks, Add Disk. It appears in {AVAILABLE_STORAGE}."
                 ),
                 _ => format!(
-                    "Failover Cluster Manager: Roles, {role}, Add Resource, {kind}. In its Properties, name it {name}."
+                    "Failover Cluster Manager: Roles, {role}, Add Resource, {kind}. In its Properties, \
+                     name it {name}."
                 ),
             });
         }
@@ -369,7 +362,8 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
         ) => return Some(format!("On {name}, services.msc: {service}, Properties.")),
         (Setting::RegistryValue { .. }, _) => {
             return Some(format!(
-                "On {name}, regedit. Change the value only: a key that is deleted and made again is no longer saved."
+                "On {name}, regedit. Change the value only: a key that is deleted and made again is no \
+                 longer saved."
             ));
         }
         (Setting::File(Volume::Disk(_), _) | Setting::Folder(Volume::Disk(_), _), _) => {
@@ -378,25 +372,15 @@ pub(in crate::plan) fn menu(&Transition { setting, from, to, then, .. }: &Transi
         (Setting::Rights { path, .. }, _) => {
             return Some(format!("File Explorer: {path}, Properties, Security."));
         }
-        (
-            Setting::Owner(_)
-            | Setting::Property(..)
-            | Setting::File(..)
-            | Setting::Folder(..)
-            | Setting::Update(_)
-            | Setting::Instance { .. }
-            | Setting::Files { .. }
-            | Setting::FilePaths(_)
-            | Setting::Replica(_)
-            | Setting::Other { .. },
-            _,
-        ) => return None,
+        _ => return None,
     };
     Some(format!("Failover Cluster Manager: {place}{name}, {action}."))
 }
 
-/// The usual cause when it fails.
-pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transition<'_>) -> &'static str {
+/// Returns the usual cause if this kind of change fails.
+pub(in crate::plan) fn usual_failure_cause(
+    &Transition { setting, from, to, then, .. }: &Transition<'_>,
+) -> &'static str {
     match setting {
         Setting::Node(_) if *from == Value::None => {
             "the node fails validation, or one was evicted less than a minute ago."
@@ -412,7 +396,8 @@ pub(in crate::plan) fn risk(&Transition { setting, from, to, then, .. }: &Transi
             "Network Name" => "the cluster may not create the computer object (event 1194).",
             "Physical Disk" => "the node has no path to the disk.",
             _ => {
-                "the service account cannot log on, or the start takes too long. See events 7000 and 7009 in the System log."
+                "the service account cannot log on, or the start takes too long. See events 7000 and 7009 \
+                 in the System log."
             }
         },
         Setting::State(_) => "running work delays the stop.",

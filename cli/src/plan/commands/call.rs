@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::json::plan::{Argument, Call};
-use crate::text::powershell::literal;
+use crate::text::powershell::{literal, pasted_literal};
 
 impl Argument {
     pub(in crate::plan) fn list(texts: Vec<String>) -> Argument {
@@ -33,7 +33,19 @@ impl Call {
         Call { input: Some(Box::new(self)), ..Call::of(command) }
     }
 
-    /// What it asks of a person, if that is what it does.
+    /// Renders a call of a standard cmdlet for pasting into a console, which lacks the script's functions.
+    /// `lookup` replaces the command that is piped into it.
+    pub(super) fn for_console(&self, lookup: &str) -> String {
+        let input = if self.input.is_some() { format!("{lookup} | ") } else { String::new() };
+        let parameters = self.parameters.iter().map(|(name, value)| match value {
+            Argument::Switch(true) => format!(" -{name}"),
+            Argument::Text(text) => format!(" -{name} {}", pasted_literal(text)),
+            _ => format!(" -{name} {value}"),
+        });
+        format!("{input}{}{}", self.command, String::from_iter(parameters))
+    }
+
+    /// Returns the instruction if this call asks a person to do something.
     pub(in crate::plan) fn task(&self) -> Option<&str> {
         self.parameters.iter().find_map(|(name, value)| match value {
             Argument::Text(task) if name == "Task" => Some(task.as_str()),
@@ -57,7 +69,7 @@ impl fmt::Display for Call {
 
 impl fmt::Display for Argument {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const LONGEST_LINE: usize = 100;
+        const MAX_LINE_LENGTH: usize = 100;
         match self {
             Argument::Switch(on) => write!(f, "${on}"),
             Argument::Number(number) => write!(f, "{number}"),
@@ -72,7 +84,7 @@ impl fmt::Display for Argument {
                 write!(
                     f,
                     "@({})",
-                    items.join(if items.concat().len() > LONGEST_LINE {
+                    items.join(if items.concat().len() > MAX_LINE_LENGTH {
                         ",\n                        "
                     } else {
                         ", "

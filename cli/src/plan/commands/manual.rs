@@ -1,14 +1,15 @@
-//! The instructions for the parts of a procedure that only a person can do, and how the script sees their result.
+//! Instructions for the changes that only a person can make, and the commands with which the script verifies
+//! them.
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 
-use super::{Transition, of_service};
+use super::{Transition, service_call};
 use crate::json::plan::Call;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service, instance_of};
 
-/// The command that reads such a setting. Without one, the person confirms the step.
-pub(super) fn reading(setting: &Setting, plan: &Plan) -> Option<Call> {
+/// Returns the command that verifies a manual change. If there is none, the person confirms the step.
+pub(super) fn command_to_read(setting: &Setting, plan: &Plan) -> Option<Call> {
     match setting {
         Setting::Instance { node, resource } => Some(
             Call::of("Read-Instance").text("Node", node).text("Instance", &instance_of(&plan.end, resource)?),
@@ -21,7 +22,7 @@ pub(super) fn reading(setting: &Setting, plan: &Plan) -> Option<Call> {
                     .all(|one| one.read(&Setting::Node((*node).clone())) == Value::UP)
             };
             let node = owners.iter().find(is_up).filter(|_| !plan.start.read(setting).means(&Value::None))?;
-            Some(of_service("Read-Account", node, &engine_service(&instance_of(&plan.end, name)?)))
+            Some(service_call("Read-Account", node, &engine_service(&instance_of(&plan.end, name)?)))
         }
         _ => None,
     }
@@ -31,21 +32,23 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
     let Transition { setting, to, then, is_undo, .. } = *transition;
     Some(match setting {
         Setting::Instance { node, resource } if *to == Value::PRESENT => format!(
-            "On {node}, run SQL Server Setup: Installation, Add node to a SQL Server failover cluster (setup.exe \
-             /ACTION=AddNode), for {resource}. Then install the SQL Server updates that the other nodes have."
+            "On {node}, run SQL Server Setup: Installation, Add node to a SQL Server failover cluster \
+             (setup.exe /ACTION=AddNode), for {resource}. Then install the SQL Server updates that the \
+             other nodes have."
         ),
         Setting::Instance { node, resource } => format!(
-            "On {node}, run SQL Server Setup: Maintenance, Remove node from a SQL Server failover cluster (setup.exe \
-             /ACTION=RemoveNode), for {resource}."
+            "On {node}, run SQL Server Setup: Maintenance, Remove node from a SQL Server failover cluster \
+             (setup.exe /ACTION=RemoveNode), for {resource}."
         ),
         Setting::FilePaths(sql) if is_undo => format!(
-            "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then bring the \
-             databases online that could not start."
+            "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then \
+             bring the databases online that could not start."
         ),
         Setting::FilePaths(sql) => format!(
-            "Back up the databases of {sql}. List their files (sys.master_files), and give each file whose drive goes \
-             away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the next start. For master and \
-             the error log, change the startup parameters in SQL Server Configuration Manager."
+            "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
+             whose drive goes away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the \
+             next start. For master and the error log, change the startup parameters in SQL Server \
+             Configuration Manager."
         ),
         Setting::Files { from, to: targets } => {
             let old = with_volumes(then, from);
@@ -54,24 +57,26 @@ pub(super) fn task(transition: &Transition<'_>) -> Option<String> {
             let (source, target) = if is_undo { (new, old) } else { (old, new) };
             let what = if is_undo { "the files that came from there" } else { "all files" };
             format!(
-                "Move {what} from {source} to {target}, with their rights: copy them (robocopy /E /COPYALL), compare, \
-                 and rename the originals. A disk without a drive letter gets a free one meanwhile. Change the shares, \
-                 mount points and settings that name a path which goes away."
+                "Move {what} from {source} to {target}, with their rights: copy them (robocopy /E \
+                 /COPYALL), compare, and rename the originals. A disk without a drive letter gets a free \
+                 one meanwhile. Change the shares, mount points and settings that name a path which goes \
+                 away."
             )
         }
         Setting::Other { kind: Kind::Resource, name, .. } => match setting.key()? {
             Key::Volumes if to.means(&Value::None) => {
                 format!(
-                    "In Failover Cluster Manager, take the drive letter of {name} away, or give it a free one."
+                    "In Failover Cluster Manager, take the drive letter of {name} away, or give it a free \
+                     one."
                 )
             }
             Key::Volumes => format!(
                 "In Failover Cluster Manager (Storage, Disks, Change Drive Letter), give {name} {to}."
             ),
             Key::SqlServiceAccount => format!(
-                "With all nodes up, open SQL Server Configuration Manager on the node that owns {name}, and let its \
-                 service log on as {to}. Do not use services.msc. Move its SPNs to that account. If {name} has come \
-                 online by that, take it offline again."
+                "With all nodes up, open SQL Server Configuration Manager on the node that owns {name}, \
+                 and let its service log on as {to}. Do not use services.msc. Move its SPNs to that \
+                 account. If {name} has come online by that, take it offline again."
             ),
             _ => return None,
         },

@@ -1,4 +1,4 @@
-//! The instructions, with their T-SQL, for a person's work on an availability group.
+//! Instructions, with T-SQL, for manual changes to an availability group.
 
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaWork, Value};
@@ -8,12 +8,13 @@ use serde_json::Value as Json;
 use super::Transition;
 use crate::text::tsql;
 
-/// The instruction for a planned failover; none where the estate does not list the replicas of the role.
+/// Returns the instruction for a planned failover; `None` if the estate does not list the role's replicas.
 pub(super) fn failover(role: &str, &Transition { to, before, .. }: &Transition<'_>) -> Option<String> {
     let view = before.availability_group_in(role)?;
     let replica = view.estate.replica_on(view.group, before.node(&to.to_string()).ok()?)?;
     Some(format!(
-        "Connect to {}. Never force the failover: if SQL Server refuses it, wait until the replica is SYNCHRONIZED. Run: {};",
+        "Connect to {}. Never force the failover: if SQL Server refuses it, wait until the replica is \
+         SYNCHRONIZED. Run: {};",
         view.estate.replicas[replica].server_name,
         tsql::failover(&view.estate.resources[view.group.resource].name)
     ))
@@ -21,7 +22,7 @@ pub(super) fn failover(role: &str, &Transition { to, before, .. }: &Transition<'
 
 pub(super) fn task(work: &ReplicaWork, &Transition { before, is_undo, .. }: &Transition<'_>) -> String {
     let ReplicaWork { group, replica, .. } = work;
-    let connect = format!("Connect to {}", primary(before, group));
+    let connect = format!("Connect to {}", describe_primary(before, group));
     match if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) } {
         None => "A wait leaves nothing to take back.".to_owned(),
         Some(ReplicaOperation::SetMode { to, .. }) => {
@@ -34,8 +35,8 @@ pub(super) fn task(work: &ReplicaWork, &Transition { before, is_undo, .. }: &Tra
         ),
         Some(ReplicaOperation::SetKey { key, to, .. }) => set_key(work, key, to, &connect),
         Some(ReplicaOperation::Add(table)) => format!(
-            "Add {replica} to {group} with {} and {} (ALTER AVAILABILITY GROUP ... ADD REPLICA), join it, and seed its \
-             databases.",
+            "Add {replica} to {group} with {} and {} (ALTER AVAILABILITY GROUP ... ADD REPLICA), join it, \
+             and seed its databases.",
             Value::Other(table[Key::AvailabilityMode].clone()),
             Value::Other(table[Key::FailoverMode].clone())
         ),
@@ -52,7 +53,7 @@ fn is_primary(cluster: &LiveCluster, work: &ReplicaWork) -> bool {
     cluster.replica(&work.group, &work.replica).is_ok_and(|(view, id)| view.primary() == id)
 }
 
-fn primary(cluster: &LiveCluster, group: &str) -> String {
+fn describe_primary(cluster: &LiveCluster, group: &str) -> String {
     cluster.availability_group(group).map_or_else(
         || "the primary".to_owned(),
         |view| format!("the primary, {}", view.estate.replicas[view.primary()].server_name),
@@ -63,7 +64,8 @@ fn set_key(ReplicaWork { group, replica, .. }: &ReplicaWork, key: Key, to: Json,
     let (is_stated, to) = (!to.is_null(), Value::Other(to).to_string());
     match key {
         Key::SessionTimeout => format!(
-            "{connect}, and set SESSION_TIMEOUT of {replica} to {} (ALTER AVAILABILITY GROUP ... MODIFY REPLICA).",
+            "{connect}, and set SESSION_TIMEOUT of {replica} to {} (ALTER AVAILABILITY GROUP ... MODIFY \
+             REPLICA).",
             if is_stated { &to } else { "its default" }
         ),
         Key::SynchronizationState => format!(

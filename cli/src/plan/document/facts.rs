@@ -1,10 +1,10 @@
-//! The facts that the script reads: before the plan, around each step, and at the end.
+//! The conditions that the script checks: before the plan, around each step, and at the end.
 
 use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, Setting, Value};
 
-use super::{all_of, changes, procedure};
+use super::{changes, join_all, procedure};
 use crate::json::plan::{Argument, Call, FactV1, OriginV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
@@ -13,14 +13,14 @@ use crate::plan::planner::conditions::{Condition, roles_on};
 pub(super) fn of(condition: &Condition, plan: &Plan, origin: &OriginV1) -> FactV1 {
     let (what, is, read) = match condition {
         Condition::Is(setting, value) => {
-            (setting.to_string(), value.to_string(), commands::reading(setting, plan, origin))
+            (setting.to_string(), value.to_string(), commands::command_to_read(setting, plan, origin))
         }
         Condition::OnlyRoles { node, roles } => {
             let (read, roles) = (Call::of("Read-NodeRole").text("Node", node), Vec::from_iter(roles.clone()));
             if roles.is_empty() {
                 (format!("Roles on {node}"), Value::None.to_string(), read)
             } else {
-                let what = format!("Roles on {node} other than {}", all_of(&roles));
+                let what = format!("Roles on {node} other than {}", join_all(&roles));
                 (what, Value::None.to_string(), read.with("Except", Argument::list(roles)))
             }
         }
@@ -38,8 +38,9 @@ pub(super) fn of(condition: &Condition, plan: &Plan, origin: &OriginV1) -> FactV
     FactV1 { what, is, read, only_at_start: false }
 }
 
-/// The facts of the whole rehearsal: the nodes, the witness, and that the roles it touches run.
-pub(super) fn needs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
+/// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
+/// are as rehearsed.
+pub(super) fn preconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
     let estate = plan.start.estate();
     let touched: Vec<_> = changes(plan).filter_map(|change| plan.start.role(change.role()?).ok()).collect();
     let counts = |id| {
@@ -65,7 +66,8 @@ pub(super) fn needs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
     unchanged.chain(roles).collect()
 }
 
-/// A role that would stop a later step stops the plan before its first change.
+/// Returns later steps' conditions on role placement, to check them before the first change instead of
+/// failing halfway.
 fn roles_at_start(plan: &Plan) -> impl Iterator<Item = Condition> {
     let (mut first, mut of_first_step) = (BTreeMap::new(), Vec::new());
     for (at, step) in plan.steps.iter().enumerate() {
@@ -81,8 +83,9 @@ fn roles_at_start(plan: &Plan) -> impl Iterator<Item = Condition> {
     })
 }
 
-/// What was interrupted runs again, SSIS with its own configuration, and a new node has its services.
-pub(super) fn proofs(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
+/// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, and new
+/// nodes have their services.
+pub(super) fn postconditions(plan: &Plan, origin: &OriginV1) -> Vec<FactV1> {
     let mut settings: Vec<Setting> = plan
         .workloads
         .interruptions(&plan.start, &plan.end)

@@ -16,11 +16,12 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
 use crate::json::plan::{
-    EngineV1, GateV1, InterruptionV1, LineageV1, OriginV1, OutageV1, PlanV1, StepV1, WarningV1,
+    EngineV1, GateV1, LineageV1, OriginV1, PlanInterruptionV1, PlanOutageV1, PlanV1, RehearsedStepV1,
+    WarningV1,
 };
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{Change, Tie, holder_of};
-use crate::plan::planner::workloads::Outage;
+use crate::plan::planner::step::{Lifecycle, SettingChange, object_of};
+use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::phrases::{duration, sentence};
 use crate::text::plural;
 
@@ -28,12 +29,12 @@ fn seconds(time: Millis) -> u64 {
     time.0.div_ceil(1000)
 }
 
-fn changes(plan: &Plan) -> impl Iterator<Item = &Change> {
+fn changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
     plan.steps.iter().flat_map(|one| &one.step.changes)
 }
 
 impl PlanV1 {
-    /// The hashes are empty until it is sealed.
+    /// Builds the JSON plan. Its hashes are empty until [`PlanV1::seal`] is called.
     pub(crate) fn of(plan: &Plan, origin: OriginV1) -> PlanV1 {
         let cluster = |key| plan.start.description().text("", key).unwrap_or_default().to_owned();
         let (mut steps, gate) = (steps::of(plan, &origin), &plan.gate);
@@ -66,21 +67,22 @@ impl PlanV1 {
                     _ => None,
                 })
                 .collect(),
-            needs: facts::needs(plan, &origin),
+            needs: facts::preconditions(plan, &origin),
             steps,
-            proofs: facts::proofs(plan, &origin),
+            proofs: facts::postconditions(plan, &origin),
             origin,
         }
     }
 
-    /// The line that every output has, if there is an override.
+    /// Returns the notice that every output shows if the gate is overridden.
     pub(crate) fn override_line(&self) -> Option<String> {
         self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
     }
 
-    /// A sentence for each interruption and for the steps that are not simulated, or one that there is neither.
+    /// Returns a sentence for each interruption and one for the unsimulated steps, or "Nothing is
+    /// interrupted."
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        let of_one = |one: &InterruptionV1| match &one.outages[..] {
+        let of_one = |one: &PlanInterruptionV1| match &one.outages[..] {
             [only] => {
                 format!("{}: {} is {}.", sentence(&only.steps()).trim_end_matches('.'), one.of, one.length())
             }
@@ -88,7 +90,7 @@ impl PlanV1 {
                 let each = several
                     .iter()
                     .map(|one| format!("{} ({})", one.steps(), duration(Millis::seconds(one.seconds))));
-                format!("{} is {}: in {}.", one.of, one.length(), all_of(each))
+                format!("{} is {}: in {}.", one.of, one.length(), join_all(each))
             }
         };
         let lines: Vec<String> =
@@ -104,7 +106,7 @@ impl PlanV1 {
             } else {
                 ["Steps", "are", "they interrupt"]
             };
-            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", all_of(ids))
+            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", join_all(ids))
         })
     }
 }
@@ -115,8 +117,8 @@ impl GateV1 {
     }
 }
 
-impl InterruptionV1 {
-    /// As it follows "is".
+impl PlanInterruptionV1 {
+    /// Describes the outage as a phrase, such as "offline for 30 s".
     pub(crate) fn length(&self) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
             return format!("offline from step {} on", last.from_step);
@@ -130,7 +132,7 @@ impl InterruptionV1 {
     }
 }
 
-impl OutageV1 {
+impl PlanOutageV1 {
     fn steps(&self) -> String {
         match (self.from_step, self.to_step) {
             (first, last) if first == last => format!("step {first}"),
@@ -145,8 +147,8 @@ impl WarningV1 {
     }
 }
 
-/// `a, b and c`. A plan is reviewed, so it leaves out no item, however many there are.
-fn all_of(items: impl IntoIterator<Item = impl ToString>) -> String {
+/// Joins items as `a, b and c`. It never shortens the list, because reviewers must see every item.
+fn join_all(items: impl IntoIterator<Item = impl ToString>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     match items.split_last() {
         Some((last, first @ [_, ..])) => format!("{} and {last}", first.join(", ")),
@@ -169,7 +171,7 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
             |change| matches!(&change.setting, Setting::Name { kind: Kind::Role, old, .. } if old == role),
         )
     };
-    let mut roles: BTreeSet<String> = BTreeSet::from_iter(changes(plan).filter_map(Change::role))
+    let mut roles: BTreeSet<String> = BTreeSet::from_iter(changes(plan).filter_map(SettingChange::role))
         .into_iter()
         .filter(|role| !is_old_name(role))
         .map(|role| {
@@ -181,7 +183,7 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
         })
         .collect();
     roles.extend(changes(plan).filter(|change| change.role().is_none()).map(|change| {
-        match holder_of(&change.setting) {
+        match object_of(&change.setting) {
             (Kind::Node, node) => format!("the node {node}"),
             (Kind::Quorum, _) => "the witness".to_owned(),
             _ => "the cluster".to_owned(),
@@ -191,22 +193,22 @@ fn title(plan: &Plan, origin: &OriginV1) -> String {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
         _ if roles.len() > 4 => format!("Change {}", plural(plan.settings.len(), "setting")),
-        _ => format!("Change {}", all_of(roles)),
+        _ => format!("Change {}", join_all(roles)),
     }
 }
 
-fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
-    let mut by_name: BTreeMap<&String, Vec<&Outage>> = BTreeMap::new();
+fn interruptions(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInterruptionV1> {
+    let mut by_name: BTreeMap<&String, Vec<&WorkloadOutage>> = BTreeMap::new();
     for outage in &plan.outages {
         by_name.entry(&outage.name).or_default().push(outage);
     }
-    // An outage that begins and ends within a person's step does not wait for that person.
-    let waits = |outage: &&Outage| {
+    // An outage that begins and ends within one manual step does not depend on how long the person takes.
+    let waits = |outage: &&WorkloadOutage| {
         outage.steps.len() > 1 && outage.steps.keys().any(|id| steps[id - 1].needs_person())
     };
-    let mut all: Vec<InterruptionV1> = by_name
+    let mut all: Vec<PlanInterruptionV1> = by_name
         .into_iter()
-        .map(|(name, outages)| InterruptionV1 {
+        .map(|(name, outages)| PlanInterruptionV1 {
             of: name.clone(),
             seconds: seconds(Millis(outages.iter().map(|one| one.time().0).sum())),
             from_step: outages[0].first_step(),
@@ -215,7 +217,7 @@ fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
             waits_for_person: outages.iter().any(waits),
             outages: outages
                 .iter()
-                .map(|one| OutageV1 {
+                .map(|one| PlanOutageV1 {
                     from_step: one.first_step(),
                     to_step: one.last_step(),
                     seconds: seconds(one.time()),
@@ -223,7 +225,7 @@ fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
                 .collect(),
         })
         .collect();
-    // The cluster's own name matters least to clients.
+    // The cluster's own name and address sort last, because clients rarely use them.
     let is_core = |name: &str| plan.end.resource(name).is_ok_and(|id| !is_used(plan.end.estate(), id));
     all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.seconds)));
     all
@@ -231,10 +233,28 @@ fn interruptions(plan: &Plan, steps: &[StepV1]) -> Vec<InterruptionV1> {
 
 fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
     let (mut all, described) = (plan.not_included.clone(), plan.end.description());
-    for change in changes(plan).filter(|change| change.tie == Tie::None) {
+    for change in changes(plan).filter(|change| change.lifecycle == Lifecycle::Kept) {
         match &change.setting {
-            Setting::Dependencies(name) if described.type_of(name) == "Network Name" && change.after.read(&Setting::State(name.clone())) == Value::ONLINE => all.push(format!("Check that DNS has the addresses of {name}; Update-ClusterNetworkNameResource registers them.")),
-            Setting::PreferredOwners(_) | Setting::PossibleOwners(_) if change.role().is_some_and(|role| commands::has_availability_group(&change.after, role)) => all.push(format!("{}: SQL Server sets them again at each failover. Change the failover mode of the replicas.", change.setting)),
+            Setting::Dependencies(name)
+                if described.type_of(name) == "Network Name"
+                    && change.after.read(&Setting::State(name.clone())) == Value::ONLINE =>
+            {
+                all.push(format!(
+                    "Check that DNS has the addresses of {name}; Update-ClusterNetworkNameResource \
+                     registers them."
+                ));
+            }
+            Setting::PreferredOwners(_) | Setting::PossibleOwners(_)
+                if change
+                    .role()
+                    .is_some_and(|role| commands::has_availability_group(&change.after, role)) =>
+            {
+                all.push(format!(
+                    "{}: SQL Server sets them again at each failover. Change the failover mode of the \
+                     replicas.",
+                    change.setting
+                ));
+            }
             _ => {}
         }
     }
@@ -245,7 +265,11 @@ fn not_included(plan: &Plan, origin: &OriginV1) -> Vec<String> {
             .filter(|node| plan.start.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
         if commands::lacks_replicas(&plan.start) {
-            all.push("Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.".to_owned());
+            all.push(
+                "Before each drain, check that the replicas are synchronized, and fail availability \
+                     groups over in SQL Server."
+                    .to_owned(),
+            );
         }
     }
     all

@@ -1,18 +1,19 @@
-//! All that a plan was made from. `apply` and `gate` make it again, so nothing else in its file has to be believed.
+//! The inputs embedded in a plan. `apply` and `gate` plan again from them, so that they need not trust the
+//! rest of the file.
 
 use callboard_validator::change::{Description, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
-use crate::json::plan::{EstateV1, OriginV1};
+use crate::json::plan::{EmbeddedEstateV1, OriginV1};
 use crate::plan::planner::{self, Goal, Plan};
 
-const UTF_16: &str = "\u{feff}";
+const UTF_16_MARKER: &str = "\u{feff}";
 
-impl EstateV1 {
-    pub(crate) fn of(description: &Description) -> EstateV1 {
-        EstateV1(
+impl EmbeddedEstateV1 {
+    pub(crate) fn of(description: &Description) -> EmbeddedEstateV1 {
+        EmbeddedEstateV1(
             description
                 .files()
                 .0
@@ -23,7 +24,7 @@ impl EstateV1 {
                         name,
                         format!(
                             "{}{}",
-                            if file.encoding == Encoding::Utf16Le { UTF_16 } else { "" },
+                            if file.encoding == Encoding::Utf16Le { UTF_16_MARKER } else { "" },
                             file.text
                         ),
                     ))
@@ -34,7 +35,8 @@ impl EstateV1 {
 
     pub(in crate::plan) fn files(&self) -> MemoryFiles {
         let bytes = |text: &str| {
-            text.strip_prefix(UTF_16).map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
+            text.strip_prefix(UTF_16_MARKER)
+                .map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
         };
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }

@@ -1,12 +1,13 @@
-//! Where the steps of Microsoft's procedure for SSIS are in a plan. `docs/coverage.md` has their numbers.
+//! Maps a plan's steps to those of Microsoft's procedure for clustering SSIS, numbered as in
+//! `docs/coverage.md`.
 
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::{PhaseV1, StepV1};
+use crate::json::plan::{PhaseV1, RehearsedStepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::order::LostEdit;
-use crate::plan::planner::step::Change;
+use crate::plan::planner::step::SettingChange;
 use crate::text::phrases::{agree, list};
 
 const PHASES: [(&str, &[&str]); 4] = [
@@ -20,7 +21,7 @@ pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
     cluster.resource(resource).is_ok_and(|id| cluster.estate().intended(id).is_some())
 }
 
-/// The resource that the plan makes of SSIS.
+/// Returns the name of the SSIS resource that the plan creates, if any.
 pub(super) fn new_ssis(plan: &Plan) -> Option<&str> {
     super::changes(plan).find_map(|change| match &change.setting {
         Setting::Resource(name) if change.from == Value::None && is_ssis(&plan.end, name) => {
@@ -30,7 +31,7 @@ pub(super) fn new_ssis(plan: &Plan) -> Option<&str> {
     })
 }
 
-fn documented(change: &Change, ssis: &str) -> &'static [&'static str] {
+fn procedure_steps(change: &SettingChange, ssis: &str) -> &'static [&'static str] {
     let of_ssis =
         |node, service| change.after.service(node, service).is_ok_and(|id| change.after.estate().is_ssis(id));
     let in_its_role = || change.role() == Some(change.after.description().role_of(ssis));
@@ -53,8 +54,8 @@ fn documented(change: &Change, ssis: &str) -> &'static [&'static str] {
     }
 }
 
-/// Marks the steps, too.
-pub(super) fn phases(plan: &Plan, steps: &mut [StepV1]) -> Vec<PhaseV1> {
+/// Returns the status of each phase of Microsoft's procedure, and sets `phase` and `documented` in the steps.
+pub(super) fn phases(plan: &Plan, steps: &mut [RehearsedStepV1]) -> Vec<PhaseV1> {
     let Some(ssis) = new_ssis(plan) else { return Vec::new() };
     for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
         step.documented = rehearsed
@@ -62,7 +63,7 @@ pub(super) fn phases(plan: &Plan, steps: &mut [StepV1]) -> Vec<PhaseV1> {
             .changes
             .iter()
             .rev()
-            .map(|change| documented(change, ssis))
+            .map(|change| procedure_steps(change, ssis))
             .find(|found| !found.is_empty())
             .unwrap_or_default()
             .to_vec();
@@ -105,10 +106,12 @@ pub(super) fn other_orders(
 ) -> Vec<String> {
     let whose = if new_ssis(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
     let lost = format!(
-        "With the checkpoint before the registry edit{whose}, the edit is lost: when {resource} comes online, {node} has {restored} again."
+        "With the checkpoint before the registry edit{whose}, the edit is lost: when {resource} comes \
+         online, {node} has {restored} again."
     );
     let also_safe = format!(
-        "Also safe, with one more outage: edit the registry of {node} while {resource} is online, then restart it."
+        "Also safe, with one more outage: edit the registry of {node} while {resource} is online, then \
+         restart it."
     );
     [lost].into_iter().chain(lasts_when_online.then_some(also_safe)).collect()
 }

@@ -1,21 +1,21 @@
-//! The words for the reasons of the gate.
+//! Turns the gate's typed reasons into sentences.
 
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 
-use super::all_of;
+use super::join_all;
 use crate::json::plan::{GateReasonV1, GateV1, WarningV1};
 use crate::plan::commands::by_hand;
-use crate::plan::planner::failures::Mishap;
+use crate::plan::planner::failures::FailureEvent;
 use crate::plan::planner::gate::Gate;
-use crate::plan::planner::reasons::{Caution, Doubt, Flaw, Objection, Obstacle};
+use crate::plan::planner::reasons::{Caution, NodeProblem, Objection, Obstacle, Uncertainty};
 use crate::text::phrases::{agree, argument, sentence};
 
 pub(super) fn gate(gate: &Gate, overridden: Option<String>) -> GateV1 {
-    let unread: Vec<GateReasonV1> = gate.unread.iter().map(unread).collect();
-    let obstacles: Vec<GateReasonV1> = gate.obstacles.iter().map(obstacle).collect();
-    let objections: Vec<GateReasonV1> = gate.objections.iter().map(objection).collect();
+    let unread: Vec<GateReasonV1> = gate.unread.iter().map(describe_unread).collect();
+    let obstacles: Vec<GateReasonV1> = gate.obstacles.iter().map(describe_obstacle).collect();
+    let objections: Vec<GateReasonV1> = gate.objections.iter().map(describe_objection).collect();
     let texts = |reasons: &[GateReasonV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
     GateV1 {
         open: gate.is_open(overridden.is_some()),
@@ -29,10 +29,10 @@ pub(super) fn gate(gate: &Gate, overridden: Option<String>) -> GateV1 {
 
 pub(super) fn warnings(gate: &Gate) -> Vec<WarningV1> {
     let cautions = gate
-        .doubts
+        .uncertainties
         .iter()
-        .map(doubt)
-        .chain(gate.cautions.iter().map(caution))
+        .map(describe_uncertainty)
+        .chain(gate.cautions.iter().map(describe_caution))
         .map(|reason| WarningV1 { rule: None, reason });
     cautions.chain(gate.warnings.iter().map(warning)).collect()
 }
@@ -44,11 +44,11 @@ pub(super) fn warning(finding: &Finding) -> WarningV1 {
     }
 }
 
-pub(super) fn mishap(mishap: &Mishap) -> String {
-    match mishap {
-        Mishap::CommandFails => "the command fails".to_owned(),
-        Mishap::KeepsFailing(resource) => format!("{resource} keeps failing"),
-        Mishap::NodeLost(node) => format!("{node} is lost"),
+pub(super) fn describe_event(event: &FailureEvent) -> String {
+    match event {
+        FailureEvent::CommandFails => "the command fails".to_owned(),
+        FailureEvent::KeepsFailing(resource) => format!("{resource} keeps failing"),
+        FailureEvent::NodeLost(node) => format!("{node} is lost"),
     }
 }
 
@@ -56,23 +56,23 @@ fn reason(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1
     GateReasonV1 { kind, step: None, objects: objects.iter().map(|name| (*name).clone()).collect(), text }
 }
 
-fn in_step(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
+fn step_reason(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
     GateReasonV1 { step: Some(step), ..reason(kind, objects, text) }
 }
 
-fn release(version: WindowsVersion) -> &'static str {
+fn release_name(version: WindowsVersion) -> &'static str {
     WindowsVersion::ALL.iter().find(|(one, _)| *one == version).map_or("", |(_, name)| name)
 }
 
-fn unread(setting: &Setting) -> GateReasonV1 {
+fn describe_unread(setting: &Setting) -> GateReasonV1 {
     let text = format!(
         "{setting}: not read. Put the value into the current estate; this reads it: {}",
-        by_hand::reading(setting)
+        by_hand::command_to_read(setting)
     );
     reason("unread", &[&setting.to_string()], text)
 }
 
-fn obstacle(obstacle: &Obstacle) -> GateReasonV1 {
+fn describe_obstacle(obstacle: &Obstacle) -> GateReasonV1 {
     match obstacle {
         Obstacle::StepRefused { title, why } => {
             reason("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
@@ -100,28 +100,29 @@ fn obstacle(obstacle: &Obstacle) -> GateReasonV1 {
             &[&setting.to_string()],
             format!("{setting} ends as {found}, not as {wanted}."),
         ),
-        Obstacle::AmbiguousPoint { step } => in_step(
+        Obstacle::AmbiguousPoint { step } => step_reason(
             *step,
             "ambiguous-point",
             &[],
             format!(
-                "After step {step} the cluster looks as it did earlier, so the script could not find its place. \
-                 Make two plans."
+                "After step {step} the cluster looks as it did earlier, so the script could not find its \
+                 place. Make two plans."
             ),
         ),
         Obstacle::NoCmdlets(version) => reason(
             "no-cmdlets",
             &[],
             format!(
-                "Windows Server {} has no cluster cmdlets, so neither the script nor the commands of the check list \
-                 run on it. Do the steps (--show steps) in Failover Cluster Management or with cluster.exe.",
-                release(*version)
+                "Windows Server {} has no cluster cmdlets, so neither the script nor the commands of the \
+                 check list run on it. Do the steps (--show steps) in Failover Cluster Management or with \
+                 cluster.exe.",
+                release_name(*version)
             ),
         ),
     }
 }
 
-fn objection(objection: &Objection) -> GateReasonV1 {
+fn describe_objection(objection: &Objection) -> GateReasonV1 {
     match objection {
         Objection::CannotBeOnline { role, node, resource } => reason(
             "cannot-be-online",
@@ -134,7 +135,10 @@ fn objection(objection: &Objection) -> GateReasonV1 {
         Objection::LeftOffline(names) => reason(
             "left-offline",
             &Vec::from_iter(names),
-            format!("The plan leaves {} offline, which the desired estate does not ask for.", all_of(names)),
+            format!(
+                "The plan leaves {} offline, which the desired estate does not ask for.",
+                join_all(names)
+            ),
         ),
         Objection::PromiseBroken(promise) => {
             reason("promise-broken", &[], format!("A promise that holds today is broken: {promise}."))
@@ -144,12 +148,13 @@ fn objection(objection: &Objection) -> GateReasonV1 {
             let text = format!("The plan brings the {kind} {}: {}.", finding.code, finding.message);
             reason("finding", &[&finding.object], text)
         }
-        Objection::Collision { step, finding } => in_step(
+        Objection::Collision { step, finding } => step_reason(
             *step,
             "collision",
             &[&finding.object],
             format!(
-                "After step {step}, {} ({}). If one is only a new name for the other, plan with --rename OLD=NEW.",
+                "After step {step}, {} ({}). If one is only a new name for the other, plan with --rename \
+                 OLD=NEW.",
                 finding.message, finding.code
             ),
         ),
@@ -157,21 +162,24 @@ fn objection(objection: &Objection) -> GateReasonV1 {
             "mask-differs",
             &[resource],
             format!(
-                "{resource} would have the mask {mask} in a network of {of_network}. Correct its `subnet-mask`."
+                "{resource} would have the mask {mask} in a network of {of_network}. Correct its \
+                 `subnet-mask`."
             ),
         ),
         Objection::ServiceDisabled { node, service, start_type } => reason(
             "service-disabled",
             &[node, service],
             format!(
-                "With the start type {start_type}, {service} on {node} does not start when the cluster needs it. \
-                 To take a node out of service, change its `state` or remove it."
+                "With the start type {start_type}, {service} on {node} does not start when the cluster \
+                 needs it. To take a node out of service, change its `state` or remove it."
             ),
         ),
         Objection::FlawOnNode { role, node, resource, flaw } => {
             let (kind, words) = match flaw {
-                Flaw::Offline => ("offline-on-node", "does not come online"),
-                Flaw::WrongConfiguration => ("wrong-configuration", "is Online with a wrong configuration"),
+                NodeProblem::Offline => ("offline-on-node", "does not come online"),
+                NodeProblem::WrongConfiguration => {
+                    ("wrong-configuration", "is Online with a wrong configuration")
+                }
             };
             reason(
                 kind,
@@ -179,29 +187,29 @@ fn objection(objection: &Objection) -> GateReasonV1 {
                 format!("When the role {role} is on {node}, {resource} {words}."),
             )
         }
-        Objection::WrongConfiguration { step, resource, node } => in_step(
+        Objection::WrongConfiguration { step, resource, node } => step_reason(
             *step,
             "wrong-configuration",
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),
         Objection::QuorumLost { step } => {
-            in_step(*step, "quorum-lost", &[], format!("In step {step} the cluster loses quorum."))
+            step_reason(*step, "quorum-lost", &[], format!("In step {step} the cluster loses quorum."))
         }
-        Objection::NoRecovery { step, mishap: what, offline } => in_step(
+        Objection::NoRecovery { step, event, offline } => step_reason(
             *step,
             "no-recovery",
             &Vec::from_iter(offline),
             format!(
                 "If {} in step {step}, no way on or back brings {} online.",
-                mishap(what),
-                all_of(offline)
+                describe_event(event),
+                join_all(offline)
             ),
         ),
     }
 }
 
-fn caution(caution: &Caution) -> GateReasonV1 {
+fn describe_caution(caution: &Caution) -> GateReasonV1 {
     match caution {
         Caution::PromiseNotKept(promise) => {
             reason("promise-not-kept", &[], format!("A promise is not kept, before or after: {promise}."))
@@ -210,14 +218,15 @@ fn caution(caution: &Caution) -> GateReasonV1 {
         Caution::Fragile { node, offline } => reason(
             "fragile",
             &[node],
-            format!("Afterwards the loss of {node} leaves {} offline.", all_of(offline)),
+            format!("Afterwards the loss of {node} leaves {} offline.", join_all(offline)),
         ),
-        Caution::Overload { step, node, unit, load, capacity, lasts } => in_step(
+        Caution::Overload { step, node, unit, load, capacity, lasts } => step_reason(
             *step,
             "overload",
             &[node],
             format!(
-                "After step {step}, {node} is overloaded {}: its roles need {load} of {unit}, and it has {capacity}.",
+                "After step {step}, {node} is overloaded {}: its roles need {load} of {unit}, and it has \
+                 {capacity}.",
                 if *lasts { "for good" } else { "for a while" }
             ),
         ),
@@ -225,14 +234,15 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             "disk-taken-as-new",
             &[old, new],
             format!(
-                "{new} is taken as a new disk that replaces {old}. If it is only a new name, plan with --rename {}.",
+                "{new} is taken as a new disk that replaces {old}. If it is only a new name, plan with \
+                 --rename {}.",
                 argument(&format!("{old}={new}"))
             ),
         ),
         Caution::MustNotFail { step, away, nodes, witness, stops_cluster, roles, can_lose_data } => {
             let when = match away.len() {
                 0 => format!("From step {step} on"),
-                count => format!("While {} {} paused or down", all_of(away), agree(count, "is", "are")),
+                count => format!("While {} {} paused or down", join_all(away), agree(count, "is", "are")),
             };
             let mut parts: Vec<&str> =
                 nodes.iter().map(String::as_str).chain(witness.then_some("the witness")).collect();
@@ -242,23 +252,23 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             let cost = if *stops_cluster {
                 "the whole cluster could stop".to_owned()
             } else {
-                format!("{} could stop working", all_of(roles))
+                format!("{} could stop working", join_all(roles))
             };
             let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
-            in_step(
+            step_reason(
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
-                format!("{when}, {} must not fail: {cost}{loss}.", all_of(parts)),
+                format!("{when}, {} must not fail: {cost}{loss}.", join_all(parts)),
             )
         }
-        Caution::PossibleOverload { step, node } => in_step(
+        Caution::PossibleOverload { step, node } => step_reason(
             *step,
             "overload",
             &[node],
             format!("In step {step}, {node} is overloaded if Windows picks it for the roles that move."),
         ),
-        Caution::FailedStart { step, resource, node } => in_step(
+        Caution::FailedStart { step, resource, node } => step_reason(
             *step,
             "failed-start",
             &[resource, node],
@@ -270,7 +280,8 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             "new-address",
             &[name],
             format!(
-                "{name} gets another address. Clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True."
+                "{name} gets another address. Clients find it at once only with RegisterAllProvidersIP 1 \
+                 and MultiSubnetFailover=True."
             ),
         ),
         Caution::Failback(role) => reason(
@@ -278,7 +289,7 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             &[role],
             format!("In the next failback window the cluster moves {role} back, with another outage."),
         ),
-        Caution::AccessLost { step, client } => in_step(
+        Caution::AccessLost { step, client } => step_reason(
             *step,
             "client-refused",
             &[client],
@@ -288,11 +299,12 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             "ssisdb-in-group",
             &[group],
             format!(
-                "SSISDB is in {group}. For an update of SQL Server, take it out first and put it back when every node is \
-                 updated: otherwise the instance may not start (error 912). Updates of Windows alone do not need that."
+                "SSISDB is in {group}. For an update of SQL Server, take it out first and put it back \
+                 when every node is updated: otherwise the instance may not start (error 912). Updates of \
+                 Windows alone do not need that."
             ),
         ),
-        Caution::NoAutomaticFailover { step, until, group } => in_step(
+        Caution::NoAutomaticFailover { step, until, group } => step_reason(
             *step,
             "no-automatic-failover",
             &[group],
@@ -302,64 +314,69 @@ fn caution(caution: &Caution) -> GateReasonV1 {
             "no-cmdlets",
             &[],
             format!(
-                "Windows Server {} may lack Add-ClusterCheckpoint. Then set the checkpoint by hand, with cluster.exe.",
-                release(*version)
+                "Windows Server {} may lack Add-ClusterCheckpoint. Then set the checkpoint by hand, with \
+                 cluster.exe.",
+                release_name(*version)
             ),
         ),
     }
 }
 
-fn doubt(doubt: &Doubt) -> GateReasonV1 {
+fn describe_uncertainty(doubt: &Uncertainty) -> GateReasonV1 {
     match doubt {
-        Doubt::CoinToss { step } => in_step(
+        Uncertainty::CoinToss { step } => step_reason(
             *step,
             "random-choice",
             &[],
             format!(
-                "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. Give it a witness first."
+                "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. \
+                 Give it a witness first."
             ),
         ),
-        Doubt::Placement { step, roles } => in_step(
+        Uncertainty::Placement { step, roles } => step_reason(
             *step,
             "random-choice",
             &Vec::from_iter(roles),
             format!(
-                "In step {step} Windows picks a node at random, and {} may not work there. Move the roles yourself first, or correct their possible owners.",
-                if roles.is_empty() { "a role".to_owned() } else { all_of(roles) }
+                "In step {step} Windows picks a node at random, and {} may not work there. Move the roles \
+                 yourself first, or correct their possible owners.",
+                if roles.is_empty() { "a role".to_owned() } else { join_all(roles) }
             ),
         ),
-        Doubt::Configuration(service) => reason(
+        Uncertainty::Configuration(service) => reason(
             "missing-fact",
             &[service],
             format!("The estate does not show which configuration {service} reads on its next node."),
         ),
-        Doubt::Resources(role) => reason(
+        Uncertainty::Resources(role) => reason(
             "missing-fact",
             &[role],
             format!(
                 "The role {role} must start again. Its resources were not read, so its outage is unknown."
             ),
         ),
-        Doubt::Registration(name) => reason(
+        Uncertainty::Registration(name) => reason(
             "dns-registration",
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        Doubt::Suspect { role, node } => reason(
+        Uncertainty::Suspect { role, node } => reason(
             "suspect",
             &[role, node],
             format!(
-                "The role {role} may not work on {node}, although it comes Online there. `callboard validate` says why."
+                "The role {role} may not work on {node}, although it comes Online there. `callboard \
+                 validate` says why."
             ),
         ),
-        Doubt::Replicas(group) => reason(
+        Uncertainty::Replicas(group) => reason(
             "replicas-not-read",
             &[group],
             format!(
-                "The estate does not show where {group} can fail over to. `callboard import --query` prints the query that tells."
+                "The estate does not show where {group} can fail over to. `callboard import --query` \
+                 prints the query that tells."
             ),
         ),
-        Doubt::Incomplete { step } => in_step(
+        Uncertainty::Incomplete { step } => step_reason(
             *step,
             "not-simulated",
             &[],

@@ -1,92 +1,94 @@
-//! Microsoft's page for each everyday procedure.
+//! Links to Microsoft's documentation for each kind of change.
 
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
 
 use crate::json::plan::SourceV1;
-use crate::plan::planner::step::Change;
+use crate::plan::planner::step::SettingChange;
 
-const SETUP: (&str, &str) = (
+const SETUP_PAGE: (&str, &str) = (
     "Add or remove nodes in a failover cluster instance (Setup)",
     "sql/sql-server/failover-clusters/install/add-or-remove-nodes-in-a-sql-server-failover-cluster-setup",
 );
-const ADD_NODE: (&str, &str) = ("Add-ClusterNode", "powershell/module/failoverclusters/add-clusternode");
-const EVICT: (&str, &str) = ("Remove-ClusterNode", "powershell/module/failoverclusters/remove-clusternode");
-const DRAIN: (&str, &str) = ("Suspend-ClusterNode", "powershell/module/failoverclusters/suspend-clusternode");
-const PATCH: (&str, &str) =
+const ADD_NODE_PAGE: (&str, &str) = ("Add-ClusterNode", "powershell/module/failoverclusters/add-clusternode");
+const EVICT_PAGE: (&str, &str) =
+    ("Remove-ClusterNode", "powershell/module/failoverclusters/remove-clusternode");
+const DRAIN_PAGE: (&str, &str) =
+    ("Suspend-ClusterNode", "powershell/module/failoverclusters/suspend-clusternode");
+const PATCH_PAGE: (&str, &str) =
     ("Cluster-Aware Updating overview", "windows-server/failover-clustering/cluster-aware-updating");
-const DEPENDENCIES: (&str, &str) = (
+const DEPENDENCIES_PAGE: (&str, &str) = (
     "Add dependencies to a SQL Server resource",
     "sql/sql-server/failover-clusters/windows/add-dependencies-to-a-sql-server-resource",
 );
-const USER_DATABASES: (&str, &str) =
+const USER_DATABASES_PAGE: (&str, &str) =
     ("Move user databases", "sql/relational-databases/databases/move-user-databases");
-const SYSTEM_DATABASES: (&str, &str) =
+const SYSTEM_DATABASES_PAGE: (&str, &str) =
     ("Move system databases", "sql/relational-databases/databases/move-system-databases");
-const ROBOCOPY: (&str, &str) = ("robocopy", "windows-server/administration/windows-commands/robocopy");
-const LETTER: (&str, &str) =
+const ROBOCOPY_PAGE: (&str, &str) = ("robocopy", "windows-server/administration/windows-commands/robocopy");
+const DRIVE_LETTER_PAGE: (&str, &str) =
     ("Change a drive letter", "windows-server/storage/disk-management/change-a-drive-letter");
-const ADDRESS: (&str, &str) =
+const ADDRESS_PAGE: (&str, &str) =
     ("Set-ClusterParameter", "powershell/module/failoverclusters/set-clusterparameter");
-const ACCOUNT: (&str, &str) = (
+const ACCOUNT_PAGE: (&str, &str) = (
     "Change the service startup account",
     "sql/database-engine/configure-windows/scm-services-change-the-service-startup-account",
 );
-const WITNESS: (&str, &str) =
+const WITNESS_PAGE: (&str, &str) =
     ("Deploy a quorum witness", "windows-server/failover-clustering/deploy-quorum-witness");
-const ROLE_NAME: (&str, &str) =
+const ROLE_NAME_PAGE: (&str, &str) =
     ("Name, a common property of groups", "previous-versions/windows/desktop/mscs/groups-name");
-const NETWORK_NAME: (&str, &str) =
+const NETWORK_NAME_PAGE: (&str, &str) =
     ("Name, a common property of networks", "previous-versions/windows/desktop/mscs/networks-name");
-const RESOURCE_NAME: (&str, &str) =
+const RESOURCE_NAME_PAGE: (&str, &str) =
     ("Name, a common property of resources", "previous-versions/windows/desktop/mscs/resources-name");
-const AVAILABILITY_MODE: (&str, &str) = (
+const AVAILABILITY_MODE_PAGE: (&str, &str) = (
     "Change the availability mode of a replica",
     "sql/database-engine/availability-groups/windows/change-the-availability-mode-of-an-availability-replica-sql-server",
 );
-const FAILOVER_MODE: (&str, &str) = (
+const FAILOVER_MODE_PAGE: (&str, &str) = (
     "Change the failover mode of a replica",
     "sql/database-engine/availability-groups/windows/change-the-failover-mode-of-an-availability-replica-sql-server",
 );
-const PLANNED_FAILOVER: (&str, &str) = (
+const PLANNED_FAILOVER_PAGE: (&str, &str) = (
     "Perform a planned manual failover",
     "sql/database-engine/availability-groups/windows/perform-a-planned-manual-failover-of-an-availability-group-sql-server",
 );
-const ROLLING_UPGRADE: (&str, &str) = (
+const ROLLING_UPGRADE_PAGE: (&str, &str) = (
     "Upgrade availability group replicas",
     "sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances",
 );
-const ALTER_GROUP: (&str, &str) =
+const ALTER_GROUP_PAGE: (&str, &str) =
     ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
 
-pub(super) fn of(change: &Change) -> Vec<SourceV1> {
+pub(super) fn of(change: &SettingChange) -> Vec<SourceV1> {
     let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
-        (Setting::Instance { .. }, _) => &[SETUP],
-        (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE],
-        (Setting::Node(_), _) if change.to == Value::None => &[EVICT],
-        (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN],
+        (Setting::Instance { .. }, _) => &[SETUP_PAGE],
+        (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
+        (Setting::Node(_), _) if change.to == Value::None => &[EVICT_PAGE],
+        (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_PAGE],
         (Setting::Replica(work), _) => match work.operation {
-            ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE],
-            ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE],
-            ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER],
-            _ => &[ALTER_GROUP],
+            ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],
+            ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE_PAGE],
+            ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER_PAGE],
+            _ => &[ALTER_GROUP_PAGE],
         },
         (Setting::Owner(role), _) if change.before.availability_group_in(role).is_some() => {
-            &[PLANNED_FAILOVER]
+            &[PLANNED_FAILOVER_PAGE]
         }
         (Setting::Update(_), _) if !change.before.estate().availability_groups.is_empty() => {
-            &[ROLLING_UPGRADE]
+            &[ROLLING_UPGRADE_PAGE]
         }
-        (Setting::Update(_), _) => &[PATCH],
-        (Setting::FilePaths(_), _) => &[DEPENDENCIES, USER_DATABASES, SYSTEM_DATABASES],
-        (Setting::Files { .. }, _) => &[ROBOCOPY],
-        (Setting::Name { kind: Kind::Role, .. }, _) => &[ROLE_NAME],
-        (Setting::Name { kind: Kind::Network, .. }, _) => &[NETWORK_NAME],
-        (Setting::Name { .. }, _) => &[RESOURCE_NAME],
-        (Setting::Witness, _) => &[WITNESS],
-        (_, Some(Key::Volumes)) => &[LETTER],
-        (_, Some(Key::Address)) => &[ADDRESS],
-        (_, Some(Key::SqlServiceAccount | Key::ServiceAccount)) => &[ACCOUNT],
+        (Setting::Update(_), _) => &[PATCH_PAGE],
+        (Setting::FilePaths(_), _) => &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE],
+        (Setting::Files { .. }, _) => &[ROBOCOPY_PAGE],
+        (Setting::Name { kind: Kind::Role, .. }, _) => &[ROLE_NAME_PAGE],
+        (Setting::Name { kind: Kind::Network, .. }, _) => &[NETWORK_NAME_PAGE],
+        (Setting::Name { .. }, _) => &[RESOURCE_NAME_PAGE],
+        (Setting::Witness, _) => &[WITNESS_PAGE],
+        (_, Some(Key::Volumes)) => &[DRIVE_LETTER_PAGE],
+        (_, Some(Key::Address)) => &[ADDRESS_PAGE],
+        (_, Some(Key::SqlServiceAccount | Key::ServiceAccount)) => &[ACCOUNT_PAGE],
         _ => &[],
     };
     pages

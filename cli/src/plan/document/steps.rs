@@ -1,4 +1,4 @@
-//! The steps of `plan/1`.
+//! Converts the rehearsed steps to their form in `plan/1`.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,16 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, ReplicaOperation, Setting, Value};
 use callboard_validator::finding::Severity;
 
-use super::{all_of, facts, reasons, seconds, sources};
-use crate::json::plan::{ByHandV1, Call, ChangeV1, OriginV1, SideEffectV1, StepV1};
+use super::{facts, join_all, reasons, seconds, sources};
+use crate::json::plan::{ByHandV1, Call, OriginV1, PlanChangeV1, RehearsedStepV1, SideEffectV1};
 use crate::plan::commands::{self, Transition, by_hand};
 use crate::plan::planner::conditions::Condition;
-use crate::plan::planner::failures::{Failure, Way};
-use crate::plan::planner::step::{Change, Tie, holder_of, time_between};
+use crate::plan::planner::failures::{FailureResult, Recovery};
+use crate::plan::planner::step::{Lifecycle, SettingChange, object_of, time_between};
 use crate::plan::planner::{Plan, RehearsedStep};
 use crate::text::phrases::{agree, duration};
 
-impl ChangeV1 {
+impl PlanChangeV1 {
     pub(crate) fn line(&self) -> String {
         match (&self.from, &self.to) {
             _ if self.sensitive => format!("{}: not shown", self.what),
@@ -26,11 +26,11 @@ impl ChangeV1 {
     }
 }
 
-pub(super) fn of(plan: &Plan, origin: &OriginV1) -> Vec<StepV1> {
-    (1..).zip(&plan.steps).map(|(id, rehearsed)| step(id, rehearsed, plan, origin)).collect()
+pub(super) fn of(plan: &Plan, origin: &OriginV1) -> Vec<RehearsedStepV1> {
+    (1..).zip(&plan.steps).map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin)).collect()
 }
 
-fn forward(change: &Change) -> Transition<'_> {
+fn forward_transition(change: &SettingChange) -> Transition<'_> {
     Transition {
         setting: &change.setting,
         from: &change.from,
@@ -41,28 +41,23 @@ fn forward(change: &Change) -> Transition<'_> {
     }
 }
 
-fn step(
+fn step_to_json(
     id: usize,
     RehearsedStep { step, checks, failures, conditions }: &RehearsedStep,
     plan: &Plan,
     origin: &OriginV1,
-) -> StepV1 {
-    let changes: Vec<ChangeV1> =
-        step.changes.iter().map(|one| change(one, step.is_simulated, plan, origin)).collect();
-    let by_person = |call: fn(&ChangeV1) -> &Option<Call>| {
+) -> RehearsedStepV1 {
+    let changes: Vec<PlanChangeV1> =
+        step.changes.iter().map(|one| change_to_json(one, step.is_simulated, plan, origin)).collect();
+    let by_person = |call: fn(&PlanChangeV1) -> &Option<Call>| {
         changes.iter().flat_map(call).any(|call| call.task().is_some())
     };
-    let main = step.changes.iter().rfind(|change| change.tie == Tie::None).unwrap_or(step.last());
+    let main = step.changes.iter().rfind(|change| change.lifecycle == Lifecycle::Kept).unwrap_or(step.last());
     let during = || plan.outages.iter().filter_map(|outage| Some((outage, *outage.steps.get(&id)?)));
     let interrupted: BTreeMap<String, Millis> =
         during().map(|(outage, time)| (outage.name.clone(), time)).collect();
-    let mut offline = plan.workloads.offline(step.after());
-    if offline.is_empty() {
-        offline = plan.workloads.all_offline(step.after());
-    }
-    let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
     let mut sources: Vec<_> =
-        step.changes.iter().filter(|one| one.tie == Tie::None).flat_map(sources::of).collect();
+        step.changes.iter().filter(|one| one.lifecycle == Lifecycle::Kept).flat_map(sources::of).collect();
     sources.dedup();
     let no_way_back = match step.changes.iter().any(|change| is_unread(change, plan)) {
         true => Some("the old value was not read".to_owned()),
@@ -72,11 +67,10 @@ fn step(
         .undo
         .iter()
         .filter(|_| no_way_back.is_none())
-        .map(|interrupted| format!("The undo leads back, and interrupts {}.", with_times(interrupted)));
+        .map(|interrupted| format!("The undo leads back, and interrupts {}.", list_outages(interrupted)));
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let facts = |all: &[Condition]| all.iter().map(|one| facts::of(one, plan, origin)).collect();
-    let [held, votes, needed] = checks.votes;
-    StepV1 {
+    RehearsedStepV1 {
         id,
         title: step.title.clone(),
         phase: None,
@@ -84,23 +78,12 @@ fn step(
         who: if by_person(|change| &change.make) { "person" } else { "script" },
         simulated: step.is_simulated,
         sources,
-        run_on: match (&main.setting, holder_of(&main.setting), main.role()) {
-            (Setting::Node(_) | Setting::Property(..) | Setting::Name { .. }, ..) => "any-node".to_owned(),
-            (_, (Kind::Node, node), _) => format!("node:{node}"),
-            (
-                Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } | Setting::Files { .. },
-                _,
-                Some(role),
-            ) => {
-                format!("owner-of:{role}")
-            }
-            _ => "any-node".to_owned(),
-        },
+        run_on: run_on(main),
         seconds: seconds(time_between(step.before(), step.after())),
         interruption: match (step.is_simulated, interrupted.is_empty()) {
-            (true, _) => with_times(&interrupted),
+            (true, _) => list_outages(&interrupted),
             (false, true) => "not simulated".to_owned(),
-            (false, false) => format!("{}; the rest is not simulated", with_times(&interrupted)),
+            (false, false) => format!("{}; the rest is not simulated", list_outages(&interrupted)),
         },
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {
@@ -108,28 +91,12 @@ fn step(
         } else {
             format!(
                 "{}{}",
-                undo_in_short(main, step.changes.len()),
+                undo_summary(main, step.changes.len()),
                 if by_person(|change| &change.undo) { ", by hand" } else { "" }
             )
         },
-        now: format!(
-            "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
-            if offline.is_empty() && !is_all_simulated {
-                "What is interrupted was not simulated.".to_owned()
-            } else if offline.is_empty() {
-                "Nothing is interrupted.".to_owned()
-            } else {
-                format!("{} {} offline.", all_of(offline.iter().cloned()), agree(offline.len(), "is", "are"))
-            },
-            step.after()
-                .description()
-                .names(Kind::Node)
-                .into_iter()
-                .filter(|node| step.after().read(&Setting::Node(node.clone())) == Value::PAUSED)
-                .flat_map(|node| [" ".to_owned(), node, " is paused.".to_owned()])
-                .collect::<String>()
-        ),
-        risk: by_hand::risk(&forward(
+        now: describe_state(id, plan),
+        risk: by_hand::usual_failure_cause(&forward_transition(
             step.changes
                 .iter()
                 .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
@@ -141,7 +108,7 @@ fn step(
             .chain(checks.refusals.iter().map(|refusal| format!("{refusal}.")))
             .collect(),
         failures: match step.is_simulated {
-            true => failures.each.iter().map(failure).chain(undone).collect(),
+            true => failures.each.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
@@ -152,50 +119,94 @@ fn step(
     }
 }
 
-fn is_unread(change: &Change, plan: &Plan) -> bool {
+/// Returns the `run_on` value of a step whose main change is `main`.
+fn run_on(main: &SettingChange) -> String {
+    match (&main.setting, object_of(&main.setting), main.role()) {
+        (Setting::Node(_) | Setting::Property(..) | Setting::Name { .. }, ..) => "any-node".to_owned(),
+        (_, (Kind::Node, node), _) => format!("node:{node}"),
+        (
+            Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } | Setting::Files { .. },
+            _,
+            Some(role),
+        ) => {
+            format!("owner-of:{role}")
+        }
+        _ => "any-node".to_owned(),
+    }
+}
+
+/// Describes the cluster after step `id`: offline workloads, paused nodes and quorum votes.
+fn describe_state(id: usize, plan: &Plan) -> String {
+    let RehearsedStep { step, checks, .. } = &plan.steps[id - 1];
+    let mut offline = plan.workloads.offline(step.after());
+    if offline.is_empty() {
+        offline = plan.workloads.all_offline(step.after());
+    }
+    let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
+    let [held, votes, needed] = checks.votes;
+    format!(
+        "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
+        if offline.is_empty() && !is_all_simulated {
+            "What is interrupted was not simulated.".to_owned()
+        } else if offline.is_empty() {
+            "Nothing is interrupted.".to_owned()
+        } else {
+            format!("{} {} offline.", join_all(offline.iter().cloned()), agree(offline.len(), "is", "are"))
+        },
+        step.after()
+            .description()
+            .names(Kind::Node)
+            .into_iter()
+            .filter(|node| step.after().read(&Setting::Node(node.clone())) == Value::PAUSED)
+            .flat_map(|node| [" ".to_owned(), node, " is paused.".to_owned()])
+            .collect::<String>()
+    )
+}
+
+fn is_unread(change: &SettingChange, plan: &Plan) -> bool {
     plan.gate.unread.iter().any(|unread| unread.identity() == change.setting.identity())
 }
 
-fn with_times(interrupted: &BTreeMap<String, Millis>) -> String {
+fn list_outages(interrupted: &BTreeMap<String, Millis>) -> String {
     if interrupted.is_empty() {
         return "nothing".to_owned();
     }
-    all_of(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))))
+    join_all(interrupted.iter().map(|(name, time)| format!("{name} ({})", duration(*time))))
 }
 
-fn failure(failure: &Failure) -> String {
+fn describe_failure(failure: &FailureResult) -> String {
     let mut results = Vec::new();
     if !failure.interrupted.is_empty() {
-        results.push(format!("it interrupts {}", with_times(&failure.interrupted)));
+        results.push(format!("it interrupts {}", list_outages(&failure.interrupted)));
     }
     if !failure.offline_anyway.is_empty() {
         results.push(format!(
             "it leaves {} offline, as it would today",
-            all_of(failure.offline_anyway.iter().cloned())
+            join_all(failure.offline_anyway.iter().cloned())
         ));
     }
     if !failure.offline.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            all_of(failure.offline.iter().cloned()),
-            match failure.way {
-                Some(Way::Start) => " until you bring it online, if need be on another node",
-                Some(Way::On) => " until you do the remaining steps that can be done",
-                Some(Way::Back) => " until you undo the steps that can be undone, and bring it online",
-                Some(Way::Failover) => " until you fail it over in SQL Server",
-                Some(Way::ForcedFailover) => " until the node is back; a forced failover can lose data",
+            join_all(failure.offline.iter().cloned()),
+            match failure.recovery {
+                Some(Recovery::BringOnline) => " until you bring it online, if need be on another node",
+                Some(Recovery::Continue) => " until you do the remaining steps that can be done",
+                Some(Recovery::Undo) => " until you undo the steps that can be undone, and bring it online",
+                Some(Recovery::Failover) => " until you fail it over in SQL Server",
+                Some(Recovery::ForcedFailover) => " until the node is back; a forced failover can lose data",
                 None => ", and no way on or back helps",
             }
         ));
     }
     format!(
         "If {}, {}.",
-        reasons::mishap(&failure.mishap),
+        reasons::describe_event(&failure.event),
         if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
     )
 }
 
-fn undo_in_short(change: &Change, count: usize) -> String {
+fn undo_summary(change: &SettingChange, count: usize) -> String {
     match (&change.setting, &change.from, &change.to) {
         (Setting::Property(..), ..) if count > 1 => "the old values",
         (Setting::Property(_, property), ..) if property.may_hold_password() => "the old value",
@@ -224,7 +235,12 @@ fn undo_in_short(change: &Change, count: usize) -> String {
     .to_owned()
 }
 
-fn change(change: &Change, is_simulated: bool, plan: &Plan, origin: &OriginV1) -> ChangeV1 {
+fn change_to_json(
+    change: &SettingChange,
+    is_simulated: bool,
+    plan: &Plan,
+    origin: &OriginV1,
+) -> PlanChangeV1 {
     let setting = &change.setting;
     let is_read = |setting: &Setting| !commands::needs_confirmation(setting, plan);
     let (from, to) = match is_read(setting) {
@@ -233,16 +249,16 @@ fn change(change: &Change, is_simulated: bool, plan: &Plan, origin: &OriginV1) -
         false => (&Value::None, &Value::DONE),
     };
     let commands = |transition: Transition<'_>| {
-        let mut call = commands::writing(&transition, plan, origin);
-        let command = call.task().is_none().then(|| by_hand::writing(&transition));
+        let mut call = commands::command_to_write(&transition, plan, origin);
+        let command = call.task().is_none().then(|| by_hand::command_to_write(&transition, &call));
         if !is_simulated && command.is_some() {
             let Transition { from, to, .. } = transition;
-            call = commands::by_person(&format!(
+            call = commands::manual_task(&format!(
                 "Find out what this interrupts, then do it: {setting}, from {from} to {to}."
             ));
         }
         let task = call.task().map(str::to_owned);
-        (call, ByHandV1 { menu: by_hand::menu(&transition), command, task })
+        (call, ByHandV1 { menu: by_hand::menu_path(&transition), command, task })
     };
     let back = Transition {
         setting,
@@ -252,14 +268,15 @@ fn change(change: &Change, is_simulated: bool, plan: &Plan, origin: &OriginV1) -
         then: &change.before,
         is_undo: true,
     };
-    let (make, by_hand) = (change.tie != Tie::Removal).then(|| commands(forward(change))).unzip();
+    let (make, by_hand) =
+        (change.lifecycle != Lifecycle::Removed).then(|| commands(forward_transition(change))).unzip();
     let (undo, undo_by_hand) =
-        (change.tie != Tie::Creation && *from != Value::Unknown).then(|| commands(back)).unzip();
-    ChangeV1 {
+        (change.lifecycle != Lifecycle::Created && *from != Value::Unknown).then(|| commands(back)).unzip();
+    PlanChangeV1 {
         what: setting.to_string(),
-        from: (change.tie != Tie::Creation).then(|| from.to_string()),
-        to: (change.tie != Tie::Removal).then(|| to.to_string()),
-        read: commands::reading(setting, plan, origin),
+        from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
+        to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
+        read: commands::command_to_read(setting, plan, origin),
         also: change
             .side_effects
             .iter()

@@ -1,16 +1,17 @@
-//! The network and the mask of an IP Address resource, whether its estate states them or not.
+//! Determines the network and subnet mask of an IP Address resource, whether stated or derived.
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{Key, Kind, LiveCluster, Property, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-/// A property of a resource, by its key.
+/// Returns the setting for the resource property with this key.
 pub(crate) fn property(resource: &str, key: Key) -> Setting {
     let found = Property::of_key(key).expect("the key is that of a property");
     Setting::Property(resource.to_owned(), found)
 }
 
-/// The cluster network of an address: the one that it names, the only one, or the one whose subnet contains it.
+/// Returns the cluster network of an IP Address resource: the stated one, the only one, or the one whose
+/// subnet contains it.
 pub(crate) fn network_of(cluster: &LiveCluster, address: &str) -> Option<String> {
     let estate = cluster.estate();
     let ResourceKind::IpAddress { network } = estate.resources[cluster.resource(address).ok()?].kind else {
@@ -27,7 +28,7 @@ pub(super) fn nodes_of_network(cluster: &LiveCluster, network: &str) -> Vec<Stri
     nodes.map(|node| all.nodes[node].name.clone()).collect()
 }
 
-/// The mask that an address states, or else that of its network.
+/// Returns the stated subnet mask of an IP Address resource, or else the mask of its network.
 pub(crate) fn mask_of(cluster: &LiveCluster, address: &str) -> Option<String> {
     text(cluster.read(&property(address, Key::SubnetMask))).or_else(|| mask_of_network(cluster, address))
 }
@@ -41,8 +42,8 @@ pub(crate) fn text(value: Value) -> Option<String> {
     Some(value).filter(|value| !value.means(&Value::None)).map(|value| value.to_string())
 }
 
-/// The network and the mask that are set together with a new address; none for what stays as it is.
-pub(crate) fn companions(before: &LiveCluster, after: &LiveCluster, address: &str) -> Vec<(Key, String)> {
+/// Returns the network and mask that must be set together with a new address. Empty if neither changes.
+pub(crate) fn subnet_changes(before: &LiveCluster, after: &LiveCluster, address: &str) -> Vec<(Key, String)> {
     let [old, new] = [before, after].map(|cluster| (network_of(cluster, address), mask_of(cluster, address)));
     if old == new || before.read(&property(address, Key::Address)) == Value::None {
         return Vec::new();

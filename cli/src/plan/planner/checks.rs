@@ -1,4 +1,4 @@
-//! How a cluster stands: its findings, its promises, what its clients can do, and its votes.
+//! Checks one state of a cluster: validation findings, promises, client access and quorum votes.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -20,41 +20,44 @@ use callboard_validator::words::names::same_name;
 use super::step::Step;
 use crate::analysis::findings::suspect_roles;
 
-/// How far promises are tried.
+/// How thoroughly promises are tested.
 #[derive(Clone, Copy)]
-pub(super) enum Depth<'a> {
-    /// Each single fault, with typical times. With a role, only the promises about it, and of all faults of resources only those that concern them.
+pub(super) enum PromiseDepth<'a> {
+    /// Tests each single fault with typical times. With a role name, tests only that role's promises, and
+    /// skips resource faults in unrelated roles.
     Single(Option<&'a str>),
-    /// Up to two faults, if a promise covers them.
+    /// Tests sequences of up to two faults, if a promise covers them.
     Full,
-    /// No promise is tried.
+    /// Tests no promises.
     Skipped,
 }
 
+/// The results of checking one state of a cluster.
 #[derive(Default)]
-pub(crate) struct Checks {
-    /// Errors and warnings.
+pub(crate) struct StateChecks {
+    /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
     pub(crate) broken_promises: BTreeSet<String>,
-    /// Promises that cover more faults than were tried, or are about what the estate does not show.
+    /// Promises that are not fully tested, because they cover longer fault sequences or depend on missing
+    /// facts.
     pub(crate) open_promises: BTreeSet<String>,
-    /// What clients can't do.
+    /// A sentence for each client request that is refused.
     pub(crate) refusals: BTreeSet<String>,
-    /// Held, in all, and needed.
+    /// The quorum votes: held, total, and needed for a majority.
     pub(crate) votes: [u32; 3],
 }
 
-impl Checks {
-    pub(super) fn without_promises(cluster: &LiveCluster) -> Checks {
-        Checks::of(cluster, Depth::Skipped)
+impl StateChecks {
+    pub(super) fn without_promises(cluster: &LiveCluster) -> StateChecks {
+        StateChecks::of(cluster, PromiseDepth::Skipped)
     }
 
-    pub(super) fn of(cluster: &LiveCluster, depth: Depth<'_>) -> Checks {
+    pub(super) fn of(cluster: &LiveCluster, depth: PromiseDepth<'_>) -> StateChecks {
         let (estate, world) = (cluster.estate(), cluster.simulation().world());
         let report = cluster.snapshot().report();
         let members = world.working_members();
-        let mut checks = Checks {
+        let mut checks = StateChecks {
             findings: report
                 .findings
                 .into_iter()
@@ -65,7 +68,7 @@ impl Checks {
                 world.votes.total(),
                 world.votes.needed(),
             ],
-            ..Checks::default()
+            ..StateChecks::default()
         };
         for (id, client) in estate.clients.pairs() {
             for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
@@ -82,15 +85,15 @@ impl Checks {
                 }
             }
         }
-        if let Some(estate) = report.estate.filter(|_| !matches!(depth, Depth::Skipped)) {
+        if let Some(estate) = report.estate.filter(|_| !matches!(depth, PromiseDepth::Skipped)) {
             let suspects = suspect_roles(&estate, &checks.findings);
-            checks.try_promises(*estate, depth, &suspects);
+            checks.test_promises(*estate, depth, &suspects);
         }
         checks
     }
 
-    fn try_promises(&mut self, mut estate: Estate, depth: Depth<'_>, suspects: &[GroupId]) {
-        if let Depth::Single(Some(role)) = depth {
+    fn test_promises(&mut self, mut estate: Estate, depth: PromiseDepth<'_>, suspects: &[GroupId]) {
+        if let PromiseDepth::Single(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 promised_roles(&estate, promise).iter().any(|id| same_name(&estate.groups[*id].name, role))
             };
@@ -99,7 +102,7 @@ impl Checks {
         if estate.promises.is_empty() {
             return;
         }
-        let (sweeps, open) = sweeps(&estate, depth, suspects);
+        let (sweeps, open) = run_sweeps(&estate, depth, suspects);
         let tried = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
             if sweeps.iter().any(|found| found.breach_of(at).is_some()) {
@@ -113,19 +116,21 @@ impl Checks {
         }
     }
 
-    /// After each step, what is worse than before the first.
-    pub(super) fn of_each(steps: &[Step]) -> Vec<Checks> {
+    /// Returns, for each step, the problems that exist after it but did not exist before the plan.
+    pub(super) fn for_each_step(steps: &[Step]) -> Vec<StateChecks> {
         let Some(first) = steps.first() else { return Vec::new() };
-        let before = Checks::of(first.before(), Depth::Single(None));
+        let before = StateChecks::of(first.before(), PromiseDepth::Single(None));
         let mut broken = BTreeSet::new();
         steps
             .iter()
             .map(|step| {
                 let changes_role = matches!(step.last().setting, Setting::Resource(_));
-                let mut checks =
-                    Checks::of(step.after(), Depth::Single(step.last().role().filter(|_| !changes_role)))
-                        .since(&before);
-                // What was not tried again is as it was.
+                let mut checks = StateChecks::of(
+                    step.after(),
+                    PromiseDepth::Single(step.last().role().filter(|_| !changes_role)),
+                )
+                .new_since(&before);
+                // A promise that was not tested again keeps its previous result.
                 broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
                 checks.broken_promises.clone_from(&broken);
                 checks
@@ -133,9 +138,10 @@ impl Checks {
             .collect()
     }
 
-    /// Only what is worse than before.
-    pub(super) fn since(mut self, before: &Checks) -> Checks {
-        // A message may change with a name in it, so findings are counted by rule and object; those that read the same go first.
+    /// Removes the problems that `before` already had.
+    pub(super) fn new_since(mut self, before: &StateChecks) -> StateChecks {
+        // A message can change when it contains a name. So findings are matched by identical message first,
+        // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
         for reads_the_same in [true, false] {
             self.findings.retain(|new| {
@@ -152,12 +158,17 @@ impl Checks {
     }
 }
 
-/// The states after one fault, times the faults and the resources, in which a second fault is tried. It keeps a plan within
-/// seconds; `sweep` goes further.
-const MOST_WORK: usize = 4_000_000;
+/// The work limit for testing a second fault, as states × faults × resources. It keeps planning within
+/// seconds; `sweep` searches further.
+const MAX_SWEEP_WORK: usize = 4_000_000;
 
-/// With one fault, and perhaps with two. Also gives the positions of the promises that unread facts leave open.
-fn sweeps(estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) -> (Vec<Exploration>, BTreeSet<usize>) {
+/// Sweeps with one fault and, if needed, with two. Also returns the indexes of the promises that depend on
+/// missing facts.
+fn run_sweeps(
+    estate: &Estate,
+    depth: PromiseDepth<'_>,
+    suspects: &[GroupId],
+) -> (Vec<Exploration>, BTreeSet<usize>) {
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
         &[FaultClass::Nodes]
     } else {
@@ -168,31 +179,37 @@ fn sweeps(estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) -> (Vec<Explo
         return Default::default();
     };
     let mut settings = vec![Settings::default()];
-    if let Depth::Single(_) = depth {
+    if let PromiseDepth::Single(_) = depth {
         let roles: BTreeSet<GroupId> =
             estate.promises.iter().flat_map(|promise| promised_roles(estate, promise)).collect();
-        scenario.script.retain(|line| !matches!(line.action.target().0, Object::Resource(one) if !roles.contains(&estate.resources[one].group)));
+        scenario.script.retain(|line| {
+            !matches!(
+                line.action.target().0,
+                Object::Resource(one)
+                    if !roles.contains(&estate.resources[one].group)
+            )
+        });
         settings[0].textbook = true;
     } else if estate.promises.iter().any(|promise| promise.after.most != Some(1)) {
         settings.push(Settings {
             faults: 2,
-            most_states: 1 + MOST_WORK / (1 + scenario.script.len() * estate.resources.len()),
+            most_states: 1 + MAX_SWEEP_WORK / (1 + scenario.script.len() * estate.resources.len()),
             ..Settings::default()
         });
     }
     let found: Vec<Exploration> =
         settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
     let open = match depth {
-        Depth::Full => {
+        PromiseDepth::Full => {
             SweepEvidence::of(&scenario, &settings[0], &found[0], suspects, &AtomicBool::new(false))
                 .open_promises
         }
-        Depth::Single(_) | Depth::Skipped => BTreeSet::new(),
+        PromiseDepth::Single(_) | PromiseDepth::Skipped => BTreeSet::new(),
     };
     (found, open)
 }
 
-/// The roles that a promise depends on.
+/// Returns the roles that a promise depends on.
 fn promised_roles(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {

@@ -1,4 +1,4 @@
-//! The facts on which the rehearsal of each step relied, and the results that Windows must show after it.
+//! Derives the preconditions and postconditions that the script checks for each step.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +6,13 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::addresses;
-use super::step::{Change, Step, Tie};
+use super::step::{Lifecycle, SettingChange, Step};
 use super::workloads::Workloads;
 
-/// A fact that the script reads and does not change.
+/// A condition that the script checks by reading the cluster.
 pub(crate) enum Condition {
     Is(Setting, Value),
-    /// The node owns no role but these. The core role and Available Storage do not count.
+    /// The node owns no roles other than these, ignoring the core role and Available Storage.
     OnlyRoles {
         node: String,
         roles: BTreeSet<String>,
@@ -24,18 +24,20 @@ pub(crate) enum Condition {
     },
 }
 
+/// The conditions that the script checks before a step, before its undo, and after it.
 #[derive(Default)]
-pub(crate) struct Conditions {
+pub(crate) struct StepConditions {
     pub(crate) before: Vec<Condition>,
     pub(crate) before_undo: Vec<Condition>,
     pub(crate) after: Vec<Condition>,
 }
 
-pub(super) fn of_each(steps: &[Step], workloads: &Workloads) -> Vec<Conditions> {
-    let mut history = History::default();
-    let mut all: Vec<Conditions> = steps.iter().map(|step| history.advance(step, workloads)).collect();
-    // The undo of a later drain moves no role back, so the undo of a resume may find any displaced role.
-    let is_resume = |change: &Change| (&change.from, &change.to) == (&Value::PAUSED, &Value::UP);
+pub(super) fn for_each_step(steps: &[Step], workloads: &Workloads) -> Vec<StepConditions> {
+    let mut history = EarlierSteps::default();
+    let mut all: Vec<StepConditions> = steps.iter().map(|step| history.advance(step, workloads)).collect();
+    // Undoing a later drain does not move roles back, so the undo of a resume must tolerate any displaced
+    // role.
+    let is_resume = |change: &SettingChange| (&change.from, &change.to) == (&Value::PAUSED, &Value::UP);
     for (_, conditions) in steps.iter().zip(&mut all).filter(|(step, _)| step.changes.iter().any(is_resume)) {
         for condition in &mut conditions.before_undo {
             if let Condition::OnlyRoles { roles, .. } = condition {
@@ -46,17 +48,18 @@ pub(super) fn of_each(steps: &[Step], workloads: &Workloads) -> Vec<Conditions> 
     all
 }
 
-/// Effects of earlier steps on the conditions of later ones.
+/// The effects of earlier steps that matter for the conditions of later ones.
 #[derive(Default)]
-struct History {
-    /// Roles that left a node with it. Windows chooses their next owner, so they may be on any node that is up.
+struct EarlierSteps {
+    /// The roles that were moved off a drained or stopped node. Windows picks their new owner, so they may be
+    /// on any node that is up.
     displaced: BTreeSet<String>,
     updated: Vec<String>,
 }
 
-impl History {
-    fn advance(&mut self, step: &Step, workloads: &Workloads) -> Conditions {
-        let mut all = Conditions::default();
+impl EarlierSteps {
+    fn advance(&mut self, step: &Step, workloads: &Workloads) -> StepConditions {
+        let mut all = StepConditions::default();
         for change in &step.changes {
             self.add(change, &mut all);
         }
@@ -70,20 +73,20 @@ impl History {
         all
     }
 
-    fn add(&mut self, change: &Change, all: &mut Conditions) {
-        let Change { setting, from, to, before, after, .. } = change;
+    fn add(&mut self, change: &SettingChange, all: &mut StepConditions) {
+        let SettingChange { setting, from, to, before, after, .. } = change;
         match setting {
             Setting::Node(node) => {
-                if takes_away(from, to) {
+                if moves_roles_away(from, to) {
                     all.before.push(self.only_roles(before, node));
-                    all.before.extend(voters(before, Some(node)));
+                    all.before.extend(quorum_conditions(before, Some(node)));
                     all.before.extend(self.updated.iter().cloned().map(Condition::NoPendingRestart));
                     self.displaced.extend(roles_on(before, node));
                 }
                 if *to == Value::PAUSED {
                     all.after.push(self.only_roles(after, node));
                 }
-                if takes_away(to, from) {
+                if moves_roles_away(to, from) {
                     all.before_undo.push(self.only_roles(after, node));
                 }
                 if *to == Value::UP && self.updated.contains(node) {
@@ -92,11 +95,11 @@ impl History {
             }
             Setting::Update(node) => {
                 all.before.push(self.only_roles(before, node));
-                all.before.extend(voters(before, Some(node)));
+                all.before.extend(quorum_conditions(before, Some(node)));
                 all.before_undo.push(self.only_roles(after, node));
                 self.updated.push(node.clone());
             }
-            Setting::Owner(_) if change.tie == Tie::None => {
+            Setting::Owner(_) if change.lifecycle == Lifecycle::Kept => {
                 let target = Setting::Node(to.to_string());
                 all.before.push(Condition::Is(target.clone(), before.read(&target)));
                 all.before.push(Condition::NoPendingRestart(to.to_string()));
@@ -108,16 +111,16 @@ impl History {
                 }
             }
             Setting::Property(_, property) if property.of == Kind::Node => {
-                all.before.extend(voters(before, None));
+                all.before.extend(quorum_conditions(before, None));
             }
             Setting::Property(name, _) if setting.key() == Some(Key::Address) => {
-                let companions = addresses::companions(before, after, name).into_iter();
+                let companions = addresses::subnet_changes(before, after, name).into_iter();
                 all.after.extend(
                     companions
                         .map(|(key, to)| Condition::Is(addresses::property(name, key), Value::Text(to))),
                 );
             }
-            // Setup refuses to run while a restart is pending.
+            // SQL Server Setup refuses to run while a restart is pending.
             Setting::Instance { node, .. } => {
                 all.before.extend(nodes_up(before, None));
                 all.before.push(Condition::NoPendingRestart(node.clone()));
@@ -155,12 +158,12 @@ impl History {
     }
 }
 
-/// Whether a node in this transition gives up its roles.
-fn takes_away(from: &Value, to: &Value) -> bool {
+/// Returns true if this change of a node's state moves its roles away.
+fn moves_roles_away(from: &Value, to: &Value) -> bool {
     [Value::UP, Value::PAUSED].contains(from) && *to != Value::UP
 }
 
-/// The roles that a node owns, without the core role and Available Storage.
+/// Returns the roles that a node owns, except the core role and Available Storage.
 pub(crate) fn roles_on(cluster: &LiveCluster, node: &str) -> BTreeSet<String> {
     let roles = cluster.estate().groups.iter().filter(|role| !role.core).map(|role| &role.name);
     roles
@@ -181,8 +184,9 @@ fn nodes_up(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
         .collect()
 }
 
-/// The nodes and the witness that keep the cluster running during a step.
-fn voters(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
+/// Returns the conditions that the other nodes and the witness are still up, so that quorum holds during a
+/// step.
+fn quorum_conditions(cluster: &LiveCluster, except: Option<&str>) -> Vec<Condition> {
     let mut all = nodes_up(cluster, except);
     if let Value::Witness(_, witness) = cluster.read(&Setting::Witness)
         && cluster.read(&Setting::State(witness.clone())) == Value::ONLINE

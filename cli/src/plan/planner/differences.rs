@@ -1,4 +1,5 @@
-//! The settings that are to change. What the desired estate does not tell stays as it is.
+//! Finds the settings that must change. A setting that the desired estate does not specify keeps its current
+//! value.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,9 +12,9 @@ use callboard_validator::words::names::same_name;
 use super::addresses::{mask_of, network_of, nodes_of_network};
 use super::replicas;
 use super::services::{ServiceClass, is_instance};
-use super::step::holder_of;
+use super::step::object_of;
 
-/// The keys of a person's steps that a desired estate takes away by leaving them out.
+/// The manually changed keys for which omission in the desired estate means "remove", not "keep".
 const NONE_IF_LEFT_OUT: [Key; 7] = [
     Key::GroupSets,
     Key::AffinityRules,
@@ -24,17 +25,18 @@ const NONE_IF_LEFT_OUT: [Key; 7] = [
     Key::NetworkNodes,
 ];
 
+/// The differences between the current and the desired cluster.
 pub(super) struct Differences<'a> {
     pub(super) current: &'a LiveCluster,
     pub(super) desired: LiveCluster,
-    /// With the desired value. The settings of what is removed go with it.
+    /// The settings to change, with their desired values. The settings of removed objects are not listed.
     pub(super) wanted: Vec<(Setting, Value)>,
-    /// Work for a person before the first step.
+    /// Manual work that must be done before the first step.
     pub(super) preparations: Vec<String>,
     pub(super) not_included: Vec<String>,
 }
 
-/// The settings of both, each once.
+/// Returns the union of two clusters' settings, without duplicates.
 pub(super) fn settings_of_both(one: &LiveCluster, other: &LiveCluster) -> Vec<Setting> {
     let mut seen = BTreeSet::new();
     one.settings()
@@ -44,13 +46,14 @@ pub(super) fn settings_of_both(one: &LiveCluster, other: &LiveCluster) -> Vec<Se
         .collect()
 }
 
-/// What a setting holds, also on a disk that is offline.
-pub(super) fn stated(cluster: &LiveCluster, setting: &Setting) -> Value {
+/// Reads a setting's value, even if it is a file or folder on an offline disk.
+pub(super) fn stored_value(cluster: &LiveCluster, setting: &Setting) -> Value {
     cluster.description().content(setting).unwrap_or_else(|| cluster.read(setting))
 }
 
-/// Whether an estate says anything of a setting. To leave some keys out is to say nothing.
-pub(super) fn tells(cluster: &LiveCluster, setting: &Setting) -> bool {
+/// Returns true if an estate specifies a setting. For some keys, omission means "unspecified" and not
+/// "empty".
+pub(super) fn is_specified(cluster: &LiveCluster, setting: &Setting) -> bool {
     cluster.knows(setting)
         && match setting {
             Setting::Owner(role) => {
@@ -65,7 +68,7 @@ pub(super) fn tells(cluster: &LiveCluster, setting: &Setting) -> bool {
         }
 }
 
-/// The values that an estate states for each resource type, by its name in small letters.
+/// Returns the stated settings of each resource type, keyed by its lowercase name.
 pub(super) fn resource_types(cluster: &LiveCluster) -> BTreeMap<String, String> {
     let setting = Setting::Other { kind: Kind::Estate, name: String::new(), key: Key::ResourceTypes.name() };
     let Value::Other(serde_json::Value::Array(types)) = cluster.read(&setting) else {
@@ -93,18 +96,19 @@ impl<'a> Differences<'a> {
             if replicas::follows_from_replicas(&setting, [current, &all.desired]) {
                 continue;
             }
-            if all.is_wanted(&setting) {
-                let to = stated(&all.desired, &setting);
+            if all.needs_change(&setting) {
+                let to = stored_value(&all.desired, &setting);
                 all.wanted.push((setting.clone(), to));
             }
-            all.note_what_is_left(&setting);
+            all.note_manual_work(&setting);
         }
         all.note_untracked_keys();
         all.not_included.extend(replicas::not_included(current, &all.desired));
         Ok(all)
     }
 
-    /// Keys that follow from what is done to a cluster, and that an estate may state otherwise.
+    /// Adds notes for the keys that the desired estate changes but no step can set, because Windows derives
+    /// them.
     fn note_untracked_keys(&mut self) {
         let (old, new) = (self.current.description(), self.desired.description());
         for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
@@ -114,7 +118,7 @@ impl<'a> Differences<'a> {
                 let (from, to) = (old.value(&name, key), new.value(&name, key));
                 let is_default =
                     from.is_null() && (key == Key::NodeId || is_state && (*to == 1 || *to == true));
-                if self.stays(kind, &name) && !to.is_null() && from != to && !is_default {
+                if self.is_in_both(kind, &name) && !to.is_null() && from != to && !is_default {
                     let hint =
                         if is_state { " To stop or start a resource, change its `state`." } else { "" };
                     self.not_included
@@ -138,14 +142,18 @@ impl<'a> Differences<'a> {
                     })
                     .collect()
             };
-            if self.stays(Kind::Node, &name) && recovery(old) != recovery(new) {
-                self.not_included.push(format!("Set the recovery of the services on {name} yourself: no step changes `restart-service-after`."));
+            if self.is_in_both(Kind::Node, &name) && recovery(old) != recovery(new) {
+                self.not_included.push(format!(
+                    "Set the recovery of the services on {name} yourself: no step changes \
+                     `restart-service-after`."
+                ));
             }
         }
     }
 
-    /// Whether a thing is in both estates. A resource of another type is another resource.
-    pub(super) fn stays(&self, kind: Kind, name: &str) -> bool {
+    /// Returns true if an object exists in both estates. A resource whose type changes counts as a different
+    /// resource.
+    pub(super) fn is_in_both(&self, kind: Kind, name: &str) -> bool {
         let (old, new) = (self.current.description(), self.desired.description());
         let types = [old.type_of(name), new.type_of(name)];
         old.has(kind, name)
@@ -153,7 +161,7 @@ impl<'a> Differences<'a> {
             && (kind != Kind::Resource || types.contains(&"") || same_name(types[0], types[1]))
     }
 
-    /// The desired value of a setting that is to change.
+    /// Returns the desired value of a setting; `None` if it does not change.
     pub(super) fn target(&self, setting: &Setting) -> Option<&Value> {
         let (kind, identity) = (std::mem::discriminant(setting), setting.identity());
         self.wanted
@@ -162,13 +170,13 @@ impl<'a> Differences<'a> {
             .map(|(_, to)| to)
     }
 
-    fn is_wanted(&self, setting: &Setting) -> bool {
+    fn needs_change(&self, setting: &Setting) -> bool {
         let (current, desired) = (self.current, &self.desired);
-        let (kind, name) = holder_of(setting);
-        let (from, to) = (stated(current, setting), stated(desired, setting));
-        let (differs, stays) = (!from.means(&to), self.stays(kind, name));
+        let (kind, name) = object_of(setting);
+        let (from, to) = (stored_value(current, setting), stored_value(desired, setting));
+        let (differs, stays) = (!from.means(&to), self.is_in_both(kind, name));
 
-        tells(desired, setting)
+        is_specified(desired, setting)
             && match setting {
                 Setting::Resource(disk) if self.is_former_witness(disk) => true,
                 Setting::Node(_)
@@ -182,7 +190,7 @@ impl<'a> Differences<'a> {
                 {
                     false
                 }
-                // These come with the thing.
+                // These settings are created together with their object.
                 Setting::Other { .. } if !stays => false,
                 Setting::Property(_, property) if !stays => {
                     desired.description().states(name, property.id())
@@ -190,7 +198,7 @@ impl<'a> Differences<'a> {
                 }
                 _ if !stays => kind != Kind::Node && !to.means(&Value::None),
                 Setting::Owner(_) if desired.description().is_placed(name) => differs,
-                // Which address of a name is online follows from where its role is.
+                // The role's node determines which of a network name's addresses is online.
                 Setting::State(_) if is_alternative(desired, name) && is_alternative(current, name) => false,
                 Setting::Property(_, property) if property.id() == Key::Network => {
                     let [old, new] =
@@ -200,30 +208,34 @@ impl<'a> Differences<'a> {
                 Setting::Property(..) if setting.key() == Some(Key::SubnetMask) => {
                     mask_of(current, name) != mask_of(desired, name)
                 }
-                // An import derives the release from the services that it finds.
+                // An import infers the release from the services that it finds, so it may be missing.
                 Setting::Other { .. } if setting.key() == Some(Key::SqlServerRelease) => {
-                    differs && tells(current, setting)
+                    differs && is_specified(current, setting)
                 }
                 Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
                     let old = resource_types(current);
                     resource_types(desired).iter().any(|(name, new)| old.get(name) != Some(new))
                 }
-                // The cluster starts and stops these, and they come and go with a node or an instance.
+                // The cluster starts and stops these services, and they are installed with a node or an
+                // instance.
                 Setting::StartType { service, .. } | Setting::Service { service, .. }
-                    if matches!(self.class_of(service), ServiceClass::Cluster | ServiceClass::Instance) =>
+                    if matches!(
+                        self.service_class(service),
+                        ServiceClass::Cluster | ServiceClass::Instance
+                    ) =>
                 {
                     differs
                         && matches!(setting, Setting::StartType { .. })
                         && ![&from, &to].contains(&&Value::None)
                 }
                 Setting::ServiceAccount { service, .. }
-                    if self.class_of(service) == ServiceClass::Cluster =>
+                    if self.service_class(service) == ServiceClass::Cluster =>
                 {
                     false
                 }
                 Setting::PossibleOwners(_) => self.owners_differ(name, differs) || !current.knows(setting),
                 Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
-                    self.members(current, name) != self.members(desired, name)
+                    self.shared_network_nodes(current, name) != self.shared_network_nodes(desired, name)
                 }
                 Setting::Witness
                     if matches!(
@@ -237,7 +249,8 @@ impl<'a> Differences<'a> {
                     differs && current.description().packages(volume, path).is_empty()
                 }
                 Setting::Rights { volume, path, .. }
-                    if stated(desired, &Setting::Folder(volume.clone(), path.clone())) == Value::None =>
+                    if stored_value(desired, &Setting::Folder(volume.clone(), path.clone()))
+                        == Value::None =>
                 {
                     false
                 }
@@ -250,92 +263,103 @@ impl<'a> Differences<'a> {
             }
     }
 
-    /// A disk that leaves its role when another witness is set.
+    /// Returns true if the disk is the current witness but not the desired one, so that it leaves the core
+    /// role.
     fn is_former_witness(&self, disk: &str) -> bool {
-        let is_it = |cluster: &LiveCluster| matches!(cluster.read(&Setting::Witness), Value::Witness(Witness::Disk | Witness::DiskOnly, name) if same_name(&name, disk));
+        let is_it = |cluster: &LiveCluster| {
+            matches!(
+                cluster.read(&Setting::Witness),
+                Value::Witness(Witness::Disk | Witness::DiskOnly, name)
+                    if same_name(&name, disk)
+            )
+        };
         is_it(self.current) && !is_it(&self.desired)
     }
 
-    /// Without a list, the possible owners follow the nodes.
+    /// Returns true if the possible owners must be set. A resource without a stated list automatically allows
+    /// every node.
     fn owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
         let is_open = !self.current.description().states(resource, Key::PossibleOwners);
         let wanted = self.desired.read(&Setting::PossibleOwners(resource.to_owned())).names();
         if is_open { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
     }
 
-    /// The nodes of a network that are in both estates.
-    fn members(&self, of: &LiveCluster, network: &str) -> BTreeSet<String> {
-        let nodes = nodes_of_network(of, network).into_iter().filter(|node| self.stays(Kind::Node, node));
+    /// Returns the nodes of a network, limited to those that exist in both estates.
+    fn shared_network_nodes(&self, of: &LiveCluster, network: &str) -> BTreeSet<String> {
+        let nodes =
+            nodes_of_network(of, network).into_iter().filter(|node| self.is_in_both(Kind::Node, node));
         nodes.map(|node| node.to_lowercase()).collect()
     }
 
-    fn note_what_is_left(&mut self, setting: &Setting) {
+    fn note_manual_work(&mut self, setting: &Setting) {
         let (old, new) = (self.current.description(), self.desired.description());
         let is_left = |volume: &Volume| {
-            self.stays(volume.kind(), volume.name())
+            self.is_in_both(volume.kind(), volume.name())
                 && new.content(setting).is_none()
                 && self.target(setting).is_none()
         };
-        let note =
-            match setting {
-                Setting::Folder(volume, path) | Setting::File(volume, path) if is_left(volume) => {
-                    format!("Delete {path} on {} when nobody needs it.", volume.name())
-                }
-                Setting::Folder(volume, path)
-                    if new
-                        .packages(volume, path)
-                        .iter()
-                        .any(|one| !old.packages(volume, path).contains(one)) =>
-                {
-                    format!("Copy the packages that you need to {path}.")
-                }
-                Setting::Node(node) if !old.has(Kind::Node, node) => {
-                    return self.preparations.push(format!(
-                    "Before you start, give {node} Windows, its networks and its storage as the desired estate has them, and run Test-Cluster with it."
+        let note = match setting {
+            Setting::Folder(volume, path) | Setting::File(volume, path) if is_left(volume) => {
+                format!("Delete {path} on {} when nobody needs it.", volume.name())
+            }
+            Setting::Folder(volume, path)
+                if new.packages(volume, path).iter().any(|one| !old.packages(volume, path).contains(one)) =>
+            {
+                format!("Copy the packages that you need to {path}.")
+            }
+            Setting::Node(node) if !old.has(Kind::Node, node) => {
+                return self.preparations.push(format!(
+                    "Before you start, give {node} Windows, its networks and its storage as the desired \
+                     estate has them, and run Test-Cluster with it."
                 ));
-                }
-                Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_leaving(node),
-                Setting::Witness
-                    if matches!(self.target(setting), Some(Value::Witness(Witness::Share(Some(_)), _))) =>
-                {
-                    return self.preparations.push(format!(
-                        "Before you start, give the computer account of the cluster Change and Read on {}.",
-                        self.desired.read(setting)
-                    ));
-                }
-                Setting::PossibleOwners(name) if self.target(setting).is_some() => {
-                    return self.note_new_owners(name);
-                }
-                Setting::Other { .. }
-                    if self.target(setting).is_none()
-                        && !self.current.read(setting).means(&self.desired.read(setting)) =>
-                {
-                    match setting.key() {
-                    Some(Key::SqlServerRelease) if tells(&self.desired, setting) => {
-                        format!("Check that SQL Server has the release {}: the current estate does not say.", self.desired.read(setting))
+            }
+            Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_departing_node(node),
+            Setting::Witness
+                if matches!(self.target(setting), Some(Value::Witness(Witness::Share(Some(_)), _))) =>
+            {
+                return self.preparations.push(format!(
+                    "Before you start, give the computer account of the cluster Change and Read on {}.",
+                    self.desired.read(setting)
+                ));
+            }
+            Setting::PossibleOwners(name) if self.target(setting).is_some() => {
+                return self.note_new_owners(name);
+            }
+            Setting::Other { .. }
+                if self.target(setting).is_none()
+                    && !self.current.read(setting).means(&self.desired.read(setting)) =>
+            {
+                match setting.key() {
+                    Some(Key::SqlServerRelease) if is_specified(&self.desired, setting) => {
+                        format!(
+                            "Check that SQL Server has the release {}: the current estate does not say.",
+                            self.desired.read(setting)
+                        )
                     }
-                    Some(Key::ResourceTypes) if tells(&self.desired, setting) => {
-                        "No step resets a resource type that the desired estate leaves out. State its values to change them.".to_owned()
+                    Some(Key::ResourceTypes) if is_specified(&self.desired, setting) => {
+                        "No step resets a resource type that the desired estate leaves out. State its \
+                         values to change them."
+                            .to_owned()
                     }
                     _ => return,
                 }
-                }
-                Setting::ServiceAccount { node, service }
-                    if old.has(Kind::Node, node)
-                        && self.current.service(node, service).is_err()
-                        && stated(&self.desired, setting) != Value::None =>
-                {
-                    format!(
-                        "When you install {service} on {node}, let it log on as {}.",
-                        self.desired.read(setting)
-                    )
-                }
-                _ => return,
-            };
+            }
+            Setting::ServiceAccount { node, service }
+                if old.has(Kind::Node, node)
+                    && self.current.service(node, service).is_err()
+                    && stored_value(&self.desired, setting) != Value::None =>
+            {
+                format!(
+                    "When you install {service} on {node}, let it log on as {}.",
+                    self.desired.read(setting)
+                )
+            }
+            _ => return,
+        };
         self.not_included.push(note);
     }
 
-    fn note_leaving(&mut self, node: &str) {
+    fn note_departing_node(&mut self, node: &str) {
         let (estate, is_down) =
             (self.current.estate(), self.current.read(&Setting::Node(node.to_owned())) == Value::DOWN);
         let may_own = estate
@@ -345,12 +369,14 @@ impl<'a> Differences<'a> {
         for resource in may_own {
             if resource.is_availability_group() && self.current.availability_group(&resource.name).is_none() {
                 self.preparations.push(format!(
-                    "Before you start, remove the replica of {} on {node}, if it has one: ALTER AVAILABILITY GROUP ... REMOVE REPLICA.",
+                    "Before you start, remove the replica of {} on {node}, if it has one: ALTER \
+                     AVAILABILITY GROUP ... REMOVE REPLICA.",
                     resource.name
                 ));
             } else if is_instance(resource) && is_down {
                 self.not_included.push(format!(
-                    "SQL Server Setup cannot remove {} from {node}, which is down. If it comes back, run Clear-ClusterNode and uninstall SQL Server there.",
+                    "SQL Server Setup cannot remove {} from {node}, which is down. If it comes back, run \
+                     Clear-ClusterNode and uninstall SQL Server there.",
                     resource.name
                 ));
             }
@@ -361,7 +387,9 @@ impl<'a> Differences<'a> {
         if self.current.resource(resource).is_ok_and(|id| is_instance(&self.current.estate().resources[id])) {
             let [old, mut new] = [self.current, &self.desired]
                 .map(|one| one.read(&Setting::PossibleOwners(resource.to_owned())).names());
-            new.retain(|node| self.stays(Kind::Node, node) && !old.iter().any(|one| same_name(one, node)));
+            new.retain(|node| {
+                self.is_in_both(Kind::Node, node) && !old.iter().any(|one| same_name(one, node))
+            });
             self.preparations.extend(new.iter().map(|node| {
                 format!("Before you start, check that SQL Server Setup has added {node} to {resource}.")
             }));

@@ -1,25 +1,26 @@
-//! Whether the effect of a change is simulated. Each kind of setting has to say so here.
+//! Decides whether the simulation covers the effect of a change. The match is exhaustive, so each new kind of
+//! setting must be classified.
 
 use callboard_validator::change::{Effect, Key, ReplicaOperation, Setting, Value};
 
 use super::differences::Differences;
 use super::services::ServiceClass;
-use super::step::{Change, Tie};
+use super::step::{Lifecycle, SettingChange};
 
-pub(super) fn is_simulated(change: &Change, all: &Differences<'_>) -> bool {
-    let is_known = |service| all.class_of(service) != ServiceClass::Foreign;
-    let Change { setting, from, to, .. } = change;
+pub(super) fn is_simulated(change: &SettingChange, all: &Differences<'_>) -> bool {
+    let is_known = |service| all.service_class(service) != ServiceClass::Foreign;
+    let SettingChange { setting, from, to, .. } = change;
     match setting {
-        // The settings of an object that is not in use yet, or any more, interrupt nothing.
-        _ if change.tie != Tie::None => true,
+        // The settings of an object that is being created or removed cannot interrupt anything.
+        _ if change.lifecycle != Lifecycle::Kept => true,
         Setting::Service { service, .. } => *to == Value::RUNNING || is_known(service),
         Setting::StartType { service, .. } => {
             *from == Value::None || ![Value::None, Value::DISABLED].contains(to) || is_known(service)
         }
         Setting::ServiceAccount { service, .. } => is_known(service),
-        // A new network carries nothing yet. What an old one carries beside the cluster is not known.
+        // A new network has no traffic yet. An old one may have traffic that the estate does not describe.
         Setting::Other { key: "", .. } => *to == Value::PRESENT,
-        // `tasks/disks.rs` stops the users of a disk whose letters are known.
+        // If the disk's drive letters are known, `tasks/disks.rs` stops the resources that use it.
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
             !from.means(&Value::None) || all.current.resource(name).is_err()
         }

@@ -1,4 +1,4 @@
-//! What can go wrong in each step, and the way back from it.
+//! Simulates failures during each step, and checks that the step can be undone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,77 +7,84 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 
-use super::step::{Change, Step, begin, holder_of, settle, time_between};
+use super::step::{SettingChange, Step, begin, object_of, settle, time_between};
 use super::workloads::Workloads;
 
-/// More restarts than policies allow in practice.
-const MOST_FAILED_STARTS: u32 = 20;
+/// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
+const MAX_FAILED_STARTS: u32 = 20;
 
+/// A failure that is simulated during a step.
 #[derive(Clone)]
-pub(crate) enum Mishap {
+pub(crate) enum FailureEvent {
     /// The last command of the step is refused.
     CommandFails,
-    /// This resource fails as often as its policy restarts it, and once more.
+    /// This resource keeps failing until its restart threshold is exceeded.
     KeepsFailing(String),
-    /// This node loses power half-way, and stays away.
+    /// This node loses power halfway through the step, and stays down.
     NodeLost(String),
 }
 
-/// What brings back all that a mishap leaves offline.
+/// A way to bring back everything that a failure during a step leaves offline.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Way {
-    /// Moving the role and bringing it online.
-    Start,
-    /// The remaining steps that can still be done.
-    On,
-    /// The undo of the steps so far, as far as it can be done.
-    Back,
-    /// A planned failover of an availability group.
+pub(crate) enum Recovery {
+    /// Move the role, and bring it online.
+    BringOnline,
+    /// Continue with the remaining steps that are still possible.
+    Continue,
+    /// Undo the completed steps, as far as possible.
+    Undo,
+    /// Do a planned failover of the availability group.
     Failover,
-    /// A forced one, which can lose data.
+    /// Force a failover of the availability group, which can lose data.
     ForcedFailover,
 }
 
-pub(crate) struct Failure {
-    pub(crate) mishap: Mishap,
-    /// What is offline for a while, and comes back by itself.
+/// The effect of one failure during a step, and the way to recover from it.
+pub(crate) struct FailureResult {
+    pub(crate) event: FailureEvent,
+    /// The workloads that recover by themselves, with their outage times.
     pub(crate) interrupted: BTreeMap<String, Millis>,
-    /// What stays offline, and would after the same mishap without the plan too.
+    /// The workloads that stay offline, but would after the same failure without the plan too.
     pub(crate) offline_anyway: BTreeSet<String>,
-    /// What else stays offline.
+    /// The workloads that stay offline only because of the plan.
     pub(crate) offline: BTreeSet<String>,
-    pub(crate) way: Option<Way>,
+    pub(crate) recovery: Option<Recovery>,
 }
 
-pub(crate) struct Failures {
-    pub(crate) each: Vec<Failure>,
-    /// What the undo of the step interrupts, or why there is none.
+/// The simulated failures and the simulated undo of one step.
+pub(crate) struct StepFailures {
+    pub(crate) each: Vec<FailureResult>,
+    /// The outage times that undoing the step causes, or the reason why it cannot be undone.
     pub(crate) undo: Result<BTreeMap<String, Millis>, Refusal>,
 }
 
-struct Rehearsal<'a> {
+struct FailureSimulator<'a> {
     steps: &'a [Step],
     settings: &'a [Setting],
     workloads: &'a Workloads,
-    /// What the plan takes offline for good.
+    /// The workloads that the plan intentionally leaves offline.
     retired: BTreeSet<String>,
 }
 
-pub(super) fn of_each(steps: &[Step], settings: &[Setting], workloads: &Workloads) -> Vec<Failures> {
+pub(super) fn for_each_step(
+    steps: &[Step],
+    settings: &[Setting],
+    workloads: &Workloads,
+) -> Vec<StepFailures> {
     let Some(end) = steps.last().map(Step::after) else { return Vec::new() };
-    let rehearsal = Rehearsal { steps, settings, workloads, retired: workloads.offline(end) };
-    let mut all: Vec<Failures> = steps
+    let simulator = FailureSimulator { steps, settings, workloads, retired: workloads.offline(end) };
+    let mut all: Vec<StepFailures> = steps
         .iter()
         .enumerate()
-        .map(|(at, step)| Failures {
-            each: rehearsal.failures(at),
-            undo: rehearsal.undo(step, &mut step.after().clone()),
+        .map(|(at, step)| StepFailures {
+            each: simulator.failures(at),
+            undo: simulator.undo(step, &mut step.after().clone()),
         })
         .collect();
-    // The whole way back too: what an undo leaves behind may show only in a later one.
+    // Also undo the whole plan in reverse, because one undo can leave a state that breaks the next.
     let mut cluster = end.clone();
     for (step, failures) in steps.iter().zip(&mut all).rev() {
-        if let Err(why) = rehearsal.undo(step, &mut cluster) {
+        if let Err(why) = simulator.undo(step, &mut cluster) {
             failures.undo = Err(why);
             break;
         }
@@ -85,11 +92,12 @@ pub(super) fn of_each(steps: &[Step], settings: &[Setting], workloads: &Workload
     all
 }
 
-/// Nobody can take back a restart, and it is of no use to drain the node again for that.
-pub(super) fn mark_restarts(steps: &[Step], failures: &mut [Failures]) {
+/// Marks the steps of a patch plan without `--update` as irreversible. A restart cannot be undone, so
+/// draining the node again is pointless.
+pub(super) fn mark_irreversible(steps: &[Step], failures: &mut [StepFailures]) {
     let last_resume = steps.iter().rposition(|step| matches!(step.last().setting, Setting::Node(_)));
     let is_final = |at: usize| match steps[at].last() {
-        Change { setting: Setting::Node(_) | Setting::Update(_), to, .. } => *to != Value::PAUSED,
+        SettingChange { setting: Setting::Node(_) | Setting::Update(_), to, .. } => *to != Value::PAUSED,
         _ => last_resume.is_some_and(|last| at > last),
     };
     for (_, failures) in failures.iter_mut().enumerate().filter(|(at, _)| is_final(*at)) {
@@ -99,16 +107,17 @@ pub(super) fn mark_restarts(steps: &[Step], failures: &mut [Failures]) {
     }
 }
 
-/// The cluster at rest after a node has lost power.
-pub(super) fn without(cluster: &LiveCluster, node: &str) -> LiveCluster {
+/// Returns the stable state of the cluster after a node has lost power.
+pub(super) fn after_node_loss(cluster: &LiveCluster, node: &str) -> LiveCluster {
     let mut cluster = cluster.clone();
-    // A node that is no member, or is off, can't be lost.
+    // The action is refused if the node is already off or not a member, which is fine.
     let _ = cluster.node(node).and_then(|node| cluster.order(&Action::NodePowerOff(node)));
     settle(&mut cluster);
     cluster
 }
 
-/// Fails each of the availability groups over to the first secondary that accepts it. Returns whether any did.
+/// Fails each of the availability groups over to the first secondary that accepts it. Returns whether any
+/// did.
 fn fail_over(cluster: &mut LiveCluster, groups: &BTreeSet<String>, allow_data_loss: bool) -> bool {
     let failovers: Vec<Action> = groups
         .iter()
@@ -124,9 +133,9 @@ fn fail_over(cluster: &mut LiveCluster, groups: &BTreeSet<String>, allow_data_lo
     accepted > 0
 }
 
-/// The nodes on which a step depends. Every node matters to a change of votes.
+/// Returns the nodes whose loss could affect a step. For a change of quorum votes, that is every node.
 fn nodes_of(step: &Step) -> BTreeSet<String> {
-    let of = |change: &Change| match (&change.setting, holder_of(&change.setting), change.role()) {
+    let of = |change: &SettingChange| match (&change.setting, object_of(&change.setting), change.role()) {
         (Setting::Witness, ..)
         | (Setting::Property(..), (Kind::Cluster | Kind::Node | Kind::Network, _), _) => {
             step.after().description().names(Kind::Node)
@@ -141,7 +150,7 @@ fn nodes_of(step: &Step) -> BTreeSet<String> {
     step.changes.iter().flat_map(of).collect()
 }
 
-impl Rehearsal<'_> {
+impl FailureSimulator<'_> {
     fn undo(&self, step: &Step, cluster: &mut LiveCluster) -> Result<BTreeMap<String, Millis>, Refusal> {
         let (from, wanted) = (cluster.clone(), step.before());
         step.changes.iter().rev().try_for_each(|change| change.undo(cluster))?;
@@ -167,19 +176,19 @@ impl Rehearsal<'_> {
         Ok(self.workloads.interruptions(&from, cluster))
     }
 
-    fn failures(&self, at: usize) -> Vec<Failure> {
+    fn failures(&self, at: usize) -> Vec<FailureResult> {
         let (step, last) = (&self.steps[at], self.steps[at].last());
-        let mut all = vec![self.judge(at, Mishap::CommandFails, &last.before, &last.before)];
+        let mut all = vec![self.evaluate(at, FailureEvent::CommandFails, &last.before, &last.before)];
         if let (Setting::State(name), true) = (&last.setting, last.to == Value::ONLINE)
             && let Ok(resource) = last.after.resource(name)
         {
             let mut cluster = last.after.clone();
-            for _ in 0..=cluster.estate().resources[resource].restart_threshold.min(MOST_FAILED_STARTS) {
+            for _ in 0..=cluster.estate().resources[resource].restart_threshold.min(MAX_FAILED_STARTS) {
                 if cluster.order(&Action::Fail(resource)).is_ok() {
                     settle(&mut cluster);
                 }
             }
-            all.push(self.judge(at, Mishap::KeepsFailing(name.clone()), &last.after, &cluster));
+            all.push(self.evaluate(at, FailureEvent::KeepsFailing(name.clone()), &last.after, &cluster));
         }
         let mut half_way = last.before.clone();
         if begin(&mut half_way, &last.setting, &last.to).is_ok() {
@@ -188,54 +197,70 @@ impl Rehearsal<'_> {
             });
         }
         for node in nodes_of(step) {
-            let cluster = without(&half_way, &node);
-            all.push(self.judge(at, Mishap::NodeLost(node), &last.before, &cluster));
+            let cluster = after_node_loss(&half_way, &node);
+            all.push(self.evaluate(at, FailureEvent::NodeLost(node), &last.before, &cluster));
         }
         all
     }
 
-    fn judge(&self, at: usize, mishap: Mishap, before: &LiveCluster, cluster: &LiveCluster) -> Failure {
+    fn evaluate(
+        &self,
+        at: usize,
+        event: FailureEvent,
+        before: &LiveCluster,
+        cluster: &LiveCluster,
+    ) -> FailureResult {
         let left = self.workloads.offline(cluster);
         let mut interrupted = self.workloads.interruptions(before, cluster);
         interrupted.retain(|name, _| !left.contains(name));
         let left = &left - &self.retired;
-        let offline_anyway = match &mishap {
-            Mishap::NodeLost(node) if !left.is_empty() => {
-                &left & &self.workloads.offline(&without(self.steps[0].before(), node))
+        let offline_anyway = match &event {
+            FailureEvent::NodeLost(node) if !left.is_empty() => {
+                &left & &self.workloads.offline(&after_node_loss(self.steps[0].before(), node))
             }
             _ => BTreeSet::new(),
         };
         let offline = &left - &offline_anyway;
-        let ways: &[Way] = match mishap {
+        let recoveries: &[Recovery] = match event {
             _ if offline.is_empty() => &[],
-            Mishap::NodeLost(_) if self.workloads.offline(self.steps[at].after()).is_disjoint(&offline) => {
-                &[Way::Start, Way::On, Way::Back]
+            FailureEvent::NodeLost(_)
+                if self.workloads.offline(self.steps[at].after()).is_disjoint(&offline) =>
+            {
+                &[Recovery::BringOnline, Recovery::Continue, Recovery::Undo]
             }
-            Mishap::NodeLost(_) => &[Way::On, Way::Back],
-            // What has failed would fail again.
-            Mishap::CommandFails | Mishap::KeepsFailing(_) => &[Way::Back],
+            FailureEvent::NodeLost(_) => &[Recovery::Continue, Recovery::Undo],
+            // Retrying would fail again, so only the undo can help.
+            FailureEvent::CommandFails | FailureEvent::KeepsFailing(_) => &[Recovery::Undo],
         };
-        let leads_out = |way: &Way| self.leads_out(*way, at, cluster.clone(), &offline);
-        // The cluster does not move an availability group to a manual replica, so a person has to.
-        let has_lost_group = matches!(mishap, Mishap::NodeLost(_))
+        let recovers = |recovery: &Recovery| self.recovers(*recovery, at, cluster.clone(), &offline);
+        // The cluster never moves an availability group to a replica with manual failover, so a person must.
+        let has_lost_group = matches!(event, FailureEvent::NodeLost(_))
             && offline.iter().any(|name| cluster.availability_group(name).is_some());
-        let [first, last] = [Way::Failover, Way::ForcedFailover].map(|way| has_lost_group.then_some(way));
-        let way = first.into_iter().chain(ways.iter().copied()).chain(last).find(leads_out);
-        Failure { mishap, interrupted, offline_anyway, offline, way }
+        let [first, last] =
+            [Recovery::Failover, Recovery::ForcedFailover].map(|recovery| has_lost_group.then_some(recovery));
+        let recovery = first.into_iter().chain(recoveries.iter().copied()).chain(last).find(recovers);
+        FailureResult { event, interrupted, offline_anyway, offline, recovery }
     }
 
-    /// As a person would go: what can't be done is left out, and only the result counts.
-    fn leads_out(&self, way: Way, at: usize, mut cluster: LiveCluster, offline: &BTreeSet<String>) -> bool {
-        let changes: Vec<&Change> = match way {
-            Way::Failover | Way::ForcedFailover => {
-                if !fail_over(&mut cluster, offline, way == Way::ForcedFailover) {
+    /// Returns true if a recovery method brings the `offline` workloads back. Like an operator, it skips the
+    /// changes that fail.
+    fn recovers(
+        &self,
+        recovery: Recovery,
+        at: usize,
+        mut cluster: LiveCluster,
+        offline: &BTreeSet<String>,
+    ) -> bool {
+        let changes: Vec<&SettingChange> = match recovery {
+            Recovery::Failover | Recovery::ForcedFailover => {
+                if !fail_over(&mut cluster, offline, recovery == Recovery::ForcedFailover) {
                     return false;
                 }
                 Vec::new()
             }
-            Way::Start => Vec::new(),
-            Way::On => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
-            Way::Back => self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect(),
+            Recovery::BringOnline => Vec::new(),
+            Recovery::Continue => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
+            Recovery::Undo => self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect(),
         };
         let roles: BTreeSet<String> = offline
             .iter()
@@ -247,16 +272,23 @@ impl Rehearsal<'_> {
             })
             .collect();
         let is_over = |cluster: &LiveCluster| self.workloads.offline(cluster).is_disjoint(offline);
-        // The lost node stays away, and other roles have no part in it.
+        // Skip the changes to unrelated roles, and to the lost node, which stays down.
         for change in changes
             .into_iter()
             .filter(|change| change.role().is_none_or(|role| roles.contains(&role.to_lowercase())))
         {
-            if matches!(&change.setting, Setting::Node(node) | Setting::Update(node) if cluster.reach(node).is_err())
-            {
+            if matches!(
+                &change.setting,
+                Setting::Node(node) | Setting::Update(node)
+                    if cluster.reach(node).is_err()
+            ) {
                 continue;
             }
-            let _ = if way == Way::On { change.redo(&mut cluster) } else { change.undo(&mut cluster) };
+            let _ = if recovery == Recovery::Continue {
+                change.redo(&mut cluster)
+            } else {
+                change.undo(&mut cluster)
+            };
             if is_over(&cluster) {
                 return true;
             }

@@ -1,4 +1,4 @@
-//! Whether a rehearsed plan may be handed over.
+//! The gate: the safety checks that decide whether a rehearsed plan may be run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,33 +11,34 @@ use callboard_validator::rules::{blocks_plan, describes_state};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::{mask_of, mask_of_network};
-use super::checks::{Checks, Depth};
-use super::differences::{Differences, stated};
-use super::failures::{Failures, without};
-use super::moves::Move;
-use super::order::Order;
-use super::reasons::{Caution, Doubt, Flaw, Objection, Obstacle};
+use super::checks::{PromiseDepth, StateChecks};
+use super::differences::{Differences, stored_value};
+use super::failures::{StepFailures, after_node_loss};
+use super::moves::AssessedMove;
+use super::order::OrderedSteps;
+use super::reasons::{Caution, NodeProblem, Objection, Obstacle, Uncertainty};
 use super::services::ServiceClass;
-use super::step::{Step, Tie, holder_of, settle};
-use super::tasks::disks::takes_over;
+use super::step::{Lifecycle, Step, object_of, settle};
+use super::tasks::disks::takes_over_letter;
 use super::workloads::Workloads;
 
-/// The rules about two resources with one address, drive letter or DNS name.
-const COLLISIONS: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
-/// The mask of a load balancer's address, in any network.
+/// The codes of the rules that detect a duplicate address, drive letter or DNS name.
+const COLLISION_RULES: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
+/// The subnet mask of a load balancer's address, which is valid in any network.
 const HOST_MASK: &str = "255.255.255.255";
 
+/// The reasons to refuse a plan or to warn about it. The gate is open if none of them blocks the plan.
 #[derive(Default)]
 pub(crate) struct Gate {
-    /// Old values that were not read. No override opens the gate.
+    /// The settings whose current value is missing from the estate. An override cannot accept these.
     pub(crate) unread: Vec<Setting>,
     pub(crate) obstacles: Vec<Obstacle>,
     pub(crate) objections: Vec<Objection>,
     pub(crate) cautions: Vec<Caution>,
-    pub(crate) doubts: Vec<Doubt>,
-    /// Findings that the plan brings, and that do not close the gate.
+    pub(crate) uncertainties: Vec<Uncertainty>,
+    /// The findings that the plan introduces, but that do not close the gate.
     pub(crate) warnings: Vec<Finding>,
-    /// Errors of the current estate that stay.
+    /// The errors of the current estate that the plan does not fix.
     pub(crate) older_errors: Vec<Finding>,
     pub(crate) kept_promises: usize,
     pub(crate) open_promises: BTreeSet<String>,
@@ -47,32 +48,32 @@ fn is_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error && finding.acknowledged.is_none()
 }
 
-fn blocks(finding: &Finding) -> bool {
+fn closes_gate(finding: &Finding) -> bool {
     blocks_plan(finding) && finding.acknowledged.is_none() && !describes_state(finding.code)
 }
 
 impl Gate {
     pub(super) fn of(
         all: &Differences<'_>,
-        order: &Order,
-        (checks, failures): (&[Checks], &[Failures]),
+        order: &OrderedSteps,
+        (checks, failures): (&[StateChecks], &[StepFailures]),
         end: &LiveCluster,
         workloads: &Workloads,
-        ends: [Checks; 2],
+        ends: [StateChecks; 2],
     ) -> Result<Gate, Refusal> {
         let mut gate = Gate::default();
         gate.check_values(all, &order.steps);
         gate.check_desired(all);
         if let Some((title, why)) = order.stuck.clone() {
             gate.obstacles.push(Obstacle::StepRefused { title, why });
-            // The cause is often a flaw of the desired estate.
-            let flaws = Checks::without_promises(&all.desired).since(&ends[0]).findings.into_iter();
-            gate.objections.extend(flaws.filter(blocks).map(Objection::Finding));
+            // The cause is often an error in the desired estate, so report those too.
+            let flaws = StateChecks::without_promises(&all.desired).new_since(&ends[0]).findings.into_iter();
+            gate.objections.extend(flaws.filter(closes_gate).map(Objection::Finding));
             return Ok(gate);
         }
         if gate.unread.is_empty() {
-            gate.check_arrival(all, end, workloads);
-            gate.check_points(&order.steps);
+            gate.check_end_state(all, end, workloads);
+            gate.check_states_are_distinct(&order.steps);
         }
         gate.check_changes(all, &order.steps, end);
         gate.check_collisions(&order.steps, checks, &ends[1]);
@@ -85,8 +86,8 @@ impl Gate {
         Ok(gate)
     }
 
-    pub(super) fn add_moves(&mut self, moves: &[Move]) {
-        for caution in moves.iter().flat_map(Move::cautions) {
+    pub(super) fn add_moves(&mut self, moves: &[AssessedMove]) {
+        for caution in moves.iter().flat_map(AssessedMove::cautions) {
             let is_known = |known: &Caution| match (known, &caution) {
                 (
                     Caution::Overload { node, .. } | Caution::PossibleOverload { node, .. },
@@ -98,9 +99,9 @@ impl Gate {
                 self.cautions.push(caution);
             }
         }
-        for doubt in moves.iter().flat_map(Move::doubts) {
-            if !self.doubts.contains(&doubt) {
-                self.doubts.push(doubt);
+        for doubt in moves.iter().flat_map(AssessedMove::uncertainties) {
+            if !self.uncertainties.contains(&doubt) {
+                self.uncertainties.push(doubt);
             }
         }
     }
@@ -109,7 +110,7 @@ impl Gate {
         self.unread.is_empty() && self.obstacles.is_empty() && (self.objections.is_empty() || is_overridden)
     }
 
-    /// Values and commands that the simulation accepts, and a real cluster does not.
+    /// Checks for values and commands that the simulation accepts but a real cluster would reject.
     fn check_changes(&mut self, all: &Differences<'_>, steps: &[Step], end: &LiveCluster) {
         let changes = || steps.iter().flat_map(|step| &step.changes);
         let windows = all.current.estate().cluster.windows;
@@ -121,13 +122,13 @@ impl Gate {
             self.cautions.push(Caution::CheckpointCmdlets(windows));
         }
         let mut addresses = BTreeSet::new();
-        for change in changes().filter(|change| change.tie != Tie::Removal) {
+        for change in changes().filter(|change| change.lifecycle != Lifecycle::Removed) {
             match (&change.setting, &change.to) {
                 (_, Value::Witness(Witness::Share(Some(path)), _)) if !path.starts_with(r"\\") => {
                     self.obstacles.push(Obstacle::WitnessPathNotUnc(path.clone()));
                 }
                 (Setting::StartType { node, service }, to) => {
-                    let is_disabled = match all.class_of(service) {
+                    let is_disabled = match all.service_class(service) {
                         ServiceClass::Cluster => *to != Value::Word("Automatic"),
                         ServiceClass::Instance => *to == Value::DISABLED,
                         ServiceClass::Simulated | ServiceClass::Foreign => false,
@@ -146,7 +147,9 @@ impl Gate {
                 }
                 (Setting::Resource(new), _) if change.from == Value::None => {
                     let gone = changes().filter_map(|one| match &one.setting {
-                        Setting::Resource(old) if one.to == Value::None && takes_over(all, new, old) => {
+                        Setting::Resource(old)
+                            if one.to == Value::None && takes_over_letter(all, new, old) =>
+                        {
                             Some(old.clone())
                         }
                         _ => None,
@@ -166,15 +169,16 @@ impl Gate {
         }
     }
 
-    /// Other errors between two steps do no harm, but two resources must never be online under one identity.
-    fn check_collisions(&mut self, steps: &[Step], checks: &[Checks], end: &Checks) {
+    /// Objects if two resources share an address, drive letter or name between steps. Other temporary errors
+    /// are harmless.
+    fn check_collisions(&mut self, steps: &[Step], checks: &[StateChecks], end: &StateChecks) {
         let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
                 let collisions = checks
                     .findings
                     .iter()
-                    .filter(|finding| COLLISIONS.contains(&finding.code) && is_error(finding));
+                    .filter(|finding| COLLISION_RULES.contains(&finding.code) && is_error(finding));
                 let new = collisions.filter(|finding| known.insert(&finding.message));
                 self.objections
                     .extend(new.map(|finding| Objection::Collision { step, finding: finding.clone() }));
@@ -182,7 +186,8 @@ impl Gate {
         }
     }
 
-    /// An older error does new harm when a step moves SSIS to a node on which it reads the wrong file.
+    /// Objects if a step moves SSIS to a node on which it loads a wrong configuration, even if that error
+    /// existed before.
     fn check_configurations(&mut self, start: &LiveCluster, steps: &[Step]) {
         let wrong = |cluster: &LiveCluster| -> Vec<(String, String)> {
             let (estate, world) = (cluster.estate(), cluster.simulation().world());
@@ -194,7 +199,9 @@ impl Gate {
         };
         let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
         known.extend(self.objections.iter().filter_map(|objection| match objection {
-            Objection::FlawOnNode { resource, flaw: Flaw::WrongConfiguration, .. } => Some(resource.clone()),
+            Objection::FlawOnNode { resource, flaw: NodeProblem::WrongConfiguration, .. } => {
+                Some(resource.clone())
+            }
             _ => None,
         }));
         for (step, one) in
@@ -220,7 +227,7 @@ impl Gate {
         let (before, after, mut reported) = (loads(start), loads(end), BTreeSet::new());
         let is_worse =
             |key: &(String, &'static str), load: u64| before.get(key).is_none_or(|(old, _)| load > *old);
-        // Only the end has the loads of the desired estate.
+        // The final state is checked separately, because only it has the loads of the desired estate.
         for (step, cluster) in
             (1..).zip(steps.iter().map(Step::after)).chain(steps.last().map(|_| (steps.len(), end)))
         {
@@ -240,22 +247,30 @@ impl Gate {
         }
     }
 
-    /// The script needs each old value for the undo, and each new one for the command.
+    /// Checks that each old value is known for the undo, and each new value for the command.
     fn check_values(&mut self, all: &Differences<'_>, steps: &[Step]) {
-        let is_optional = |setting: &Setting| matches!(setting, Setting::Property(_, property) if !property.has_default() && !property.is_needed());
+        let is_optional = |setting: &Setting| {
+            matches!(
+                setting,
+                Setting::Property(_, property)
+                    if !property.has_default() && !property.is_needed()
+            )
+        };
         let lacks_path = |witness: &Value| matches!(witness, Value::Witness(Witness::Share(None), _));
         let mut unread: Vec<Setting> = Vec::new();
         let mut with_unread_dependencies = all.current.description().names(Kind::Resource);
         with_unread_dependencies.retain(|name| !all.current.knows(&Setting::Dependencies(name.clone())));
-        for change in steps.iter().flat_map(|step| &step.changes).filter(|change| change.tie == Tie::None) {
-            let (kind, name) = holder_of(&change.setting);
+        for change in
+            steps.iter().flat_map(|step| &step.changes).filter(|change| change.lifecycle == Lifecycle::Kept)
+        {
+            let (kind, name) = object_of(&change.setting);
             if !all.current.knows(&change.setting) || lacks_path(&change.from) {
                 unread.push(change.setting.clone());
             }
             if lacks_path(&change.to) {
                 self.obstacles.push(Obstacle::WitnessPathMissing);
             }
-            let untold = |cluster: &LiveCluster| -> Vec<Setting> {
+            let unknown_settings = |cluster: &LiveCluster| -> Vec<Setting> {
                 cluster
                     .settings_of(kind, name)
                     .into_iter()
@@ -264,14 +279,14 @@ impl Gate {
             };
             match (&change.setting, &change.from, &change.to) {
                 (Setting::Resource(_) | Setting::Role(_), _, Value::None) => {
-                    unread.extend(untold(all.current));
+                    unread.extend(unknown_settings(all.current));
                     unread.extend(
                         [Setting::Checkpoint { resource: name.to_owned(), key: "*".to_owned() }]
                             .into_iter()
                             .filter(|any| kind == Kind::Resource && !all.current.knows(any)),
                     );
                 }
-                // What goes offline or online with a resource is told by the dependencies in its role.
+                // The dependencies in a role determine which other resources stop or start with this one.
                 (Setting::State(_), _, to) => {
                     let described = change.before.description();
                     let concerned = |other: &String| {
@@ -287,7 +302,7 @@ impl Gate {
                     );
                 }
                 (Setting::Resource(_), Value::None, _) => {
-                    for setting in untold(&all.desired) {
+                    for setting in unknown_settings(&all.desired) {
                         if let Setting::Property(_, property) = setting
                             && property.is_needed()
                         {
@@ -299,30 +314,20 @@ impl Gate {
                 _ => {}
             }
         }
-        // The undo of an address takes the mask and the network from the old address.
-        let implied = steps.iter().flat_map(|step| &step.changes).flat_map(|change| &change.implied);
-        let derived: BTreeSet<String> = implied
-            .filter(|(setting, ..)| matches!(setting, Setting::Property(..)))
-            .map(|(setting, ..)| setting.identity())
-            .collect();
-        let wanted = all.wanted.iter().map(|(setting, _)| setting);
-        unread.extend(
-            wanted
-                .filter(|setting| !all.current.knows(setting) && !derived.contains(&setting.identity()))
-                .cloned(),
-        );
+        unread.extend(unknown_current_values(all, steps));
         let mut seen = BTreeSet::new();
         self.unread = unread.into_iter().filter(|setting| seen.insert(setting.identity())).collect();
     }
 
-    /// The steps lead to the desired estate as it would run, which is not what its author wants if it can't run as written.
+    /// Objects if a resource of the desired estate cannot come online. The steps would otherwise reproduce
+    /// that broken state.
     fn check_desired(&mut self, all: &Differences<'_>) {
         let stalled = |cluster: &LiveCluster| -> BTreeSet<String> {
             let (estate, world) = (cluster.estate(), cluster.simulation().world());
             let stalled = estate.resources.pairs().filter(|(id, one)| {
                 one.starts_online && !estate.is_alternative(*id) && !world.serving(estate, *id)
             });
-            // Only the cause, not all that depends on it.
+            // Report only the root cause, not the resources that depend on it.
             stalled
                 .filter(|(_, one)| {
                     one.depends_on.satisfied(|provider| {
@@ -342,11 +347,11 @@ impl Gate {
         }
     }
 
-    fn check_arrival(&mut self, all: &Differences<'_>, end: &LiveCluster, workloads: &Workloads) {
-        for (setting, to) in all.wanted.iter().filter(|(setting, to)| !stated(end, setting).means(to)) {
+    fn check_end_state(&mut self, all: &Differences<'_>, end: &LiveCluster, workloads: &Workloads) {
+        for (setting, to) in all.wanted.iter().filter(|(setting, to)| !stored_value(end, setting).means(to)) {
             self.obstacles.push(Obstacle::NotReached {
                 setting: setting.clone(),
-                found: stated(end, setting),
+                found: stored_value(end, setting),
                 wanted: to.clone(),
             });
         }
@@ -361,13 +366,15 @@ impl Gate {
         }
     }
 
-    /// The script tells from the cluster how far it has come, so no two points of a plan may look the same.
-    fn check_points(&mut self, steps: &[Step]) {
+    /// Checks that the cluster looks different after every change, because the script infers its progress
+    /// from the cluster's state.
+    fn check_states_are_distinct(&mut self, steps: &[Step]) {
         let (mut first, mut changed) = (BTreeMap::new(), BTreeMap::new());
         let mut seen = BTreeSet::from([changed.clone()]);
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
-                let from = if change.tie == Tie::Creation { &Value::Unknown } else { &change.from };
+                let from =
+                    if change.lifecycle == Lifecycle::Created { &Value::Unknown } else { &change.from };
                 for (setting, from, to) in [(&change.setting, from, &change.to)]
                     .into_iter()
                     .chain(change.side_effects.iter().map(|(setting, from, to)| (setting, from, to)))
@@ -388,15 +395,15 @@ impl Gate {
     fn check_findings_and_promises(
         &mut self,
         all: &Differences<'_>,
-        [mut before, after]: [Checks; 2],
+        [mut before, after]: [StateChecks; 2],
     ) -> Result<(), Refusal> {
         if after.broken_promises.iter().any(|promise| {
             !before.kept_promises.contains(promise) && !before.broken_promises.contains(promise)
         }) {
-            // A promise that only the desired estate makes may have held without being made.
+            // A promise that is new in the desired estate may already hold for the current cluster.
             let mut start = all.current.clone();
             start.annotate_like(all.desired.description())?;
-            before.kept_promises.extend(Checks::of(&start, Depth::Full).kept_promises);
+            before.kept_promises.extend(StateChecks::of(&start, PromiseDepth::Full).kept_promises);
         }
         for promise in &after.broken_promises {
             match before.kept_promises.contains(promise) {
@@ -405,14 +412,15 @@ impl Gate {
             }
         }
         self.older_errors = after.findings.iter().filter(|finding| is_error(finding)).cloned().collect();
-        let new = after.since(&before);
+        let new = after.new_since(&before);
         self.older_errors.retain(|finding| !new.findings.contains(finding));
         self.kept_promises = new.kept_promises.difference(&new.open_promises).count();
         self.open_promises = new.open_promises;
         self.cautions.extend(new.refusals.into_iter().map(Caution::ClientRefused));
-        // A node that is paused or a resource that is offline at the end was asked for.
+        // Findings about a paused node or an offline resource are skipped, because the desired estate asks
+        // for that state.
         for finding in new.findings.into_iter().filter(|finding| !describes_state(finding.code)) {
-            if blocks(&finding) {
+            if closes_gate(&finding) {
                 self.objections.push(Objection::Finding(finding));
             } else {
                 self.warnings.push(finding);
@@ -421,7 +429,8 @@ impl Gate {
         Ok(())
     }
 
-    /// "Online" here proves nothing of the next node: each role that the plan touches is moved to each that may own it.
+    /// Moves each affected role to each of its possible owners, because being online on one node proves
+    /// nothing about the others.
     fn check_owners(&mut self, start: &LiveCluster, steps: &[Step], end: &LiveCluster) {
         let estate = end.estate();
         let with_ssis = estate
@@ -436,8 +445,8 @@ impl Gate {
             .collect();
         for role in roles {
             for node in estate.cluster.nodes.iter().map(|node| &node.name) {
-                if let Some((resource, flaw)) =
-                    flaw_on(end, role, node).filter(|flaw| flaw_on(start, role, node).as_ref() != Some(flaw))
+                if let Some((resource, flaw)) = problem_after_move(end, role, node)
+                    .filter(|flaw| problem_after_move(start, role, node).as_ref() != Some(flaw))
                 {
                     self.objections.push(Objection::FlawOnNode {
                         role: role.to_owned(),
@@ -450,17 +459,17 @@ impl Gate {
         }
     }
 
-    fn check_failures(&mut self, steps: &[Step], failures: &[Failures]) {
+    fn check_failures(&mut self, steps: &[Step], failures: &[StepFailures]) {
         for ((number, step), failures) in (1..).zip(steps).zip(failures) {
             if step.after().simulation().quorum_losses() > step.before().simulation().quorum_losses() {
                 self.objections.push(Objection::QuorumLost { step: number });
             }
             if let Some(failure) =
-                failures.each.iter().find(|failure| !failure.offline.is_empty() && failure.way.is_none())
+                failures.each.iter().find(|failure| !failure.offline.is_empty() && failure.recovery.is_none())
             {
                 self.objections.push(Objection::NoRecovery {
                     step: number,
-                    mishap: failure.mishap.clone(),
+                    event: failure.event.clone(),
                     offline: failure.offline.clone(),
                 });
             }
@@ -469,13 +478,14 @@ impl Gate {
 
     fn check_losses(&mut self, start: &LiveCluster, end: &LiveCluster, workloads: &Workloads) {
         for node in end.description().names(Kind::Node) {
-            let lost = &workloads.offline(&without(end, &node)) - &workloads.offline(end);
-            // A role that only changes its place is no more fragile than before.
+            let lost = &workloads.offline(&after_node_loss(end, &node)) - &workloads.offline(end);
+            // Warn only if the workload survives today both the loss of this node and the loss of its current
+            // owner.
             let survived = |name: &String| {
                 [Some(node.as_str()), start.owner(start.description().role_of(name))]
                     .into_iter()
                     .flatten()
-                    .all(|node| !workloads.offline(&without(start, node)).contains(name))
+                    .all(|node| !workloads.offline(&after_node_loss(start, node)).contains(name))
             };
             let lost: Vec<String> = lost.into_iter().filter(survived).collect();
             if !lost.is_empty() {
@@ -485,8 +495,9 @@ impl Gate {
     }
 }
 
-/// What is wrong after a role has moved to a node. A move that the cluster refuses does no harm.
-fn flaw_on(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, Flaw)> {
+/// Moves a role to a node, and returns the first resource that fails or is wrongly configured there. A
+/// refused move counts as harmless.
+fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, NodeProblem)> {
     let (group, mut moved) = (cluster.role(role).ok()?, cluster.clone());
     moved.order(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
     settle(&mut moved);
@@ -496,10 +507,26 @@ fn flaw_on(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, Fla
         .into_iter()
         .find(|one| before.serving(estate, *one) && !after.serving(estate, *one))
     {
-        return Some((estate.resources[lost].name.clone(), Flaw::Offline));
+        return Some((estate.resources[lost].name.clone(), NodeProblem::Offline));
     }
     let (wrong, _) = wrong_configurations(estate, after)
         .into_iter()
         .find(|(one, _)| estate.resources[*one].group == group)?;
-    Some((estate.resources[wrong].name.clone(), Flaw::WrongConfiguration))
+    Some((estate.resources[wrong].name.clone(), NodeProblem::WrongConfiguration))
+}
+
+/// Returns the settings to change whose current value is neither stated nor derived.
+fn unknown_current_values(all: &Differences<'_>, steps: &[Step]) -> Vec<Setting> {
+    // The undo of an address change derives the mask and the network from the old address.
+    let implied = steps.iter().flat_map(|step| &step.changes).flat_map(|change| &change.implied);
+    let derived: BTreeSet<String> = implied
+        .filter(|(setting, ..)| matches!(setting, Setting::Property(..)))
+        .map(|(setting, ..)| setting.identity())
+        .collect();
+    let wanted = all.wanted.iter().map(|(setting, _)| setting);
+
+    wanted
+        .filter(|setting| !all.current.knows(setting) && !derived.contains(&setting.identity()))
+        .cloned()
+        .collect()
 }

@@ -1,8 +1,12 @@
-//! From two estates to a rehearsed change.
+//! Finds and rehearses the steps from the current estate to the desired one. The stages are:
 //!
-//! `renames` pairs old names with new ones, `differences` finds what else differs, `tasks` makes work of it with what must come first, `order` finds the order by simulating,
-//! `failures` simulates what can go wrong in each step, `checks` looks at the cluster after it, `moves` asks what `what-if` would, and `gate` decides. `position`
-//! tells how far a real cluster has come.
+//! * `renames` pairs old names with new ones, and `differences` finds what else differs;
+//! * `tasks` turns the differences into tasks with prerequisites, and `order` sorts them by simulating;
+//! * `failures` simulates failures during each step, and `checks` inspects the cluster after it;
+//! * `moves` assesses role moves as `what-if` does;
+//! * `gate` decides whether the plan may be run.
+//!
+//! `position` determines how far a real cluster has progressed through a plan.
 
 pub(crate) mod addresses;
 pub(crate) mod checks;
@@ -28,48 +32,50 @@ use std::thread;
 use callboard_validator::change::{Description, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
-use self::checks::{Checks, Depth};
-use self::conditions::Conditions;
+use self::checks::{PromiseDepth, StateChecks};
+use self::conditions::StepConditions;
 use self::differences::Differences;
-use self::failures::Failures;
+use self::failures::StepFailures;
 use self::gate::Gate;
-use self::moves::Move;
+use self::moves::AssessedMove;
 use self::order::LostEdit;
 use self::step::Step;
-use self::workloads::{Outage, Workloads};
+use self::workloads::{WorkloadOutage, Workloads};
 
-/// No board reviews more at once, and each change is rehearsed against all others.
-const MOST_CHANGES: usize = 1_000;
+/// Maximum number of changed settings in a plan. Nobody can review more, and planning time grows
+/// quadratically.
+const MAX_CHANGES: usize = 1_000;
 
-/// What is to change.
+/// The change that a plan should make.
 pub(crate) enum Goal {
-    /// The cluster becomes like this. `renames` has pairs of old and new name that the estates do not show.
+    /// Make the cluster match `desired`. `renames` has the pairs of old and new name from `--rename`.
     Estate { desired: Description, renames: Vec<[String; 2]> },
-    /// Each node is updated and restarted. Only an update with a name can be removed again.
+    /// Update and restart each node. The update can be removed again only if `--update` names it.
     Patch { can_be_removed: bool },
 }
 
-/// A step with all that was simulated of it.
+/// A step together with the results of simulating it.
 pub(crate) struct RehearsedStep {
     pub(crate) step: Step,
-    pub(crate) checks: Checks,
-    pub(crate) failures: Failures,
-    pub(crate) conditions: Conditions,
+    pub(crate) checks: StateChecks,
+    pub(crate) failures: StepFailures,
+    pub(crate) conditions: StepConditions,
 }
 
+/// A change plan with all results of its rehearsal.
 pub(crate) struct Plan {
     pub(crate) start: LiveCluster,
     pub(crate) end: LiveCluster,
     pub(crate) steps: Vec<RehearsedStep>,
-    /// Each setting that a step changes, once.
+    /// Every setting that a step changes, without duplicates.
     pub(crate) settings: Vec<Setting>,
     pub(crate) workloads: Workloads,
-    pub(crate) moves: Vec<Move>,
-    pub(crate) outages: Vec<Outage>,
+    pub(crate) moves: Vec<AssessedMove>,
+    pub(crate) outages: Vec<WorkloadOutage>,
     pub(crate) lost_edits: Vec<LostEdit>,
-    /// Work for a person before the first step.
+    /// Manual work that must be done before the first step.
     pub(crate) preparations: Vec<String>,
-    /// Differences that no step removes, for people.
+    /// Descriptions of the differences that no step removes.
     pub(crate) not_included: Vec<String>,
     pub(crate) gate: Gate,
 }
@@ -87,20 +93,20 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     };
     let (renamed, first) = (renames.last().map_or(&start, Step::after).clone(), renames.len());
     let differences = Differences::between(&renamed, desired.placed_like(&renamed)?)?;
-    if differences.wanted.len() > MOST_CHANGES {
+    if differences.wanted.len() > MAX_CHANGES {
         return Err(Refusal(format!(
-            "the estates differ in {} settings, and the limit is {MOST_CHANGES}; make several plans",
+            "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",
             differences.wanted.len()
         )));
     }
     let tasks = match goal {
         Goal::Estate { .. } => tasks::of(&differences),
-        Goal::Patch { .. } => tasks::of_patching(&start),
+        Goal::Patch { .. } => tasks::patch_tasks(&start),
     };
     let workloads = Workloads::of(&differences, &tasks, &renames);
     let mut order = order::find(&renamed, tasks, &workloads);
     for step in &mut order.steps {
-        step.name_companions();
+        step.add_moved_resources_to_title();
         step.is_simulated = step.changes.iter().all(|change| effect::is_simulated(change, &differences));
     }
     order.steps.splice(..0, renames);
@@ -109,21 +115,21 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     end.annotate_like(differences.desired.description())?;
 
     let (checks, failures, ends, moves) = thread::scope(|scope| {
-        let ends =
-            [&renamed, &end].map(|cluster| in_background(scope, move || Checks::of(cluster, Depth::Full)));
+        let ends = [&renamed, &end]
+            .map(|cluster| in_background(scope, move || StateChecks::of(cluster, PromiseDepth::Full)));
         let checks = in_background(scope, || {
-            // Under a new name every old finding would look new.
+            // Rename steps are not checked, because every existing finding would look new under the new name.
             let (renames, others) = order.steps.split_at(first);
-            let unchanged = |step: &Step| Checks {
-                votes: Checks::without_promises(step.after()).votes,
-                ..Checks::default()
+            let unchanged = |step: &Step| StateChecks {
+                votes: StateChecks::without_promises(step.after()).votes,
+                ..StateChecks::default()
             };
-            renames.iter().map(unchanged).chain(Checks::of_each(others)).collect::<Vec<_>>()
+            renames.iter().map(unchanged).chain(StateChecks::for_each_step(others)).collect::<Vec<_>>()
         });
         let moves = in_background(scope, || moves::of(&order.steps));
-        let mut failures = failures::of_each(&order.steps, &settings, &workloads);
+        let mut failures = failures::for_each_step(&order.steps, &settings, &workloads);
         if matches!(goal, Goal::Patch { can_be_removed: false }) {
-            failures::mark_restarts(&order.steps, &mut failures);
+            failures::mark_irreversible(&order.steps, &mut failures);
         }
         (checks(), failures, ends.map(|checks| checks()), moves())
     });
@@ -132,7 +138,7 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     gate.add_moves(&moves);
     gate.check_replicas(&renamed, &differences.desired, &order.steps);
     let outages = workloads.outages(&order.steps);
-    let conditions = conditions::of_each(&order.steps, &workloads);
+    let conditions = conditions::for_each_step(&order.steps, &workloads);
     let steps = order
         .steps
         .into_iter()
@@ -157,7 +163,8 @@ pub(crate) fn plan(current: Description, goal: &Goal) -> Result<Plan, Refusal> {
     })
 }
 
-/// Starts work, and gives what waits for its result. Where no thread can be started, that does the work itself.
+/// Runs `work` on a new thread, and returns a closure that waits for the result. If no thread can be spawned,
+/// the closure does the work itself.
 fn in_background<'scope, T: Send + 'scope>(
     scope: &'scope thread::Scope<'scope, '_>,
     work: impl FnOnce() -> T + Copy + Send + 'scope,
@@ -169,7 +176,7 @@ fn in_background<'scope, T: Send + 'scope>(
     }
 }
 
-/// The names or ids of two clusters, if the estates say that they are not the same.
+/// Returns the two cluster names or ids if the estates describe different clusters.
 pub(crate) fn other_cluster<'a>(one: &'a Description, other: &'a Description) -> Option<(&'a str, &'a str)> {
     let both = |key| one.text("", key).zip(other.text("", key));
     [Key::ClusterName, Key::ClusterId]

@@ -1,7 +1,7 @@
-//! The steps that move roles, assessed as `what-if` assesses them.
+//! Assesses the steps that move roles, as `what-if` would.
 //!
-//! The rehearsal follows one outcome. The assessment adds the other nodes that Windows may pick, the facts that were not read,
-//! and the further failures that must not happen meanwhile.
+//! The rehearsal simulates only one outcome. This assessment also covers the other nodes that Windows may
+//! pick, facts missing from the estate, and further failures in the meantime.
 
 use std::collections::BTreeSet;
 
@@ -16,22 +16,22 @@ use callboard_sim::verdict::{Assessment, MissingEvidence, Options};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::reasons::{Caution, Doubt};
-use super::step::{Step, Tie, failover};
+use super::reasons::{Caution, Uncertainty};
+use super::step::{Lifecycle, Step, failover};
 use crate::analysis::findings::suspect_roles;
 
-const HORIZON: Millis = Millis::hours(24);
+const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// Consecutive moves of roles, or the time in which one node is away.
-pub(crate) struct Move {
-    /// The number of its first step.
+/// The assessment of consecutive role moves, or of the period in which one node is drained.
+pub(crate) struct AssessedMove {
+    /// The number of the first step that it covers.
     pub(crate) step: usize,
-    /// The cluster before that step. The ids of the assessment belong to it.
+    /// The estate before that step, which the ids in the assessment refer to.
     pub(crate) estate: Estate,
     pub(crate) assessment: Assessment,
 }
 
-pub(super) fn of(steps: &[Step]) -> Vec<Move> {
+pub(super) fn of(steps: &[Step]) -> Vec<AssessedMove> {
     let (mut all, mut number) = (Vec::new(), 1);
     for stretch in steps.chunk_by(belong_together) {
         all.extend(assess(number, stretch));
@@ -42,7 +42,9 @@ pub(super) fn of(steps: &[Step]) -> Vec<Move> {
 
 fn belong_together(one: &Step, next: &Step) -> bool {
     match (&one.last().setting, &next.last().setting) {
-        (Setting::Owner(_), Setting::Owner(_)) => one.last().tie == Tie::None && next.last().tie == Tie::None,
+        (Setting::Owner(_), Setting::Owner(_)) => {
+            one.last().lifecycle == Lifecycle::Kept && next.last().lifecycle == Lifecycle::Kept
+        }
         (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
             same_name(node, other)
         }
@@ -50,14 +52,14 @@ fn belong_together(one: &Step, next: &Step) -> bool {
     }
 }
 
-/// The order that a step gives, if it can move a role.
-fn action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
+/// Converts a step to a simulator action; `None` if the step cannot move a role.
+fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     let change = step.last();
     if let Some(failover) = failover(cluster, &change.setting, &change.to) {
         return Some(failover);
     }
     Some(match &change.setting {
-        Setting::Owner(role) if change.tie == Tie::None => Action::Move {
+        Setting::Owner(role) if change.lifecycle == Lifecycle::Kept => Action::Move {
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },
@@ -74,12 +76,12 @@ fn action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     })
 }
 
-fn assess(step: usize, stretch: &[Step]) -> Option<Move> {
+fn assess(step: usize, stretch: &[Step]) -> Option<AssessedMove> {
     let before = stretch[0].before();
-    let actions: Vec<Action> = stretch.iter().map(|step| action(before, step)).collect::<Option<_>>()?;
+    let actions: Vec<Action> = stretch.iter().map(|step| to_action(before, step)).collect::<Option<_>>()?;
     let report = before.snapshot().report();
     let estate = *report.estate?;
-    // The gate tries the loss of each node at the end, which is all that a move can make worse.
+    // A move can only worsen the loss of a node, which the gate already tests at the end.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
     let options = Options { suspects: &suspect_roles(&estate, &report.findings), skips_risks };
     let mut chain = Chain {
@@ -89,16 +91,16 @@ fn assess(step: usize, stretch: &[Step]) -> Option<Move> {
             .collect(),
         scenario: Scenario {
             script: actions.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
-            horizon: SimTime::START + HORIZON,
+            horizon: SimTime::START + SETTLE_TIMEOUT,
             ..Scenario::of_nothing(estate)
         },
         ends: Ends::AtRest,
     };
     let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
-    Some(Move { step, estate: chain.scenario.estate, assessment })
+    Some(AssessedMove { step, estate: chain.scenario.estate, assessment })
 }
 
-impl Move {
+impl AssessedMove {
     fn node(&self, id: NodeId) -> String {
         self.estate.cluster.nodes[id].name.clone()
     }
@@ -111,7 +113,7 @@ impl Move {
         self.estate.resources[id].name.clone()
     }
 
-    /// The warnings that the rehearsal of the steps does not find by itself.
+    /// Returns the warnings that the step-by-step rehearsal does not find.
     pub(super) fn cautions(&self) -> Vec<Caution> {
         let (step, effects) = (self.step, &self.assessment.effects);
         let mut all = Vec::from_iter(self.risk(&effects.aftermath.risks));
@@ -163,22 +165,25 @@ impl Move {
         })
     }
 
-    /// The reasons for which the steps may end worse than they were rehearsed, apart from unread facts.
-    pub(super) fn doubts(&self) -> Vec<Doubt> {
+    /// Returns the reasons, other than missing facts, why the real result may be worse than the rehearsal.
+    pub(super) fn uncertainties(&self) -> Vec<Uncertainty> {
         let step = self.step;
         let chance = self.assessment.chance.iter().map(|chance| match chance.site {
-            Site::TieBreakerVote => Doubt::CoinToss { step },
-            _ => Doubt::Placement { step, roles: chance.roles.iter().map(|role| self.role(*role)).collect() },
+            Site::TieBreakerVote => Uncertainty::CoinToss { step },
+            _ => Uncertainty::Placement {
+                step,
+                roles: chance.roles.iter().map(|role| self.role(*role)).collect(),
+            },
         });
         let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
-            MissingEvidence::Configuration(service, _) => Doubt::Configuration(self.resource(service)),
-            MissingEvidence::Resources(role) => Doubt::Resources(self.role(role)),
-            MissingEvidence::Replicas(group) => Doubt::Replicas(self.resource(group)),
-            MissingEvidence::Registration(name) => Doubt::Registration(self.resource(name)),
+            MissingEvidence::Configuration(service, _) => Uncertainty::Configuration(self.resource(service)),
+            MissingEvidence::Resources(role) => Uncertainty::Resources(self.role(role)),
+            MissingEvidence::Replicas(group) => Uncertainty::Replicas(self.resource(group)),
+            MissingEvidence::Registration(name) => Uncertainty::Registration(self.resource(name)),
             MissingEvidence::Suspect(role, node) => {
-                Doubt::Suspect { role: self.role(role), node: self.node(node) }
+                Uncertainty::Suspect { role: self.role(role), node: self.node(node) }
             }
-            _ => Doubt::Incomplete { step },
+            _ => Uncertainty::Incomplete { step },
         });
         chance.chain(missing).collect()
     }

@@ -1,8 +1,9 @@
-//! The order of the tasks, found by simulating them.
+//! Orders the tasks by simulating them.
 //!
-//! Of the tasks that may come next, the first is taken that the cluster accepts and that interrupts nothing. If there is none,
-//! the one after which the fewest roles are interrupted. So all preparation precedes an outage, and one outage ends before the
-//! next begins. An order that loses an edit is simulated again with the two tasks that conflict the other way round.
+//! Among the tasks whose prerequisites are met, it picks the first that the cluster accepts and that
+//! interrupts nothing. If there is none, it picks the one that interrupts the fewest roles. So all
+//! preparation precedes an outage, and one outage ends before the next begins. If a checkpoint would
+//! overwrite a registry edit, the two tasks are swapped and the order is simulated again.
 
 use std::collections::BTreeSet;
 
@@ -11,50 +12,52 @@ use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::folded;
 
-use super::step::{Change, Step, Tie, settle};
+use super::step::{Lifecycle, SettingChange, Step, settle};
 use super::tasks::{Milestone, Task};
 use super::workloads::Workloads;
 
-pub(super) struct Order {
+/// The simulated steps in their final order.
+pub(super) struct OrderedSteps {
     pub(super) steps: Vec<Step>,
-    /// The task that can't be done, and why.
+    /// The title of the task that could not be done, and the reason.
     pub(super) stuck: Option<(String, Refusal)>,
     pub(super) lost_edits: Vec<LostEdit>,
 }
 
-/// What happens if a checkpoint is added before its key is edited.
+/// A registry edit that would be overwritten if the checkpoint were added before it.
 pub(crate) struct LostEdit {
     pub(crate) resource: String,
     pub(crate) node: String,
-    /// What the registry holds again.
+    /// The old value that the checkpoint restores.
     pub(crate) restored: Value,
-    /// Whether the edit lasts if it is made while the resource is online.
+    /// Whether the edit survives if it is made while the resource is online.
     pub(crate) lasts_when_online: bool,
 }
 
-pub(super) fn find(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Workloads) -> Order {
+pub(super) fn find(start: &LiveCluster, mut tasks: Vec<Task>, workloads: &Workloads) -> OrderedSteps {
     let mut lost_edits = Vec::new();
     loop {
-        let (steps, stuck) = play_all(start, &tasks, workloads);
+        let (steps, stuck) = simulate_tasks(start, &tasks, workloads);
         let known = lost_edits.len();
         for task in &mut tasks {
             let [(Setting::Checkpoint { resource, key }, to, _)] = &task.writes[..] else { continue };
             let edited = (Milestone::RegistryEdited, folded(resource));
             if *to == Value::PRESENT
-                && !task.awaits.contains(&edited)
+                && !task.requires.contains(&edited)
                 && let Some(lost) = lost_edit(&steps, resource, key)
             {
                 lost_edits.push(lost);
-                task.awaits.push(edited);
+                task.requires.push(edited);
             }
         }
         if lost_edits.len() == known {
-            return Order { steps, stuck, lost_edits };
+            return OrderedSteps { steps, stuck, lost_edits };
         }
     }
 }
 
-/// Starts the resource once more at the end, and looks at what was written below its key.
+/// Restarts the resource after the last step, and returns the first edit below the checkpoint key `root` that
+/// this reverts.
 fn lost_edit(steps: &[Step], resource: &str, root: &str) -> Option<LostEdit> {
     let restart = |cluster: &mut LiveCluster| {
         cluster.order(&Action::Restart(cluster.resource(resource).ok()?)).ok()?;
@@ -79,21 +82,21 @@ fn lost_edit(steps: &[Step], resource: &str, root: &str) -> Option<LostEdit> {
     Some(LostEdit { resource: resource.to_owned(), node: node.clone(), restored, lasts_when_online })
 }
 
-struct Pending<'a> {
+struct PendingTask<'a> {
     task: &'a Task,
     was_postponed: bool,
 }
 
-fn play_all(
+fn simulate_tasks(
     start: &LiveCluster,
     tasks: &[Task],
     workloads: &Workloads,
 ) -> (Vec<Step>, Option<(String, Refusal)>) {
-    let mut pending: Vec<Pending<'_>> =
-        tasks.iter().map(|task| Pending { task, was_postponed: false }).collect();
+    let mut pending: Vec<PendingTask<'_>> =
+        tasks.iter().map(|task| PendingTask { task, was_postponed: false }).collect();
     let mut steps: Vec<Step> = Vec::new();
     while !pending.is_empty() {
-        match next(start, steps.last().map_or(start, Step::after), &mut pending, workloads) {
+        match next_task(start, steps.last().map_or(start, Step::after), &mut pending, workloads) {
             Ok((at, changes)) => {
                 let title = pending.remove(at).task.title.clone();
                 steps.extend((!changes.is_empty()).then_some(Step { title, changes, is_simulated: false }));
@@ -104,21 +107,21 @@ fn play_all(
     (steps, None)
 }
 
-fn next(
+fn next_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
-    pending: &mut [Pending<'_>],
+    pending: &mut [PendingTask<'_>],
     workloads: &Workloads,
-) -> Result<(usize, Vec<Change>), (String, Refusal)> {
-    let to_come: BTreeSet<_> = pending.iter().flat_map(|one| &one.task.gives).collect();
+) -> Result<(usize, Vec<SettingChange>), (String, Refusal)> {
+    let to_come: BTreeSet<_> = pending.iter().flat_map(|one| &one.task.provides).collect();
     let mut ready: Vec<usize> = (0..pending.len())
-        .filter(|at| !pending[*at].task.awaits.iter().any(|milestone| to_come.contains(milestone)))
+        .filter(|at| !pending[*at].task.requires.iter().any(|milestone| to_come.contains(milestone)))
         .collect();
     ready.sort_by_key(|at| pending[*at].was_postponed);
     let offline = workloads.main_interruptions(cluster, cluster);
     let (mut costly, mut refused) = (Vec::new(), None);
     for at in ready {
-        let changes = match play(start, cluster, pending[at].task) {
+        let changes = match simulate_task(start, cluster, pending[at].task) {
             Ok(changes) => changes,
             Err(why) => {
                 refused.get_or_insert((pending[at].task.title.clone(), why));
@@ -133,7 +136,8 @@ fn next(
         let roles =
             interrupted.keys().map(|name| cluster.description().role_of(name)).collect::<BTreeSet<_>>().len();
         costly.push((roles, at, changes));
-        // Only tasks that interrupt are left, and none can do better.
+        // All remaining tasks were postponed for interrupting something, and none can interrupt fewer than
+        // one role.
         if std::mem::replace(&mut pending[at].was_postponed, true) && roles == 1 {
             break;
         }
@@ -150,35 +154,48 @@ fn next(
     })
 }
 
-/// The changes of a task that change something.
-fn play(start: &LiveCluster, cluster: &LiveCluster, task: &Task) -> Result<Vec<Change>, Refusal> {
+/// Simulates a task, and returns its changes without the no-ops.
+fn simulate_task(
+    start: &LiveCluster,
+    cluster: &LiveCluster,
+    task: &Task,
+) -> Result<Vec<SettingChange>, Refusal> {
     if task.unless.as_ref().is_some_and(|(setting, value)| cluster.read(setting).means(value)) {
         return Ok(Vec::new());
     }
-    // Nobody knows which node Windows gives a new role, or what holds where nothing was read.
-    let is_certain = |setting: &Setting, tie| {
-        if tie == Tie::None { start.knows(setting) } else { !matches!(setting, Setting::Owner(_)) }
+    // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
+    let is_certain = |setting: &Setting, lifecycle| {
+        if lifecycle == Lifecycle::Kept {
+            start.knows(setting)
+        } else {
+            !matches!(setting, Setting::Owner(_))
+        }
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
-    for (at, (setting, to, tie)) in task.writes.iter().enumerate() {
-        if cluster.read(setting).means(to) && is_certain(setting, *tie) {
+    for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
+        if cluster.read(setting).means(to) && is_certain(setting, *lifecycle) {
             continue;
         }
-        let change =
-            Change::make(&cluster, setting, to, *tie, task.implied.get(&at).map_or(&[], Vec::as_slice))?;
+        let change = SettingChange::simulate(
+            &cluster,
+            setting,
+            to,
+            *lifecycle,
+            task.implied.get(&at).map_or(&[], Vec::as_slice),
+        )?;
         cluster = change.after.clone();
         changes.push(change);
     }
-    // The undo need not set what the object has by default when it is made again.
-    if changes.iter().any(|change| change.tie == Tie::Removal)
+    // The undo need not restore the values that a re-created object has by default.
+    if changes.iter().any(|change| change.lifecycle == Lifecycle::Removed)
         && changes
             .iter()
-            .find(|change| change.tie == Tie::None)
+            .find(|change| change.lifecycle == Lifecycle::Kept)
             .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
     {
         changes.retain(|change| {
-            change.tie != Tie::Removal
-                || !is_certain(&change.setting, change.tie)
+            change.lifecycle != Lifecycle::Removed
+                || !is_certain(&change.setting, change.lifecycle)
                 || !cluster.read(&change.setting).means(&change.from)
         });
     }

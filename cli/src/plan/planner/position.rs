@@ -1,4 +1,4 @@
-//! How far a real cluster has come, by an export of it.
+//! Determines from an export how far a real cluster has progressed through a plan.
 
 use std::collections::BTreeSet;
 
@@ -8,22 +8,23 @@ use callboard_validator::words::names::same_name;
 use super::Plan;
 use super::addresses::nodes_of_network;
 use super::conditions::{Condition, roles_on};
-use super::differences::{resource_types, settings_of_both, tells};
+use super::differences::{is_specified, resource_types, settings_of_both};
 use super::replicas;
-use super::step::holder_of;
+use super::step::object_of;
 
-pub(crate) struct Difference {
+/// A setting whose value in an export is not the one that the plan expects.
+pub(crate) struct SettingMismatch {
     pub(crate) setting: Setting,
     pub(crate) expected: Value,
     pub(crate) found: Value,
 }
 
-/// The number of steps that are done, or what differs from the nearest point of the plan.
-pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Difference>> {
+/// Returns the number of completed steps, or the differences from the closest state of the plan.
+pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.before))
     });
-    // No export tells whether a service runs, or what a person has done on a node. The script reads that itself.
+    // An export shows neither service states nor manual work on a node. The script checks those itself.
     let planned: Vec<&Setting> = plan
         .settings
         .iter()
@@ -44,7 +45,7 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
         .map(|setting| match setting {
             Setting::Property(_, property)
                 if !property.has_default()
-                    && !export.description().is_unread(holder_of(setting).1, property.id()) =>
+                    && !export.description().is_unread(object_of(setting).1, property.id()) =>
             {
                 export.read(setting)
             }
@@ -58,12 +59,13 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
             .iter()
             .zip(&found)
             .filter(|(setting, _)| is_exported(export, setting))
-            .filter_map(|(setting, found)| difference(point, setting, found.clone()));
+            .filter_map(|(setting, found)| mismatch(point, setting, found.clone()));
         (done, point, all.chain(replicas::drift(point, export)).collect::<Vec<_>>())
     });
     let compared: Vec<_> = compared.collect();
     let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
-    // Points that an export cannot tell apart by the planned settings, such as both ends of a patch plan, differ in the rest.
+    // Some states have the same planned settings, such as the start and end of a patch plan. The other
+    // settings tell them apart.
     let mut nearest = compared.into_iter().filter(|(.., differences)| Some(differences.len()) == fewest).map(
         |(done, point, mut differences)| {
             differences.extend(drift(plan, point, export));
@@ -79,7 +81,7 @@ pub(crate) fn of(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Differe
     if fewest == Some(0) { first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale)) } else { first }
 }
 
-/// A node that waits for a restart, although a remaining step relies on it and none restarts it before.
+/// Returns a node with a pending restart that a remaining step relies on, unless an earlier step restarts it.
 pub(crate) fn blocking_restart<'a>(plan: &'a Plan, done: usize, pending: &[String]) -> Option<&'a String> {
     let mut restarted = BTreeSet::new();
     for one in &plan.steps[done..] {
@@ -98,41 +100,52 @@ pub(crate) fn blocking_restart<'a>(plan: &'a Plan, done: usize, pending: &[Strin
     None
 }
 
-/// Roles that have moved to a node which a remaining step takes away. The script would stop there.
-fn misplaced_roles(plan: &Plan, done: usize, point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+/// Finds roles that have moved to a node that a remaining step drains or stops. The script would refuse that
+/// step.
+fn misplaced_roles(
+    plan: &Plan,
+    done: usize,
+    point: &LiveCluster,
+    export: &LiveCluster,
+) -> Vec<SettingMismatch> {
     let (mut seen, mut all) = (BTreeSet::new(), Vec::new());
     for condition in plan.steps[done..].iter().flat_map(|step| &step.conditions.before) {
         let Condition::OnlyRoles { node, roles } = condition else { continue };
         if seen.insert(node) {
             let further = roles_on(export, node).into_iter();
             let further = further.filter(|role| !roles.iter().any(|known| same_name(known, role)));
-            let owners = further.map(Setting::Owner).filter(|owner| tells(export, owner));
-            all.extend(owners.filter_map(|owner| difference(point, &owner, export.read(&owner))));
+            let owners = further.map(Setting::Owner).filter(|owner| is_specified(export, owner));
+            all.extend(owners.filter_map(|owner| mismatch(point, &owner, export.read(&owner))));
         }
     }
     all
 }
 
-/// An export has only the files that SSIS uses, so one that it lacks may be there all the same.
+/// Returns true if the export is reliable for this setting. It lists only the files that SSIS uses, so a
+/// missing file may still exist.
 fn is_exported(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
-        Setting::File(..) | Setting::Rights { .. } => tells(export, setting),
-        // A listing has only some of the keys that a person changes.
-        Setting::Other { .. } => tells(export, setting) || !export.knows(setting),
+        Setting::File(..) | Setting::Rights { .. } => is_specified(export, setting),
+        // An export contains only some of the manually changed keys.
+        Setting::Other { .. } => is_specified(export, setting) || !export.knows(setting),
         _ => true,
     }
 }
 
-fn difference(point: &LiveCluster, setting: &Setting, found: Value) -> Option<Difference> {
+fn mismatch(point: &LiveCluster, setting: &Setting, found: Value) -> Option<SettingMismatch> {
     let expected = point.read(setting);
-    // A new disk has any free letter while its files are copied.
+    // A new disk may have any free letter while files are copied to it.
     let is_open = setting.key() == Some(Key::Volumes) && expected.means(&Value::None);
-    (!is_open && !expected.means(&found)).then(|| Difference { setting: setting.clone(), expected, found })
+    (!is_open && !expected.means(&found)).then(|| SettingMismatch {
+        setting: setting.clone(),
+        expected,
+        found,
+    })
 }
 
-/// What else has changed since the rehearsal, as far as both estates tell.
-fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+/// Finds the unplanned settings that have changed since the rehearsal, among those that both estates specify.
+fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
     let planned: BTreeSet<String> = plan.settings.iter().map(Setting::identity).collect();
     let touched: BTreeSet<String> = plan
         .steps
@@ -142,21 +155,21 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
         .map(str::to_lowercase)
         .collect();
     let counts = |setting: &Setting| {
-        let (kind, name) = holder_of(setting);
+        let (kind, name) = object_of(setting);
         !planned.contains(&setting.identity())
             && !replicas::follows_from_replicas(setting, [point, export])
-            && tells(point, setting)
-            && tells(export, setting)
+            && is_specified(point, setting)
+            && is_specified(export, setting)
             && match setting {
                 Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
-                // What the plan adds has defaults of Windows, and roles move every day.
+                // Objects that the plan adds have Windows defaults, which the estate does not predict.
                 _ if [&plan.start, point, export]
                     .iter()
                     .any(|cluster| !cluster.description().has(kind, name)) =>
                 {
                     false
                 }
-                // "All nodes" says nothing where not all are listed.
+                // A network on "all nodes" cannot be compared unless all nodes are listed.
                 Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
                     let is_listed = |cluster: &&LiveCluster| {
                         [Key::Nodes, Key::Networks]
@@ -167,7 +180,7 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                         [point, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
                     [point, export].iter().all(is_listed) && !planned.means(&found)
                 }
-                // An import lists a type only while a resource has it.
+                // An import lists a resource type only if a resource of that type exists.
                 Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
                     let [planned, found] = [point, export].map(resource_types);
                     let is_used = |name: &&String| {
@@ -181,14 +194,14 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
                         .filter(is_used)
                         .any(|name| planned.get(name) != found.get(name))
                 }
-                // A share whose path was not read may be any share.
+                // A share whose path is unknown matches any share.
                 Setting::Witness => match [point, export].map(|cluster| cluster.read(setting)) {
                     [Value::Witness(Witness::Share(one), _), Value::Witness(Witness::Share(other), _)] => {
                         one.is_some() && other.is_some()
                     }
                     _ => true,
                 },
-                // Few listings have it, and it has no effect on other roles.
+                // Few exports include this property, and it affects only virtual machine roles.
                 Setting::Property(_, property) if property.id() == Key::ResiliencyPeriod => {
                     point.role(name).is_ok_and(|id| point.estate().groups[id].virtual_machine)
                 }
@@ -202,6 +215,6 @@ fn drift(plan: &Plan, point: &LiveCluster, export: &LiveCluster) -> Vec<Differen
     settings_of_both(point, export)
         .iter()
         .filter(|setting| counts(setting))
-        .filter_map(|setting| difference(point, setting, export.read(setting)))
+        .filter_map(|setting| mismatch(point, setting, export.read(setting)))
         .collect()
 }

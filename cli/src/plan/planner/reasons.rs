@@ -1,4 +1,4 @@
-//! The reasons for which a gate closes or warns, as data. `document/reasons.rs` words them.
+//! The typed reasons why the gate closes or warns. `document/reasons.rs` turns them into sentences.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
 
-use super::failures::Mishap;
+use super::failures::FailureEvent;
 
-/// Why the script would not lead to the desired estate. No override opens the gate.
+/// A reason why the script would not reach the desired estate. An override cannot accept it.
 pub(crate) enum Obstacle {
     StepRefused {
         title: String,
@@ -25,14 +25,14 @@ pub(crate) enum Obstacle {
         found: Value,
         wanted: Value,
     },
-    /// The cluster looks after this step as it did earlier.
+    /// The cluster's state after this step equals an earlier one, so the script could not tell its progress.
     AmbiguousPoint {
         step: usize,
     },
     NoCmdlets(WindowsVersion),
 }
 
-/// Harm that closes the gate, unless somebody accepts it.
+/// A harmful effect that closes the gate, unless `--override` accepts it.
 pub(crate) enum Objection {
     CannotBeOnline {
         role: String,
@@ -41,9 +41,9 @@ pub(crate) enum Objection {
     },
     LeftOffline(BTreeSet<String>),
     PromiseBroken(String),
-    /// A finding of the end state.
+    /// A blocking validation finding in the final state.
     Finding(Finding),
-    /// Two resources have one address, name or drive letter between two steps.
+    /// Two resources share an address, name or drive letter between two steps.
     Collision {
         step: usize,
         finding: Finding,
@@ -63,7 +63,7 @@ pub(crate) enum Objection {
         role: String,
         node: String,
         resource: String,
-        flaw: Flaw,
+        flaw: NodeProblem,
     },
     WrongConfiguration {
         step: usize,
@@ -75,14 +75,14 @@ pub(crate) enum Objection {
     },
     NoRecovery {
         step: usize,
-        mishap: Mishap,
+        event: FailureEvent,
         offline: BTreeSet<String>,
     },
 }
 
-/// A fault of a resource after its role has moved.
+/// A problem that a resource has after its role moves to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Flaw {
+pub(crate) enum NodeProblem {
     Offline,
     WrongConfiguration,
 }
@@ -92,7 +92,7 @@ pub(crate) enum Flaw {
 pub(crate) enum Caution {
     PromiseNotKept(String),
     ClientRefused(String),
-    /// The loss of a node costs something after the plan, and does not today.
+    /// After the plan, the loss of this node leaves workloads offline that survive it today.
     Fragile {
         node: String,
         offline: Vec<String>,
@@ -105,7 +105,7 @@ pub(crate) enum Caution {
         capacity: u64,
         lasts: bool,
     },
-    /// The new disk may be the old one under another name.
+    /// A disk is treated as new, but may be the old one under another name.
     DiskTakenAsNew {
         old: String,
         new: String,
@@ -113,13 +113,13 @@ pub(crate) enum Caution {
     CheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
     CatalogInGroup(String),
-    /// An availability group has no automatic partner between two steps.
+    /// An availability group has no automatic failover partner from `step` to `until`.
     NoAutomaticFailover {
         step: usize,
         until: usize,
         group: String,
     },
-    /// The failures that the cluster survives today, and does not while nodes are away.
+    /// The failures that the cluster survives today, but not while the `away` nodes are paused or down.
     MustNotFail {
         step: usize,
         away: Vec<String>,
@@ -127,7 +127,7 @@ pub(crate) enum Caution {
         witness: bool,
         stops_cluster: bool,
         roles: Vec<String>,
-        /// Whether an availability group could go on only with a possible loss of data.
+        /// Whether an availability group could fail over only with a possible loss of data.
         can_lose_data: bool,
     },
     /// An overload that depends on the node that Windows picks.
@@ -150,26 +150,28 @@ pub(crate) enum Caution {
     },
 }
 
-/// A reason for which the plan may end worse than it was rehearsed. The gate stays open, and the verdict is unknown.
+/// A reason why the real result may be worse than the rehearsal. The gate stays open, and the verdict is
+/// unknown.
 #[derive(PartialEq)]
-pub(crate) enum Doubt {
+pub(crate) enum Uncertainty {
     CoinToss {
         step: usize,
     },
-    /// The node that Windows picks decides whether these roles work.
+    /// Whether these roles work depends on the node that Windows picks.
     Placement {
         step: usize,
         roles: Vec<String>,
     },
     /// The estate does not show which configuration this SSIS service reads.
     Configuration(String),
-    /// The resources of this role were not read.
+    /// The resources of this role are missing from the estate.
     Resources(String),
-    /// This availability group changes its node, and its replicas were not read.
+    /// This availability group moves to another node, and its replicas are missing from the estate.
     Replicas(String),
-    /// The new address of this name is not registered in DNS.
+    /// The new address of this network name is not registered in DNS.
     Registration(String),
-    /// A rule says that the role may not work on the node, although it comes Online there.
+    /// A validation rule says that the role may not work on the node, although it comes online in the
+    /// simulation.
     Suspect {
         role: String,
         node: String,

@@ -1,6 +1,8 @@
-//! Roles, resources and networks that only get another name. They are renamed first, and the rest is planned under the new names.
+//! Detects renamed roles, resources and networks. They are renamed first, and the rest is planned under the
+//! new names.
 //!
-//! A pair counts if each fits no other. A disk is never guessed: a replacement has the same letter as the disk it replaces.
+//! A rename is detected only if the match is unique. Disks are never matched, because a replacement disk has
+//! the same drive letter as the old one.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +12,15 @@ use callboard_validator::survey::ONLY_NETWORK;
 use callboard_validator::words::names::{folded, same_name};
 
 use super::addresses::{network_of, nodes_of_network, property, text};
-use super::step::{Change, Step, Tie};
+use super::step::{Lifecycle, SettingChange, Step};
 
-/// With more candidates than this on both sides, the estates have little in common, and nothing is guessed.
+/// Maximum number of unmatched names. If both estates have more, they have little in common and no renames
+/// are detected.
 const MAX_CANDIDATES: usize = 200;
 
-type Fits = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
+type Matcher = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
 
-/// `stated` has the pairs of old and new name that the user gave.
+/// Returns the rename steps. `stated` has the pairs of old and new name from `--rename`.
 pub(super) fn steps(
     start: &LiveCluster,
     desired: &LiveCluster,
@@ -32,29 +35,31 @@ pub(super) fn steps(
         };
         let kind = [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(fits).ok_or_else(|| {
             Refusal(format!(
-                "{old} cannot be renamed to {new}: only the current estate must have the first name, and only the desired estate the second"
+                "{old} cannot be renamed to {new}: only the current estate must have the first name, and \
+                 only the desired estate the second"
             ))
         })?;
-        steps.push(step(current, kind, old, new)?);
+        steps.push(rename_step(current, kind, old, new)?);
     }
-    // Resources tell which role is which, and then the role tells which of the other resources is which.
-    let phases: [(Kind, Fits); 4] = [
+    // Matched resources identify the roles, and matched roles then identify more resources.
+    let phases: [(Kind, Matcher); 4] = [
         (Kind::Resource, is_same_resource),
         (Kind::Role, is_same_role),
         (Kind::Resource, is_same_resource),
         (Kind::Network, is_same_network),
     ];
     for (kind, fits) in phases {
-        for (old, new) in pairs(steps.last().map_or(start, Step::after), desired, kind, fits) {
-            steps.push(step(steps.last().map_or(start, Step::after), kind, &old, &new)?);
+        for (old, new) in unique_matches(steps.last().map_or(start, Step::after), desired, kind, fits) {
+            steps.push(rename_step(steps.last().map_or(start, Step::after), kind, &old, &new)?);
         }
     }
     Ok(steps)
 }
 
-fn step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
+fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
     let setting = Setting::Name { kind, old: old.to_owned(), new: new.to_owned() };
-    let change = Change::make(cluster, &setting, &Value::Text(new.to_owned()), Tie::None, &[])?;
+    let change =
+        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), Lifecycle::Kept, &[])?;
     let title = format!("Rename the {} {old} to {new}", kind.word());
     Ok(Step { title, changes: vec![change], is_simulated: true })
 }
@@ -65,7 +70,12 @@ fn only_in(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
     names
 }
 
-fn pairs(current: &LiveCluster, desired: &LiveCluster, kind: Kind, fits: Fits) -> Vec<(String, String)> {
+fn unique_matches(
+    current: &LiveCluster,
+    desired: &LiveCluster,
+    kind: Kind,
+    fits: Matcher,
+) -> Vec<(String, String)> {
     let (gone, new) = (only_in(current, desired, kind), only_in(desired, current, kind));
     if gone.len().min(new.len()) > MAX_CANDIDATES {
         return Vec::new();
@@ -78,7 +88,7 @@ fn pairs(current: &LiveCluster, desired: &LiveCluster, kind: Kind, fits: Fits) -
     fitting.iter().filter(is_unique).map(|(old, new)| ((*old).clone(), (*new).clone())).collect()
 }
 
-/// The stated value by which Windows or its clients know a resource.
+/// Returns the address, DNS name, service name, command line or instance name that identifies a resource.
 fn identifier(cluster: &LiveCluster, name: &str) -> Option<String> {
     let instance =
         Setting::Other { kind: Kind::Resource, name: name.to_owned(), key: Key::InstanceName.name() };
@@ -93,14 +103,14 @@ fn identifier(cluster: &LiveCluster, name: &str) -> Option<String> {
 
 fn is_same_resource(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
     let (before, after) = (current.description(), desired.description());
-    let is_plain = |cluster: &LiveCluster, name: &str| {
+    let is_simple_setting = |cluster: &LiveCluster, name: &str| {
         let estate = cluster.estate();
         let is_witness = |id| estate.cluster.witness.is_some_and(|witness| witness.resource == id);
         cluster.resource(name).is_ok_and(|id| !estate.resources[id].is_disk() && !is_witness(id))
     };
     if !same_name(before.type_of(old), after.type_of(new))
-        || !is_plain(current, old)
-        || !is_plain(desired, new)
+        || !is_simple_setting(current, old)
+        || !is_simple_setting(desired, new)
     {
         return false;
     }
@@ -112,7 +122,7 @@ fn is_same_resource(current: &LiveCluster, old: &str, desired: &LiveCluster, new
     }
 }
 
-/// Whether the resources that both estates have are the same in both roles.
+/// Returns true if both roles contain the same resources, counting only those that exist in both estates.
 fn is_same_role(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
     let shared = |cluster: &LiveCluster, role: &str, other: &LiveCluster| {
         let estate = cluster.estate();
@@ -126,7 +136,7 @@ fn is_same_role(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &s
     shared(current, old, desired).is_some_and(|names| Some(names) == shared(desired, new, current))
 }
 
-/// By its subnet. Without one, by its nodes and the addresses in it.
+/// Matches two networks by subnet. If a subnet is not stated, matches them by their nodes and IP addresses.
 fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new: &str) -> bool {
     let subnet = |cluster: &LiveCluster, name: &str| {
         text(cluster.read(&Setting::Other {
@@ -148,7 +158,7 @@ fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new:
     };
     match (subnet(current, old), subnet(desired, new)) {
         (Some(one), Some(other)) => same_name(&one, &other),
-        // An estate that lists no network has this one.
+        // This is the implicit network of an estate that lists none, not a rename.
         (_, None) if new == ONLY_NETWORK => false,
         _ => members(current, old) == members(desired, new),
     }

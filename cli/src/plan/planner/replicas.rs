@@ -1,4 +1,4 @@
-//! How the replicas of two estates differ, and what the gate says about work on replicas.
+//! Compares the availability group replicas of two estates, and adds the gate's checks for them.
 
 use callboard_sim::decisions::availability::{GroupView, catalog};
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
@@ -7,7 +7,7 @@ use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::accounts::same_account;
 
 use super::gate::Gate;
-use super::position::Difference;
+use super::position::SettingMismatch;
 use super::reasons::Caution;
 use super::step::Step;
 
@@ -23,7 +23,7 @@ pub(super) fn role_of(group: GroupView<'_>) -> &str {
     &group.estate.groups[group.estate.resources[group.group.resource].group].name
 }
 
-/// The replica of `other` that has the name of one of `group`.
+/// Finds the replica in `other` that has the same group name and server name.
 pub(super) fn counterpart(
     group: GroupView<'_>,
     replica: ReplicaId,
@@ -32,12 +32,13 @@ pub(super) fn counterpart(
     other.replica(name_of(group), &group.estate.replicas[replica].server_name).ok().map(|(_, id)| id)
 }
 
-/// Whether a setting is the list of replicas or follows from it. Such settings are not compared by their values.
+/// Returns true if a setting is the replica list or is derived from it. Such settings are not compared
+/// directly.
 pub(super) fn follows_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
     match setting {
         Setting::PossibleOwners(name) => both.iter().any(|one| one.availability_group(name).is_some()),
         Setting::PreferredOwners(role) => both.iter().any(|one| one.availability_group_in(role).is_some()),
-        // A listener has another default than other network names.
+        // A listener has a different default than other network names.
         Setting::Property(name, property) if property.id() == Key::RegisterAllProvidersIp => {
             both.iter().all(|one| !one.description().states(name, property.id()))
                 && both.iter().any(|one| one.availability_group_in(one.description().role_of(name)).is_some())
@@ -51,7 +52,7 @@ fn is_suspended(replica: &Replica) -> bool {
     replica.synchronization_state == SynchronizationState::NotSynchronizing
 }
 
-/// The keys of a replica, apart from its modes, that a person has to change.
+/// Returns the differing keys of a replica, other than its modes, that must be changed manually.
 pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
     let missing = |replica: &Replica| replica.missing_permissions.clone().unwrap_or_default();
     let has_other_account = new
@@ -67,7 +68,7 @@ pub(super) fn keys_to_change(old: &Replica, new: &Replica) -> Vec<Key> {
     all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }
 
-/// The keys of a replica that differ and are measured, not set.
+/// Returns the differing keys of a replica that are measurements, which no command can set.
 fn other_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
     let has_other_state = old.modes.availability == new.modes.availability
         && !is_suspended(old)
@@ -81,7 +82,7 @@ fn other_measurements(old: &Replica, new: &Replica) -> Vec<Key> {
     all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }
 
-/// A sentence for each difference of the availability groups that no step removes.
+/// Returns a sentence for each difference between availability groups that no step removes.
 pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
     let mut all = Vec::new();
     for old in groups(current).filter(|old| desired.resource(name_of(*old)).is_ok()) {
@@ -90,7 +91,8 @@ pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<
             let [from, to] = [current, desired].map(|one| one.description().value(name, key));
             if !to.is_null() && from != to {
                 all.push(format!(
-                    "No step sets `{}` of {name}: SQL Server derives them from the failover modes of the replicas.",
+                    "No step sets `{}` of {name}: SQL Server derives them from the failover modes of the \
+                     replicas.",
                     key.name()
                 ));
             }
@@ -111,18 +113,20 @@ pub(super) fn not_included(current: &LiveCluster, desired: &LiveCluster) -> Vec<
                 )
             }));
         }
-        // New replicas come last.
+        // SQL Server appends new replicas, so they must come last.
         if !pairs.is_sorted_by_key(|(from, _)| (from.is_none(), *from)) {
             all.push(format!(
-                "No step changes the order of the replicas of {group}: it is the order in which they were added."
+                "No step changes the order of the replicas of {group}: it is the order in which they were \
+                 added."
             ));
         }
     }
     all
 }
 
-/// The replicas whose modes or presence differ, in the groups of which both clusters list the replicas.
-pub(super) fn drift(point: &LiveCluster, export: &LiveCluster) -> Vec<Difference> {
+/// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both
+/// clusters list.
+pub(super) fn drift(point: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
     let describe = |group: GroupView<'_>, replica: Option<ReplicaId>| {
         replica.map_or(Value::None, |replica| {
             let (name, modes) =
@@ -140,7 +144,7 @@ pub(super) fn drift(point: &LiveCluster, export: &LiveCluster) -> Vec<Difference
         for (one, other) in known.chain(further.map(|id| (None, Some(*id)))) {
             let (expected, found) = (describe(planned, one), describe(exported, other));
             if !expected.means(&found) {
-                all.push(Difference { setting: Setting::of_key("", Key::Replicas), expected, found });
+                all.push(SettingMismatch { setting: Setting::of_key("", Key::Replicas), expected, found });
             }
         }
     }
@@ -166,7 +170,7 @@ impl Gate {
             let is_manual = |step: &Step| {
                 step.after().availability_group(name).is_none_or(|then| !has_automatic_partner(then))
             };
-            // Where it stays so, the check of the end state warns.
+            // If the group ends without an automatic partner, the check of the final state warns instead.
             if let Some((first, last)) =
                 steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
                 && has_automatic_partner(group)

@@ -1,4 +1,4 @@
-//! Windows services, by what the rehearsal knows of them.
+//! Classifies Windows services by how the simulation models them.
 
 use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::version::ssis_versions_of_service;
@@ -12,19 +12,20 @@ const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ServiceClass {
-    /// ClusSvc. Its state is that of the node.
+    /// The Cluster service (ClusSvc), whose state is that of the node.
     Cluster,
-    /// The engine or the agent of a failover cluster instance. Its state is that of its resource.
+    /// The engine or agent of a failover cluster instance, whose state is that of its resource.
     Instance,
     /// SSIS, or the service of a Generic Service resource.
     Simulated,
-    /// The rehearsal does not know what depends on it.
+    /// Any other service. The simulation does not know what depends on it.
     Foreign,
 }
 
 impl Differences<'_> {
-    pub(super) fn class_of(&self, service: &str) -> ServiceClass {
-        let resources = [self.current, &self.desired].into_iter().flat_map(|one| running(one, service));
+    pub(super) fn service_class(&self, service: &str) -> ServiceClass {
+        let resources =
+            [self.current, &self.desired].into_iter().flat_map(|one| resources_running(one, service));
         match resources.map(|one| matches!(one.kind, ResourceKind::GenericService { .. })).min() {
             _ if same_name(service, "ClusSvc") => ServiceClass::Cluster,
             Some(false) => ServiceClass::Instance,
@@ -35,12 +36,12 @@ impl Differences<'_> {
     }
 }
 
-/// The names of the resources that run a service.
+/// Returns the names of the cluster resources that run a Windows service.
 pub(super) fn resources_of_service(cluster: &LiveCluster, service: &str) -> Vec<String> {
-    running(cluster, service).map(|one| one.name.clone()).collect()
+    resources_running(cluster, service).map(|one| one.name.clone()).collect()
 }
 
-fn running<'a>(cluster: &'a LiveCluster, service: &'a str) -> impl Iterator<Item = &'a Resource> {
+fn resources_running<'a>(cluster: &'a LiveCluster, service: &'a str) -> impl Iterator<Item = &'a Resource> {
     let estate = cluster.estate();
     let instance =
         |one: &Resource| instance_of(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
@@ -61,7 +62,8 @@ pub(super) fn is_instance(resource: &Resource) -> bool {
     matches!(resource.kind, ResourceKind::SqlServer { .. })
 }
 
-/// The name of an instance, if the estate states it or the resource has the name that Setup gives.
+/// Returns a SQL Server resource's instance name, from the estate or from a default name like
+/// `SQL Server (NAME)`.
 pub(crate) fn instance_of(cluster: &LiveCluster, resource: &str) -> Option<String> {
     let stated =
         Setting::Other { kind: Kind::Resource, name: resource.to_owned(), key: Key::InstanceName.name() };

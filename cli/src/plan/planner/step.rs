@@ -1,4 +1,4 @@
-//! A step as it was simulated: its changes, each with the cluster before and after it.
+//! Simulated plan steps. Each change keeps the cluster's state before and after it.
 
 use std::collections::BTreeMap;
 
@@ -8,45 +8,47 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-/// What a command takes, assumed.
+/// The assumed duration of one command.
 pub(crate) const COMMAND_TIME: Millis = Millis::seconds(1);
-/// What the start or stop of a service outside the cluster takes, assumed.
+/// The assumed time to start or stop a service outside the cluster.
 pub(crate) const SERVICE_TIME: Millis = Millis::seconds(5);
 
-/// How a change relates to the life of its object.
+/// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tie {
-    /// The object is there before and after the step.
-    None,
-    /// The step has just made the object. The old value is a default of Windows, and the undo has nothing to do.
-    Creation,
-    /// The step removes the object. Nothing is done, but the undo has to set the value again.
-    Removal,
+pub(crate) enum Lifecycle {
+    /// The object exists before and after the step.
+    Kept,
+    /// The step has just created the object. The old value is a Windows default, so there is nothing to undo.
+    Created,
+    /// The step removes the object. No command is needed, but the undo must restore the value.
+    Removed,
 }
 
-pub(crate) struct Change {
+/// The simulated change of one setting.
+pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) tie: Tie,
-    /// Settings that the same command or task changes, from and to. They have no command of their own.
+    pub(crate) lifecycle: Lifecycle,
+    /// The settings that the same command also changes, with old and new value. They have no command of their
+    /// own.
     pub(crate) implied: Vec<(Setting, Value, Value)>,
-    /// Other settings of the plan that change with it, from and to.
+    /// The other planned settings that change as a side effect, with old and new value.
     pub(crate) side_effects: Vec<(Setting, Value, Value)>,
     pub(crate) before: LiveCluster,
     pub(crate) after: LiveCluster,
 }
 
-/// Changes between which the cluster should not be left. There is at least one.
+/// One or more changes that must be made together.
 pub(crate) struct Step {
     pub(crate) title: String,
-    pub(crate) changes: Vec<Change>,
-    /// Whether the effect of each change is known. Otherwise a person does the step.
+    pub(crate) changes: Vec<SettingChange>,
+    /// Whether the effect of every change is simulated. If not, a person does the step.
     pub(crate) is_simulated: bool,
 }
 
-/// The thing that has a setting.
-pub(crate) fn holder_of(setting: &Setting) -> (Kind, &str) {
+/// Returns the kind and name of the object that a setting belongs to.
+pub(crate) fn object_of(setting: &Setting) -> (Kind, &str) {
     match setting {
         Setting::Node(node)
         | Setting::Update(node)
@@ -77,7 +79,8 @@ pub(super) fn settle(cluster: &mut LiveCluster) {
     cluster.simulate(|simulation| simulation.settle(PATIENCE));
 }
 
-/// The planned failover that gives the role of an availability group another owner. A plan never lets the cluster move one.
+/// Returns the planned failover if the change moves an availability group's role. A plan never moves such a
+/// role through the cluster.
 pub(super) fn failover(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Action> {
     let Setting::Owner(role) = setting else { return None };
     Some(Action::Failover {
@@ -87,7 +90,7 @@ pub(super) fn failover(cluster: &LiveCluster, setting: &Setting, to: &Value) -> 
     })
 }
 
-/// Begins a change.
+/// Starts a change in the simulated cluster, without waiting for it to finish.
 pub(super) fn begin(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
     match failover(cluster, setting, to) {
         Some(failover) => cluster.order(&failover),
@@ -95,8 +98,8 @@ pub(super) fn begin(cluster: &mut LiveCluster, setting: &Setting, to: &Value) ->
     }
 }
 
-/// What the script does: read, write, wait, and read again.
-fn make(
+/// Simulates what the script does for one change: read, write, wait, and verify.
+fn apply_and_verify(
     cluster: &mut LiveCluster,
     setting: &Setting,
     to: &Value,
@@ -105,7 +108,7 @@ fn make(
     if cluster.read(setting).means(to) {
         return Ok(());
     }
-    // A service is of no use while it starts or stops.
+    // The wait comes before a start and after a stop, because a service is unusable during both.
     let wait = |cluster: &mut LiveCluster, time| cluster.simulate(|simulation| simulation.wait(time));
     wait(cluster, if *to == Value::RUNNING { SERVICE_TIME } else { COMMAND_TIME });
     write(cluster, setting, to, implied)?;
@@ -117,7 +120,8 @@ fn make(
     if found.means(to) { Ok(()) } else { Err(Refusal(format!("{setting} should be {to}, but is {found}"))) }
 }
 
-/// Implied settings are written first where the cluster accepts that, but a network goes only after its last node.
+/// Writes a setting and those that it implies. Implied settings go first if the cluster accepts that, but a
+/// network is removed only after its last node.
 fn write(
     cluster: &mut LiveCluster,
     setting: &Setting,
@@ -136,24 +140,24 @@ fn write(
     implied.iter().try_for_each(|one| write_once(cluster, one))
 }
 
-impl Change {
-    /// Simulates a change.
-    pub(super) fn make(
+impl SettingChange {
+    /// Simulates a change on a copy of the cluster, and records both states.
+    pub(super) fn simulate(
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        tie: Tie,
+        lifecycle: Lifecycle,
         implied: &[(Setting, Value)],
-    ) -> Result<Change, Refusal> {
+    ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if tie != Tie::Removal {
-            make(&mut after, setting, to, implied)?;
+        if lifecycle != Lifecycle::Removed {
+            apply_and_verify(&mut after, setting, to, implied)?;
         }
-        Ok(Change {
+        Ok(SettingChange {
             setting: setting.clone(),
             from: before.read(setting),
             to: to.clone(),
-            tie,
+            lifecycle,
             implied: implied
                 .iter()
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
@@ -167,18 +171,26 @@ impl Change {
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.tie == Tie::Removal { Ok(()) } else { make(cluster, &self.setting, &self.to, &implied) }
+        if self.lifecycle == Lifecycle::Removed {
+            Ok(())
+        } else {
+            apply_and_verify(cluster, &self.setting, &self.to, &implied)
+        }
     }
 
     pub(super) fn undo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied.iter().rev().map(|(setting, from, _)| (setting.clone(), from.clone())).collect();
-        if self.tie == Tie::Creation { Ok(()) } else { make(cluster, &self.setting, &self.from, &implied) }
+        if self.lifecycle == Lifecycle::Created {
+            Ok(())
+        } else {
+            apply_and_verify(cluster, &self.setting, &self.from, &implied)
+        }
     }
 
-    /// The role that it concerns.
+    /// Returns the role that the change affects, if any.
     pub(crate) fn role(&self) -> Option<&str> {
-        match holder_of(&self.setting) {
+        match object_of(&self.setting) {
             (Kind::Role, role) => Some(role),
             (Kind::Resource, name) => [&self.after, &self.before]
                 .into_iter()
@@ -198,7 +210,7 @@ impl Step {
         &self.changes[0].before
     }
 
-    pub(crate) fn last(&self) -> &Change {
+    pub(crate) fn last(&self) -> &SettingChange {
         &self.changes[self.changes.len() - 1]
     }
 
@@ -206,8 +218,9 @@ impl Step {
         &self.last().after
     }
 
-    /// A resource takes all that dependencies tie to it into its new role.
-    pub(super) fn name_companions(&mut self) {
+    /// Appends to the title the resources that move to another role along with this one, because of
+    /// dependencies.
+    pub(super) fn add_moved_resources_to_title(&mut self) {
         let Setting::Resource(moved) = &self.last().setting else { return };
         let (before, after) = (self.before().description(), self.after().description());
         let mut others = before.names(Kind::Resource);
@@ -222,8 +235,8 @@ impl Step {
     }
 }
 
-/// The script finds its place by reading every setting of the plan, so it must know all that a change does to them. Gives
-/// those settings, and spells each in one way.
+/// Records each change's side effects on the other planned settings, which the script reads to infer its
+/// progress. Returns all planned settings, and gives each one spelling.
 pub(super) fn note_side_effects(steps: &mut [Step]) -> Vec<Setting> {
     let mut settings = BTreeMap::new();
     for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
@@ -234,7 +247,7 @@ pub(super) fn note_side_effects(steps: &mut [Step]) -> Vec<Setting> {
         let tied: Vec<String> = step
             .changes
             .iter()
-            .filter(|change| change.tie != Tie::None)
+            .filter(|change| change.lifecycle != Lifecycle::Kept)
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {

@@ -1,26 +1,27 @@
-//! The verdict on a plan, from its gate and the assessments of its moves.
+//! Derives a plan's verdict from its gate and the assessments of its role moves.
 
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{Influence, Unread, Verdict};
 use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
-use super::step::holder_of;
+use super::step::object_of;
 
 impl Plan {
-    /// `has_manual_steps` says whether the script stops for a person.
+    /// Returns the plan's verdict. `has_manual_steps` says whether the script stops for a person.
     pub(crate) fn verdict(&self, is_overridden: bool, has_manual_steps: bool) -> Verdict {
         let gate = &self.gate;
         if !gate.is_open(is_overridden) {
             return if gate.unread.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
+        // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.
+        let has_uncertain_move = self.moves.iter().any(|one| one.assessment.verdict >= Verdict::Unknown);
         let is_unknown = !self.steps.is_empty()
             && (self.steps.iter().any(|one| !one.step.is_simulated)
-                || !gate.doubts.is_empty()
+                || !gate.uncertainties.is_empty()
                 || !gate.open_promises.is_empty()
                 || !self.unread_facts().is_empty()
-                // Each rehearsed move has ended well, so one that does not in its assessment is open.
-                || gate.objections.is_empty() && self.moves.iter().any(|one| one.assessment.verdict >= Verdict::Unknown));
+                || gate.objections.is_empty() && has_uncertain_move);
         let has_conditions = has_manual_steps
             || !self.preparations.is_empty()
             || !self.not_included.is_empty()
@@ -34,8 +35,8 @@ impl Plan {
         }
     }
 
-    /// The unread facts of the current estate that decide: those of the roles that the plan touches, and of the votes if it
-    /// touches those.
+    /// Returns the missing facts that affect the verdict: owners and dependencies in the affected roles, and
+    /// quorum votes if the plan changes them.
     pub(crate) fn unread_facts(&self) -> Vec<Unread> {
         let (start, estate) = (&self.start, self.start.estate());
         let changed = self.steps.iter().flat_map(|one| &one.step.changes).filter_map(|change| change.role());
@@ -45,7 +46,7 @@ impl Plan {
             .collect();
         let touches_votes = self.settings.iter().any(|setting| {
             matches!(setting, Setting::Node(_) | Setting::Witness | Setting::Property(..))
-                && holder_of(setting).0 < Kind::Role
+                && object_of(setting).0 < Kind::Role
         });
         let decides = |fact: &&UnknownFact| match fact.role(estate) {
             Some(role) => {

@@ -1,4 +1,4 @@
-//! The things that people use when the change begins, by the name under which they know them.
+//! Tracks the outages of workloads: the resources and services that clients use when the plan starts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,24 +12,26 @@ use super::step::Step;
 use super::tasks::Task;
 
 pub(crate) struct Workloads {
-    /// Several keys may have one name: a resource can be renamed, or become auxiliary when a service joins its role.
+    /// The display name of each workload. Several keys can share a name, because a resource can be renamed,
+    /// or become auxiliary when a service joins its role.
     names: BTreeMap<Workload, String>,
-    /// The role of each name; none for a service outside the cluster.
+    /// The role of each workload name. A service outside the cluster has no entry.
     roles: BTreeMap<String, String>,
-    /// Agents and network names. They are reported only where no service of their role is interrupted.
+    /// SQL Server Agents and network names, which are reported only if no main service of their role is
+    /// interrupted.
     auxiliary: BTreeSet<String>,
 }
 
-/// An unbroken time in which one workload is offline.
-pub(crate) struct Outage {
+/// A continuous period in which one workload is offline.
+pub(crate) struct WorkloadOutage {
     pub(crate) name: String,
-    /// The time in each step, by the number of the step.
+    /// The offline time during each step, keyed by step number.
     pub(crate) steps: BTreeMap<usize, Millis>,
-    /// It is still offline at the end of the plan.
+    /// Whether the workload is still offline at the end of the plan.
     pub(crate) for_good: bool,
 }
 
-impl Outage {
+impl WorkloadOutage {
     pub(crate) fn time(&self) -> Millis {
         Millis(self.steps.values().map(|time| time.0).sum())
     }
@@ -44,7 +46,8 @@ impl Outage {
 }
 
 impl Workloads {
-    /// A service that a task starts or stops is one workload, inside the cluster and outside.
+    /// Collects the workloads that are online at the start. A service that moves into or out of the cluster
+    /// counts as one workload.
     pub(super) fn of(differences: &Differences<'_>, tasks: &[Task], renames: &[Step]) -> Workloads {
         let start = differences.current;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
@@ -70,7 +73,7 @@ impl Workloads {
             let Setting::Service { service, .. } = setting else { continue };
             let (before, after) =
                 (resources_of_service(start, service), resources_of_service(&differences.desired, service));
-            // Where the cluster runs it before and after, clients use that one.
+            // If the service is clustered both before and after, its resource is the workload.
             if before.is_empty() || after.is_empty() {
                 all.names.retain(|_, name| !before.contains(name));
                 let workload = Workload::Service(service.to_lowercase());
@@ -88,7 +91,7 @@ impl Workloads {
         }
     }
 
-    /// Those that are offline or removed, without auxiliary ones.
+    /// Returns the workloads that are offline or removed, except auxiliary ones.
     pub(crate) fn offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         &self.all_offline(cluster) - &self.auxiliary
     }
@@ -96,14 +99,16 @@ impl Workloads {
     pub(crate) fn all_offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         let online = cluster.simulation().availability().online();
         let online: BTreeSet<&String> = online.filter_map(|workload| self.names.get(workload)).collect();
-        // A disk stops being a workload of its own when a service comes into its role.
+        // A disk is no longer tracked as a workload once a service joins its role, so check its state
+        // directly.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
         self.names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
     }
 
-    /// For how long each is offline between two moments; no time for one that stops at the second.
+    /// Returns each workload's offline time between two states. It is zero for one that has only just
+    /// stopped.
     pub(crate) fn interruptions(
         &self,
         before: &LiveCluster,
@@ -116,7 +121,7 @@ impl Workloads {
         all
     }
 
-    /// The same without auxiliary ones, which do not decide the order of steps.
+    /// Like [`Self::interruptions`], but without auxiliary workloads, which do not affect the order of steps.
     pub(super) fn main_interruptions(
         &self,
         before: &LiveCluster,
@@ -144,14 +149,14 @@ impl Workloads {
         all
     }
 
-    /// The outages of a plan, in the order in which they begin.
-    pub(super) fn outages(&self, steps: &[Step]) -> Vec<Outage> {
-        let (mut all, mut open) = (Vec::<Outage>::new(), BTreeMap::<String, usize>::new());
+    /// Returns the outages of a plan, in the order in which they begin.
+    pub(super) fn outages(&self, steps: &[Step]) -> Vec<WorkloadOutage> {
+        let (mut all, mut open) = (Vec::<WorkloadOutage>::new(), BTreeMap::<String, usize>::new());
         for (number, step) in (1..).zip(steps) {
             for (name, time) in self.all_interruptions(step.before(), step.after()) {
                 let at = *open.entry(name.clone()).or_insert(all.len());
                 if at == all.len() {
-                    all.push(Outage { name, steps: BTreeMap::new(), for_good: false });
+                    all.push(WorkloadOutage { name, steps: BTreeMap::new(), for_good: false });
                 }
                 all[at].steps.insert(number, time);
             }
@@ -176,7 +181,7 @@ impl Workloads {
         all
     }
 
-    /// The names of all but the auxiliary ones.
+    /// Returns the names of all workloads except the auxiliary ones.
     pub(crate) fn names(&self) -> BTreeSet<&String> {
         self.names.values().filter(|name| !self.auxiliary.contains(*name)).collect()
     }

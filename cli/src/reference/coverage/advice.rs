@@ -1,4 +1,5 @@
-//! Facts from other Microsoft pages (D-) and from practice (F-). A rule or an entry of `explain MESSAGE` covers each.
+//! Facts from other Microsoft pages (D-) and from practice (F-). A rule or an entry of `explain MESSAGE`
+//! covers each.
 
 use super::Advice;
 

@@ -1,4 +1,5 @@
-//! What covers each statement of the source page: a rule, a scenario or a test that can fail.
+//! Maps each statement of Microsoft's page on clustering SSIS to the rules, scenarios and tests that cover
+//! it.
 
 mod advice;
 
@@ -18,31 +19,33 @@ use crate::reference::messages;
 
 pub use page::page;
 
-// Earlier names.
 #[deprecated(note = "renamed to `Evidence`")]
+#[doc(hidden)]
 pub use Evidence as Carrier;
 #[deprecated(note = "renamed to `EvidenceIndex`")]
+#[doc(hidden)]
 pub use EvidenceIndex as Carriers;
 #[deprecated(note = "renamed to `StatementKind`")]
+#[doc(hidden)]
 pub use StatementKind as Kind;
 
-/// What a statement asks for.
+/// The kind of coverage that a statement needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StatementKind {
-    /// The validator decides it.
+    /// A validation rule checks it.
     Rule,
-    /// The simulator shows it.
+    /// A simulated scenario shows it.
     Sim,
-    /// A lesson or comparison shows it.
+    /// A lesson or `compare` demonstrates it.
     Demo,
-    /// A step of a plan.
+    /// A step of a change plan carries it out.
     Plan,
-    /// Provenance or wording.
+    /// It is only metadata or wording of the page.
     Meta,
 }
 
 impl StatementKind {
-    /// Its word in the table.
+    /// Returns the name used in the coverage table.
     pub fn name(self) -> &'static str {
         match self {
             StatementKind::Rule => "rule",
@@ -54,56 +57,56 @@ impl StatementKind {
     }
 }
 
-/// A statement of the source page.
+/// A statement of Microsoft's page on clustering SSIS.
 #[derive(Debug)]
 pub struct Statement {
-    /// `seed:009`.
+    /// The statement's id, such as `seed:009`.
     pub id: &'static str,
-    /// What it asks for.
+    /// The kinds of coverage that the statement needs.
     pub kinds: &'static [StatementKind],
-    /// What it says, in our words.
+    /// A paraphrase of the statement.
     pub says: &'static str,
 }
 
-/// A place where the source page conflicts with itself or with Windows.
+/// A point on which Microsoft's page contradicts itself or the behavior of Windows.
 #[derive(Debug)]
 pub struct Tension {
-    /// `tension:T4`.
+    /// The conflict's id, such as `tension:T4`.
     pub id: &'static str,
-    /// The conflict.
+    /// A description of the conflict.
     pub says: &'static str,
-    /// What was decided.
+    /// How callboard resolves the conflict.
     pub decided: &'static str,
 }
 
-/// A rule that the source page does not know.
+/// A recommendation from another Microsoft page, or from practice.
 #[derive(Debug)]
 pub struct Advice {
-    /// `ssis:D-09`.
+    /// The recommendation's id, such as `ssis:D-09`.
     pub id: &'static str,
-    /// What it says.
+    /// A paraphrase of the recommendation.
     pub says: &'static str,
 }
 
-/// What covers a statement.
+/// A part of callboard that covers a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Evidence {
-    /// A rule, by its code; its page's examples fail without it.
+    /// A validation rule, by its code. The examples on its page are its tests.
     Rule(&'static str),
-    /// A scenario of the library, by its file.
+    /// A built-in scenario, by its path.
     Scenario(String),
-    /// A test of `tests/tests/suites/manual/seed.rs`.
+    /// A test in `tests/tests/suites/manual/seed.rs`, by its name.
     Test(&'static str),
     /// An entry of `explain MESSAGE`, by its id.
     Message(&'static str),
-    /// A lesson of the library, by its file.
+    /// A built-in lesson, by its path.
     Lesson(String),
-    /// Nothing so far: the command that will show it.
+    /// No coverage yet; names the command that is planned to provide it.
     Awaited(&'static str),
 }
 
 impl Evidence {
-    /// Whether it can cover what a statement asks for.
+    /// Returns true if this evidence provides the given kind of coverage.
     fn covers(&self, kind: StatementKind) -> bool {
         match self {
             Evidence::Rule(_) => kind == StatementKind::Rule,
@@ -115,50 +118,50 @@ impl Evidence {
     }
 }
 
-/// Every statement, in the order of the page.
+/// Returns every statement, in the order of Microsoft's page.
 pub fn statements() -> &'static [Statement] {
     statements::STATEMENTS
 }
 
-/// Every tension.
+/// Returns every known conflict in Microsoft's page.
 pub fn tensions() -> &'static [Tension] {
     tensions::TENSIONS
 }
 
-/// Every piece of advice from elsewhere.
+/// Returns every recommendation from other pages and from practice.
 pub fn advice() -> &'static [Advice] {
     advice::ADVICE
 }
 
-/// Statements that wait for a command: none.
+/// Returns the statements that are not covered yet. The list is now empty.
 pub fn awaited() -> &'static [(&'static str, StatementKind, &'static str)] {
     &[]
 }
 
-/// Tests of `tests/tests/suites/manual/seed.rs`, a name a line.
+/// The names of the tests in `tests/tests/suites/manual/seed.rs`, one per line.
 const TESTS: &str = include_str!("tests.txt");
 
-/// A statement, tension, piece of advice or clustering rule, as findings name it.
+/// A source that findings can cite: a statement, conflict, recommendation, clustering rule or observation.
 #[derive(Debug)]
 pub struct Source {
-    /// Its id with the sheet, such as `seed:059`.
+    /// The source's id, such as `seed:059`.
     pub id: &'static str,
-    /// What it says.
+    /// A paraphrase of the source.
     pub says: &'static str,
-    /// What was decided, where sources conflict.
+    /// How callboard resolves the conflict, if the source is one.
     pub decided: Option<&'static str>,
-    /// How far to trust it, where the sheet says so.
+    /// The strength of the evidence, if the source is graded.
     pub grade: Option<Grade>,
 }
 
 impl Source {
-    /// The rules that rest on it.
+    /// Returns the validation rules that cite this source.
     pub(crate) fn rules(&self) -> impl Iterator<Item = &'static Rule> {
-        let names_it = |named: &&str| *named == self.id || fidelity::id_in(named) == Some(self.id);
+        let names_it = |named: &&str| *named == self.id || fidelity::claim_id(named) == Some(self.id);
         RULES.iter().copied().filter(move |rule| rule.sources.iter().any(names_it))
     }
 
-    /// The source of that id, ignoring case.
+    /// Looks up a source by id, ignoring case.
     pub fn named(id: &str) -> Option<Source> {
         let is = |known: &str| known.eq_ignore_ascii_case(id);
         let statement = statements().iter().find(|statement| is(statement.id));
@@ -173,7 +176,7 @@ impl Source {
         let advice = advice().iter().find(|advice| is(advice.id));
         let advice =
             advice.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
-        let of_cluster = fidelity::id_in(id).and_then(|id| {
+        let of_cluster = fidelity::claim_id(id).and_then(|id| {
             let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
@@ -188,15 +191,15 @@ impl Source {
     }
 }
 
-/// What covers what, read from the table of rules, the library and the tests.
+/// Finds the rules, scenarios, tests and messages that cite a source.
 #[derive(Debug)]
 pub struct EvidenceIndex {
-    /// The scenarios and lessons of the library by the sources they name.
+    /// The paths of the built-in scenarios and lessons, keyed by the source ids that they cite.
     scenarios: BTreeMap<String, Vec<String>>,
 }
 
 impl EvidenceIndex {
-    /// Reads the library.
+    /// Builds the index from the built-in scenarios and lessons.
     pub fn new() -> Self {
         let mut scenarios: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for (path, sources) in library::sources() {
@@ -207,16 +210,16 @@ impl EvidenceIndex {
         EvidenceIndex { scenarios }
     }
 
-    /// Every source that a scenario names.
+    /// Returns every source id that a scenario cites.
     pub fn sources_of_scenarios(&self) -> impl Iterator<Item = &str> {
         self.scenarios.keys().map(String::as_str)
     }
 
-    /// Everything that names a source.
+    /// Returns all evidence that cites the source with this id.
     pub fn of(&self, id: &str) -> Vec<Evidence> {
         let rules =
             RULES.iter().filter(|rule| rule.sources.contains(&id)).map(|rule| Evidence::Rule(rule.code));
-        let scenarios = self.scenarios.get(id).into_iter().flatten().cloned().map(of_file);
+        let scenarios = self.scenarios.get(id).into_iter().flatten().cloned().map(evidence_from_path);
         let is_named = |test: &&str| {
             id.strip_prefix("seed:").is_some_and(|number| {
                 test.split('_')
@@ -231,13 +234,13 @@ impl EvidenceIndex {
         rules.chain(scenarios).chain(tests).chain(messages).collect()
     }
 
-    /// What covers one thing that a statement asks for.
+    /// Returns the evidence that gives a statement one kind of coverage.
     pub fn of_kind(&self, statement: &Statement, kind: StatementKind) -> Vec<Evidence> {
         self.of(statement.id).into_iter().filter(|evidence| evidence.covers(kind)).collect()
     }
 }
 
-fn of_file(path: String) -> Evidence {
+fn evidence_from_path(path: String) -> Evidence {
     if path.starts_with("scenarios/lessons/") { Evidence::Lesson(path) } else { Evidence::Scenario(path) }
 }
 

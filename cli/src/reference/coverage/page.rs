@@ -1,10 +1,10 @@
-//! The table as Markdown.
+//! Renders the coverage tables as Markdown.
 
 use std::fmt::Write;
 
 use super::{Evidence, EvidenceIndex, Statement, StatementKind, advice, statements, tensions};
 
-const HEAD: &str = "\
+const INTRODUCTION: &str = "\
 # Coverage
 
 How callboard covers each statement of Microsoft's procedure for clustering SSIS: with a rule, a scenario, a lesson or a
@@ -35,10 +35,10 @@ A rule checks the facts that an estate describes. `callboard explain` has the ot
 |---|---|---|
 ";
 
-/// The whole page.
+/// Returns the Markdown page that `rules --coverage` prints.
 pub fn page() -> String {
     let index = EvidenceIndex::new();
-    let mut page = HEAD.to_owned();
+    let mut page = INTRODUCTION.to_owned();
     for statement in statements() {
         for kind in statement.kinds {
             page += &row(&index, statement, *kind);
@@ -46,28 +46,39 @@ pub fn page() -> String {
     }
     page += TENSIONS_HEAD;
     for tension in tensions() {
-        let by = listed(&index.of(tension.id));
-        let _ = writeln!(page, "| {} | {} | {} | {by} |", bare(tension.id), tension.says, tension.decided);
+        let by = links(&index.of(tension.id));
+        let _ = writeln!(
+            page,
+            "| {} | {} | {} | {by} |",
+            id_without_prefix(tension.id),
+            tension.says,
+            tension.decided
+        );
     }
     page += ADVICE_HEAD;
     for advice in advice() {
-        let _ =
-            writeln!(page, "| {} | {} | {} |", bare(advice.id), advice.says, listed(&index.of(advice.id)));
+        let _ = writeln!(
+            page,
+            "| {} | {} | {} |",
+            id_without_prefix(advice.id),
+            advice.says,
+            links(&index.of(advice.id))
+        );
     }
     page
 }
 
 fn row(index: &EvidenceIndex, statement: &Statement, kind: StatementKind) -> String {
-    let by = listed(&index.of_kind(statement, kind));
-    format!("| {} | {} | {} | {by} |\n", bare(statement.id), statement.says, kind.name())
+    let by = links(&index.of_kind(statement, kind));
+    format!("| {} | {} | {} | {by} |\n", id_without_prefix(statement.id), statement.says, kind.name())
 }
 
-/// The id without its sheet.
-fn bare(id: &str) -> &str {
-    id.split_once(':').map_or(id, |(_, bare)| bare)
+/// Strips the prefix, such as `seed:`, from a source id.
+fn id_without_prefix(id: &str) -> &str {
+    id.split_once(':').map_or(id, |(_, id_without_prefix)| id_without_prefix)
 }
 
-fn listed(index: &[Evidence]) -> String {
+fn links(index: &[Evidence]) -> String {
     index.iter().map(link).collect::<Vec<_>>().join(", ")
 }
 

@@ -1,8 +1,8 @@
-//! The statements of the source page, numbered and in our own words, with what each asks for.
+//! The statements of Microsoft's page on clustering SSIS, numbered and paraphrased.
 
 use super::{Statement, StatementKind};
 
-/// `tests/tests/suites/manual/coverage.rs` compares the numbers and kinds.
+/// All statements, in page order. `tests/tests/suites/manual/coverage.rs` checks their numbers and kinds.
 pub(super) const STATEMENTS: &[Statement] = &[
     Statement { id: "seed:001", kinds: &[StatementKind::Meta], says: "The page's title" },
     Statement {

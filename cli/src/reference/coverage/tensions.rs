@@ -1,4 +1,4 @@
-//! Where the source page conflicts with itself or with Windows, and what callboard does.
+//! The conflicts in Microsoft's page on clustering SSIS, and how callboard resolves them.
 
 use super::Tension;
 

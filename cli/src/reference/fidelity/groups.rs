@@ -1,4 +1,4 @@
-//! Section 9: failover, choosing a node, start order, failback, moves.
+//! The clustering rules for failover, node selection, start order, failback and moves.
 
 use super::rows;
 

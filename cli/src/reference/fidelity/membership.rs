@@ -1,4 +1,4 @@
-//! Sections 1 to 3: nodes, heartbeats, regroup.
+//! The clustering rules for nodes, heartbeats and regroups.
 
 use super::rows;
 

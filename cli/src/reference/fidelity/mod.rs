@@ -1,4 +1,5 @@
-//! How callboard covers every rule of failover clustering and of availability groups, and what shows it.
+//! Lists the rules of failover clustering and availability groups, and how callboard implements and tests
+//! each.
 
 mod availability_groups;
 mod groups;
@@ -13,34 +14,36 @@ use callboard_validator::rules::RULES;
 
 pub use page::page;
 
-// Earlier name.
 #[deprecated(note = "renamed to `RuleCoverage`")]
+#[doc(hidden)]
 pub use RuleCoverage as Fate;
 
-/// A rule of the sheet, in our words, and how it is covered.
+/// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]
 pub struct Claim {
-    /// Its id, without the sheet: `W-FO-02`.
+    /// The rule's id without its prefix, such as `W-FO-02`.
     pub id: &'static str,
-    /// How far the rule may be trusted.
+    /// The strength of the evidence for the rule.
     pub grade: Grade,
-    /// What it says.
+    /// A paraphrase of the rule.
     pub statement: &'static str,
-    /// How it is covered.
+    /// Whether callboard simulates, checks or ignores the rule.
     pub fate: RuleCoverage,
 }
 
-/// How a rule is covered. Evidence is a scenario without folder and ending (`failures-and-recovery/group-with-one-host`) or
-/// a test with its file (`tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
+/// How callboard covers a clustering rule.
+///
+/// Evidence names a scenario by its path without `.toml` (`failures-and-recovery/group-with-one-host`), or a
+/// test with its file (`tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
 #[derive(Debug, Clone, Copy)]
 pub enum RuleCoverage {
-    /// The engine behaves so.
+    /// The simulator implements the rule. Holds the evidence.
     Simulated(&'static [&'static str]),
-    /// The validator checks it.
+    /// The validator checks the rule. Holds the evidence.
     Checked(&'static [&'static str]),
-    /// It is read or known, and decides nothing; why.
+    /// The rule is known but has no effect on a simulation. Holds the reason.
     Carried(&'static str),
-    /// Nothing here stands for it; why.
+    /// The rule is not modeled. Holds the reason.
     OutOfScope(&'static str),
 }
 
@@ -56,10 +59,10 @@ macro_rules! rows {
 }
 use rows;
 
-/// Scenarios whose title begins with the ids they show, one `ID NAME` a line.
+/// Maps rule ids to the scenarios that demonstrate them, with one `ID NAME` pair per line.
 const CONFORMANCE: &str = include_str!("conformance.txt");
 
-/// Every claim, in the order of the sheet.
+/// Returns every clustering rule, grouped by topic.
 pub fn claims() -> impl Iterator<Item = &'static Claim> {
     [
         membership::CLAIMS,
@@ -74,7 +77,7 @@ pub fn claims() -> impl Iterator<Item = &'static Claim> {
 }
 
 impl RuleCoverage {
-    /// As the page says it.
+    /// Returns the name used on the fidelity page.
     pub fn name(self) -> &'static str {
         match self {
             RuleCoverage::Simulated(_) => "simulated",
@@ -84,7 +87,7 @@ impl RuleCoverage {
         }
     }
 
-    /// Whether something must show it.
+    /// Returns true if a scenario, test or validation rule must demonstrate the rule.
     pub fn needs_evidence(self) -> bool {
         matches!(self, RuleCoverage::Simulated(_) | RuleCoverage::Checked(_))
     }
@@ -97,24 +100,25 @@ impl RuleCoverage {
     }
 }
 
-/// The id of a claim in a source such as `wsfc:W-FO-02` or `ag:AG-10`, in any letter case.
-pub(crate) fn id_in(source: &str) -> Option<&str> {
+/// Strips the prefix from a source such as `wsfc:W-FO-02` or `ag:AG-10`, ignoring case. Returns `None` for
+/// other sources.
+pub(crate) fn claim_id(source: &str) -> Option<&str> {
     let (sheet, id) = source.split_once(':')?;
     let is_of_group = id.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("AG-"));
     sheet.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
 }
 
 impl Claim {
-    /// Scenarios and tests that show it: those named, and the conformance scenarios that carry its id.
+    /// Returns the scenarios and tests that demonstrate the rule, including those in `conformance.txt`.
     pub fn evidence(&self) -> impl Iterator<Item = &'static str> {
         let shows = |line: &&'static str| line.split_whitespace().next() == Some(self.id);
         let conformance = CONFORMANCE.lines().filter(shows).filter_map(|line| line.split_whitespace().nth(1));
         self.fate.named_evidence().iter().copied().chain(conformance)
     }
 
-    /// The validator's rules that rest on it.
+    /// Returns the codes of the validation rules that cite this rule.
     pub fn codes(&self) -> impl Iterator<Item = &'static str> {
-        let rests_on_it = |source: &&str| id_in(source) == Some(self.id);
+        let rests_on_it = |source: &&str| claim_id(source) == Some(self.id);
         RULES.iter().filter(move |rule| rule.sources.iter().any(rests_on_it)).map(|rule| rule.code)
     }
 }

@@ -1,4 +1,4 @@
-//! The claims and the assumptions as one page of Markdown.
+//! Renders the clustering rules and the assumptions as Markdown.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use callboard_sim::model::assumptions::{AllowedValues, AssumptionInfo, KNOBS};
 
 use super::{Claim, RuleCoverage, claims};
 
-const HEAD: &str = "\
+const INTRODUCTION: &str = "\
 # Fidelity
 
 How callboard covers each rule of Windows Server Failover Clustering (W-) and of SQL Server availability groups (AG-).
@@ -36,11 +36,11 @@ Where Microsoft's documentation is missing or contradictory, callboard makes an 
 |---|---|---|---|
 ";
 
-/// The whole page.
+/// Returns the Markdown page that `rules --fidelity` prints.
 pub fn page() -> String {
     let rows = claims().map(row);
     let assumptions = KNOBS.iter().map(assumption_row);
-    std::iter::once(HEAD.to_owned())
+    std::iter::once(INTRODUCTION.to_owned())
         .chain(rows)
         .chain([ASSUMPTIONS_HEAD.to_owned()])
         .chain(assumptions)
@@ -81,6 +81,6 @@ fn assumption_row(assumption: &AssumptionInfo) -> String {
         AllowedValues::Words(words) => words[0].to_owned(),
         AllowedValues::Time(default) => default.to_string(),
     };
-    let rule = super::id_in(assumption.rule).unwrap_or(assumption.rule);
+    let rule = super::claim_id(assumption.rule).unwrap_or(assumption.rule);
     format!("| `{}` | `{default}` | {rule} | {} |\n", assumption.name, assumption.meaning)
 }

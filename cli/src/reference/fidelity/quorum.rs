@@ -1,4 +1,4 @@
-//! Section 4: quorum and the witness.
+//! The clustering rules for quorum and the witness.
 
 use super::rows;
 

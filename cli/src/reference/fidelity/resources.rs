@@ -1,4 +1,4 @@
-//! Sections 5 to 8: resource states, health, restarts, group states.
+//! The clustering rules for resource states, health checks, restarts and role states.
 
 use super::rows;
 

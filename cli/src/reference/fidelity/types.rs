@@ -1,4 +1,4 @@
-//! Sections 10 to 12: dependencies, checkpoints, resource types.
+//! The clustering rules for dependencies, checkpoints and resource types.
 
 use super::rows;
 

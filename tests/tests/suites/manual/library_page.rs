@@ -1,7 +1,7 @@
 //! The programs of `docs/library.md` run, and the natural way to a verdict gives that of the program.
 
 use callboard::library::Library;
-use callboard::outcome::{Outcome, Terms};
+use callboard::outcome::{Outcome, RunOptions};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::run::{self, Verdict};
 use callboard_tests::fresh::{assert_fresh, read};
@@ -70,7 +70,7 @@ fn verdict(files: &dyn Files) -> Verdict {
     let rehearsal = rehearsal.expect("it can be played");
     let verdict = run::run(&rehearsal.scenario, &mut Nominal).verdict();
     assert_eq!(rehearsal.simulate().verdict(), verdict);
-    let outcome = Outcome::of(files, "scenario.toml", Terms::default()).expect("it can be played");
+    let outcome = Outcome::of(files, "scenario.toml", RunOptions::default()).expect("it can be played");
     assert_eq!(outcome.passed(), verdict == Verdict::Pass, "{:?}", outcome.judgements());
     verdict
 }

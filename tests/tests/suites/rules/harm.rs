@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard::library::Library;
-use callboard::outcome::{Outcome, Terms};
+use callboard::outcome::{Outcome, RunOptions};
 use callboard_tests::callboard;
 use callboard_validator::finding::Severity;
 use callboard_validator::rule::Harm;
@@ -21,7 +21,7 @@ fn every_error_of_the_domain_has_a_scenario_in_which_it_hurts() {
 fn the_scenarios_of_harm_have_the_finding_and_pass() {
     for rule in RULES {
         let Harm::Scenario(path) = rule.harm else { continue };
-        let outcome = Outcome::of(&Library, path, Terms::default())
+        let outcome = Outcome::of(&Library, path, RunOptions::default())
             .unwrap_or_else(|report| panic!("{}: {path} cannot be read: {:?}", rule.code, report.findings));
         assert!(outcome.passed(), "{}: {path} fails", rule.code);
         let found = outcome.report.findings.iter().any(|finding| finding.code == rule.code);

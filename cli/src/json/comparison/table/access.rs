@@ -1,4 +1,4 @@
-//! Row 1.
+//! Row 1 of the comparison: whether clients can manage packages in msdb.
 
 use std::collections::BTreeSet;
 
@@ -9,46 +9,47 @@ use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::access::{Access, Seat};
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{assumptions_of_runs, when, when_it_turned};
+use super::{assumptions_of_runs, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// The verdict for clients outside the cluster, then for every client.
+/// Builds the cell. Its value is the verdict for clients outside the cluster; its parts cover every client.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
     let before = &measured.access[0];
-    let reasons: BTreeSet<&str> = third(before).map(|access| access.answer.detail).collect();
-    let connects: BTreeSet<&str> = third(before).map(|access| access.answer.connect.name()).collect();
-    let parts = measured.courses.iter().zip(&measured.access).flat_map(|(course, seats)| {
-        let when = when(estate, course);
-        seats.iter().map(move |access| part(estate, when.clone(), access))
+    let reasons: BTreeSet<&str> = outside_clients(before).map(|access| access.answer.detail).collect();
+    let connects: BTreeSet<&str> =
+        outside_clients(before).map(|access| access.answer.connect.name()).collect();
+    let parts = measured.courses.iter().zip(&measured.access).flat_map(|(run, accesses)| {
+        let when = run_label(estate, run);
+        accesses.iter().map(move |access| part(estate, when.clone(), access))
     });
     CellV1 {
         value: ValueV1::Word(verdicts(before)),
         unit: "verdict",
         assumed: measured.seats.third_is_assumed,
-        detail: format!("connect {}: {}", joined(&connects), joined(&reasons)),
+        detail: format!("connect {}: {}", comma_separated(&connects), comma_separated(&reasons)),
         conditions: conditions(measured),
         inputs: inputs(measured),
         parts: parts.collect(),
     }
 }
 
-fn third(seats: &[Access]) -> impl Iterator<Item = &Access> {
-    seats.iter().filter(|access| access.seat == Seat::ThirdComputer)
+fn outside_clients(accesses: &[Access]) -> impl Iterator<Item = &Access> {
+    accesses.iter().filter(|access| access.seat == Seat::ThirdComputer)
 }
 
-fn verdicts(seats: &[Access]) -> String {
-    joined(&third(seats).map(|access| access.answer.verdict.name()).collect())
+fn verdicts(accesses: &[Access]) -> String {
+    comma_separated(&outside_clients(accesses).map(|access| access.answer.verdict.name()).collect())
 }
 
-fn joined(words: &BTreeSet<&str>) -> String {
+fn comma_separated(words: &BTreeSet<&str>) -> String {
     words.iter().copied().collect::<Vec<_>>().join(", ")
 }
 
 fn part(estate: &Estate, when: String, access: &Access) -> PartV1 {
     PartV1 {
         when,
-        what: format!("{} {}", access.seat.name(), names(estate, &access.clients)),
+        what: format!("{} {}", access.seat.name(), client_names(estate, &access.clients)),
         value: ValueV1::Word(access.answer.verdict.name().to_owned()),
         unit: "verdict",
         of: None,
@@ -56,18 +57,18 @@ fn part(estate: &Estate, when: String, access: &Access) -> PartV1 {
     }
 }
 
-/// The first few of many client computers.
-fn names(estate: &Estate, clients: &[ClientId]) -> String {
-    const MOST: usize = 8;
+/// Lists the first few client names, and counts the rest.
+fn client_names(estate: &Estate, clients: &[ClientId]) -> String {
+    const MAX_NAMES: usize = 8;
     let mut named: Vec<&str> = Vec::new();
     for client in clients {
         let name = estate.clients[*client].name.as_str();
-        if !named.contains(&name) && named.len() < MOST {
+        if !named.contains(&name) && named.len() < MAX_NAMES {
             named.push(name);
         }
     }
     match clients.len().saturating_sub(named.len()) {
-        more if more > 0 && named.len() == MOST => format!("{} and {more} more", named.join(", ")),
+        more if more > 0 && named.len() == MAX_NAMES => format!("{} and {more} more", named.join(", ")),
         _ => named.join(", "),
     }
 }
@@ -76,19 +77,22 @@ fn conditions(measured: &Measured) -> Vec<String> {
     let estate = measured.estate();
     let before = verdicts(&measured.access[0]);
     let mut conditions = Vec::new();
-    for (course, seats) in measured.courses.iter().zip(&measured.access).skip(1) {
-        if verdicts(seats) != before {
-            let after = joined(&third(seats).map(|access| access.answer.verdict.spoken()).collect());
-            conditions.push(format!("changes {}: {after}", when_it_turned(estate, course)));
+    for (run, accesses) in measured.courses.iter().zip(&measured.access).skip(1) {
+        if verdicts(accesses) != before {
+            let after = comma_separated(
+                &outside_clients(accesses).map(|access| access.answer.verdict.spoken()).collect(),
+            );
+            conditions.push(format!("changes {}: {after}", run_label_with_time(estate, run)));
         }
     }
-    let has = |verdict| third(&measured.access[0]).any(|access| access.answer.verdict == verdict);
+    let has = |verdict| outside_clients(&measured.access[0]).any(|access| access.answer.verdict == verdict);
     if has(Verdict::Allowed) {
         conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
     if has(Verdict::DeniedDoubleHop) {
         conditions.push(
-            "does not apply to users on the SSIS or SQL Server node, but still applies when one node owns both roles"
+            "does not apply to users on the SSIS or SQL Server node, but still applies when one node owns \
+             both roles"
                 .to_owned(),
         );
     }

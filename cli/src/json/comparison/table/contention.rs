@@ -1,4 +1,4 @@
-//! Row 2.
+//! Row 2 of the comparison: load above a node's capacity.
 
 use callboard_sim::model::capacity::Units;
 use callboard_sim::model::estate::Estate;
@@ -9,17 +9,17 @@ use callboard_sim::trade_off::contention::{
 };
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{assumptions_of_runs, node_name, node_names, when, when_it_turned};
+use super::{assumptions_of_runs, node_name, node_names, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// The worst node before anything fails, then every node of every run.
+/// Builds the cell. Its value is the worst overload without a fault; its parts cover every node in every run.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
-    let parts = measured.courses.iter().zip(&measured.contention).flat_map(|(course, contention)| {
-        let when = when(estate, course);
+    let parts = measured.courses.iter().zip(&measured.contention).flat_map(|(run, contention)| {
+        let when = run_label(estate, run);
         contention.wanted.iter().map(move |wanted| part(estate, when.clone(), wanted))
     });
-    let figures = if is_assumed(estate) { assumed() } else { stated(measured) };
+    let figures = if is_assumed(estate) { assumed_inputs() } else { stated_inputs(measured) };
     CellV1 {
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
@@ -27,7 +27,7 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
         },
         unit: "% beyond capacity",
         assumed: figures.iter().any(|figure| figure.assumed),
-        detail: detail(measured),
+        detail: explanation(measured),
         conditions: conditions(measured),
         inputs: with_assumptions(measured, figures),
         parts: parts.collect(),
@@ -41,11 +41,11 @@ fn part(estate: &Estate, when: String, wanted: &Wanted) -> PartV1 {
         value: ValueV1::Number(wanted.wanted),
         unit: wanted.unit,
         of: wanted.capacity,
-        detail: who(estate, wanted),
+        detail: load_sources(estate, wanted),
     }
 }
 
-fn who(estate: &Estate, wanted: &Wanted) -> String {
+fn load_sources(estate: &Estate, wanted: &Wanted) -> String {
     let mut names: Vec<&str> = wanted.who.iter().map(|id| estate.resources[*id].name.as_str()).collect();
     if wanted.ssis_service {
         names.push("the SSIS service");
@@ -53,12 +53,12 @@ fn who(estate: &Estate, wanted: &Wanted) -> String {
     names.join(" and ")
 }
 
-fn detail(measured: &Measured) -> String {
+fn explanation(measured: &Measured) -> String {
     let (estate, contention) = (measured.estate(), &measured.contention[0]);
     let over = contention.wanted.iter().filter(|wanted| wanted.excess() > 0).map(|wanted| {
         format!(
             "the load of {} is {} {} on {}, which has {}",
-            who(estate, wanted),
+            load_sources(estate, wanted),
             wanted.wanted,
             wanted.unit,
             node_name(estate, wanted.node),
@@ -71,16 +71,16 @@ fn detail(measured: &Measured) -> String {
         (true, false) => "no node is overloaded".to_owned(),
         (false, _) => over.join("; "),
     };
-    format!("{}: {room}", together(measured, contention, 0))
+    format!("{}: {room}", describe_placement(measured, contention, 0))
 }
 
-/// Whether no load is too much only because there is nothing to compare it with.
+/// Returns true if there is load but no node states a capacity, so that an overload cannot be detected.
 fn lacks_capacity(contention: &Contention) -> bool {
     !contention.wanted.is_empty() && contention.wanted.iter().all(|wanted| wanted.capacity.is_none())
 }
 
-fn together(measured: &Measured, contention: &Contention, course: usize) -> String {
-    let (estate, world) = (measured.estate(), &measured.courses[course].last);
+fn describe_placement(measured: &Measured, contention: &Contention, run: usize) -> String {
+    let (estate, world) = (measured.estate(), &measured.courses[run].last);
     let ssis = node_names(estate, measured.subject.ssis_nodes(estate, world));
     let sql = measured.subject.sql_node(estate, world).map_or("", |node| node_name(estate, node));
     match contention.share_a_node {
@@ -90,7 +90,7 @@ fn together(measured: &Measured, contention: &Contention, course: usize) -> Stri
     }
 }
 
-/// Where the cell stops being true: the two come to one node, or more or less is wanted.
+/// Lists the node losses that change the overload, or change whether SSIS and SQL Server share a node.
 fn conditions(measured: &Measured) -> Vec<String> {
     let (estate, before) = (measured.estate(), &measured.contention[0]);
     let mut conditions = Vec::new();
@@ -98,8 +98,8 @@ fn conditions(measured: &Measured) -> Vec<String> {
         if (after.share_a_node, after.worst()) != (before.share_a_node, before.worst()) {
             conditions.push(format!(
                 "changes {}: {}, {} % above capacity",
-                when_it_turned(estate, &measured.courses[index]),
-                together(measured, after, index),
+                run_label_with_time(estate, &measured.courses[index]),
+                describe_placement(measured, after, index),
                 after.worst()
             ));
         }
@@ -115,7 +115,7 @@ fn with_assumptions(measured: &Measured, mut inputs: Vec<InputV1>) -> Vec<InputV
     inputs
 }
 
-fn assumed() -> Vec<InputV1> {
+fn assumed_inputs() -> Vec<InputV1> {
     let figure = |name: &str, amount: u32| InputV1 {
         name: name.to_owned(),
         value: format!("{amount} cpu, {amount} memory"),
@@ -128,7 +128,7 @@ fn assumed() -> Vec<InputV1> {
     ]
 }
 
-fn stated(measured: &Measured) -> Vec<InputV1> {
+fn stated_inputs(measured: &Measured) -> Vec<InputV1> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let amounts = |units: &Units| {
         let amount = |(unit, of): (&'static str, _)| {

@@ -1,4 +1,4 @@
-//! From what the runs measured to the table people argue with: words, conditions, inputs.
+//! Builds the trade-off table of `compare` from the simulator's measurements.
 
 mod access;
 mod contention;
@@ -19,16 +19,16 @@ use callboard_sim::trade_off::subject::Ssis;
 
 use crate::json::comparison::*;
 
-/// An estate with its file.
+/// The measurements of one estate, which make one column of the table.
 #[derive(Debug)]
 pub struct Column {
-    /// Its file.
+    /// The path of the estate file.
     pub path: String,
-    /// What its runs measured.
+    /// The results of simulating the estate.
     pub measured: Measured,
 }
 
-/// What the table leaves out.
+/// The topics that the comparison does not cover.
 const NOT_MODELLED: [&str; 4] = [
     "network traffic between the client and SSIS",
     "the time that SQL Server and SSIS need to process a package",
@@ -36,9 +36,9 @@ const NOT_MODELLED: [&str; 4] = [
     "Kerberos exchanges (double hops follow Microsoft's documented rule here; see `callboard hop`)",
 ];
 
-type Row = (&'static str, fn(&Measured) -> CellV1);
+type RowDefinition = (&'static str, fn(&Measured) -> CellV1);
 
-const ROWS: [Row; 5] = [
+const ROWS: [RowDefinition; 5] = [
     ("msdb packages from a client computer", access::cell),
     ("load above node capacity", contention::cell),
     ("network traffic per package", traffic::cell),
@@ -46,10 +46,10 @@ const ROWS: [Row; 5] = [
     ("time to move SSIS", moving::cell),
 ];
 
-/// The whole table.
+/// Builds the trade-off table from the measurements of all estates.
 pub fn table(columns: &ColumnsV1<Column>) -> ComparisonV1 {
     let timings = timings::differences(columns);
-    let row = |(number, (title, cell)): (u8, Row)| {
+    let row = |(number, (title, cell)): (u8, RowDefinition)| {
         let cells = columns.map(|column| cell(&column.measured));
         let of_cells = cells.named().flat_map(|(name, cell)| {
             cell.conditions.iter().map(move |condition| format!("{name}: {condition}"))
@@ -98,7 +98,8 @@ fn placement(measured: &Measured) -> &'static str {
     }
 }
 
-/// Where the estates are not what their columns say, and what was left aside.
+/// Returns notes on estates whose SSIS placement does not match their column, and on resources that were not
+/// measured.
 fn notes(columns: &ColumnsV1<Column>) -> Vec<String> {
     let wanted = ["same-group", "different-group", "stand-alone"];
     let mut notes = Vec::new();
@@ -110,12 +111,12 @@ fn notes(columns: &ColumnsV1<Column>) -> Vec<String> {
                 "{name}: the layout of this estate is {found}, not {wanted}; the results are shown anyway"
             ));
         }
-        notes.extend(left_aside(measured).into_iter().map(|note| format!("{name}: {note}")));
+        notes.extend(unmeasured_notes(measured).into_iter().map(|note| format!("{name}: {note}")));
     }
     notes
 }
 
-fn left_aside(measured: &Measured) -> Vec<String> {
+fn unmeasured_notes(measured: &Measured) -> Vec<String> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let names = |resources: &[ResourceId]| {
         let names: Vec<&str> = resources.iter().map(|id| estate.resources[*id].name.as_str()).collect();
@@ -134,7 +135,7 @@ fn left_aside(measured: &Measured) -> Vec<String> {
     if !subject.other_ssis.is_empty() {
         notes.push(format!("{} also run SSIS and were not measured", names(&subject.other_ssis)));
     }
-    let given_up = measured.courses.iter().any(|course| course.given_up)
+    let given_up = measured.courses.iter().any(|run| run.given_up)
         || measured.overlap.given_up
         || measured.reverse.as_ref().is_some_and(|reverse| reverse.given_up);
     if given_up {
@@ -159,34 +160,34 @@ fn node_name(estate: &Estate, node: NodeId) -> &str {
     &estate.cluster.nodes[node].name
 }
 
-/// In which run something was measured.
-fn when(estate: &Estate, course: &MeasuredRun) -> String {
-    match course.lost {
+/// Labels a run: `before`, or "after the loss of NODE".
+fn run_label(estate: &Estate, run: &MeasuredRun) -> String {
+    match run.lost {
         None => "before".to_owned(),
         Some(node) => format!("after the loss of {}", node_name(estate, node)),
     }
 }
 
-/// The same with the moment at which the two came to one node, or apart.
-fn when_it_turned(estate: &Estate, course: &MeasuredRun) -> String {
-    let turned = course.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.spoken()));
-    format!("{}{turned}", when(estate, course))
+/// Like [`run_label`], plus the time at which SSIS and SQL Server started or stopped sharing a node.
+fn run_label_with_time(estate: &Estate, run: &MeasuredRun) -> String {
+    let turned = run.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.spoken()));
+    format!("{}{turned}", run_label(estate, run))
 }
 
-/// The named choices that decided something, as inputs.
+/// Lists assumptions with their values, as inputs of a cell.
 fn assumptions<'a>(
     estate: &Estate,
     sets: impl IntoIterator<Item = &'a BTreeSet<Assumption>>,
 ) -> Vec<InputV1> {
     let all: BTreeSet<Assumption> = sets.into_iter().flatten().copied().collect();
-    let input = |knob: &Assumption| {
-        let (name, value) = telling::knob_text(estate, *knob);
+    let input = |assumption: &Assumption| {
+        let (name, value) = telling::knob_text(estate, *assumption);
         InputV1 { name: name.to_owned(), value, assumed: true }
     };
     all.iter().map(input).collect()
 }
 
-/// The named choices that decided something in any of the runs in which a node is lost, or nothing happens.
+/// Lists the assumptions that influenced the baseline run or any node-loss run.
 fn assumptions_of_runs(measured: &Measured) -> Vec<InputV1> {
-    assumptions(measured.estate(), measured.courses.iter().map(|course| &course.knobs))
+    assumptions(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
 }

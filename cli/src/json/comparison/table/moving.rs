@@ -1,4 +1,4 @@
-//! Row 5.
+//! Row 5 of the comparison: the time to move SSIS to another node.
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::moving::Move;
@@ -9,10 +9,10 @@ use super::overlap::timings;
 use super::{assumptions, node_name, nodes_of};
 use crate::json::comparison::{CellV1, PartV1, ValueV1};
 
-/// The first move that works, then every other.
+/// Builds the cell. Its value is the time of the first successful move; its parts cover every target node.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let (value, detail, conditions, parts) = match (&measured.moves, &measured.subject.ssis) {
-        (Some(moves), _) => of_moves(measured, moves),
+        (Some(moves), _) => content_from_moves(measured, moves),
         (None, Ssis::StandAlone(services)) => {
             let nodes = nodes_of(measured.estate(), services);
             let several = services.len() > 1;
@@ -34,9 +34,9 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     CellV1 { value, unit: "ms", assumed, detail, conditions, inputs, parts }
 }
 
-type Parts = (ValueV1, String, Vec<String>, Vec<PartV1>);
+type CellContent = (ValueV1, String, Vec<String>, Vec<PartV1>);
 
-fn of_moves(measured: &Measured, moves: &[Move]) -> Parts {
+fn content_from_moves(measured: &Measured, moves: &[Move]) -> CellContent {
     let estate = measured.estate();
     let parts = moves.iter().map(|one| PartV1 {
         when: "an administrator moves the role of SSIS".to_owned(),
@@ -44,18 +44,18 @@ fn of_moves(measured: &Measured, moves: &[Move]) -> Parts {
         value: value(one),
         unit: "ms",
         of: None,
-        detail: detail(measured, one),
+        detail: explanation(measured, one),
     });
     let parts: Vec<PartV1> = parts.collect();
     let Some(first) = moves.iter().find(|one| one.took.is_some()) else {
-        let why = moves.first().map_or("no other node is up".to_owned(), |one| detail(measured, one));
+        let why = moves.first().map_or("no other node is up".to_owned(), |one| explanation(measured, one));
         return (ValueV1::Word("cannot be moved".to_owned()), why, Vec::new(), parts);
     };
-    let detail_of_first = format!("to {}: {}", node_name(estate, first.to), detail(measured, first));
+    let detail_of_first = format!("to {}: {}", node_name(estate, first.to), explanation(measured, first));
     let unlike = moves
         .iter()
         .filter(|one| one.took != first.took)
-        .map(|one| format!("differs for {}: {}", node_name(estate, one.to), detail(measured, one)));
+        .map(|one| format!("differs for {}: {}", node_name(estate, one.to), explanation(measured, one)));
     let mut conditions: Vec<String> = unlike.collect();
     conditions.push(match measured.subject.share_a_group(estate) {
         true => "applies while both are in one role, because a role always moves as a whole".to_owned(),
@@ -71,7 +71,7 @@ fn value(one: &Move) -> ValueV1 {
     }
 }
 
-fn detail(measured: &Measured, one: &Move) -> String {
+fn explanation(measured: &Measured, one: &Move) -> String {
     let took = match (one.took, &one.refused) {
         (Some(took), _) => format!("SSIS is back online after {}", took.spoken()),
         (None, Some(reason)) => format!("refused: {reason}"),

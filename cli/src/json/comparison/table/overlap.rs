@@ -1,4 +1,4 @@
-//! Row 4.
+//! Row 4 of the comparison: the time in which SSIS is online while SQL Server is offline.
 
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::resource::RestartAction;
@@ -10,7 +10,7 @@ use callboard_sim::trade_off::{Measured, PLAYED};
 use super::{assumptions, node_name};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// How long SSIS works without SQL Server when that fails once, and why.
+/// Builds the cell: how long SSIS runs without SQL Server after one SQL Server failure, and why.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let overlap = &measured.overlap;
     let value = match overlap.both_worked {
@@ -18,7 +18,7 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
         false => ValueV1::Word("not measured".to_owned()),
     };
     let detail = match overlap.both_worked {
-        true => format!("{}; {}", why(measured), outcome(measured)),
+        true => format!("{}; {}", describe_cause(measured), describe_recovery(measured)),
         false => "SSIS or SQL Server is offline even without a fault".to_owned(),
     };
     let estate = measured.estate();
@@ -37,8 +37,8 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     }
 }
 
-/// SSIS, the resources between, SQL Server: what ties the two.
-fn chain(measured: &Measured) -> Option<String> {
+/// Formats the dependency path from SSIS to SQL Server; `None` if there is none.
+fn dependency_path(measured: &Measured) -> Option<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else { return None };
     let estate = measured.estate();
     let between = estate.requirement(ssis, measured.subject.sql);
@@ -47,9 +47,9 @@ fn chain(measured: &Measured) -> Option<String> {
     (!between.is_empty()).then(|| names.join(" -> "))
 }
 
-fn why(measured: &Measured) -> String {
+fn describe_cause(measured: &Measured) -> String {
     let together = measured.subject.share_a_group(measured.estate());
-    match (&measured.subject.ssis, chain(measured)) {
+    match (&measured.subject.ssis, dependency_path(measured)) {
         (Ssis::StandAlone(_), _) => "SSIS keeps running because the cluster does not manage it".to_owned(),
         (_, Some(chain)) => format!("SSIS goes offline with SQL Server because it depends on it ({chain})"),
         (_, None) if together => {
@@ -60,7 +60,7 @@ fn why(measured: &Measured) -> String {
     }
 }
 
-fn outcome(measured: &Measured) -> String {
+fn describe_recovery(measured: &Measured) -> String {
     let overlap = &measured.overlap;
     let down = overlap.ssis_alone + overlap.neither;
     let back = match (overlap.both_came_back, overlap.sql_went_to) {
@@ -79,14 +79,14 @@ fn outcome(measured: &Measured) -> String {
 }
 
 fn parts(measured: &Measured) -> Vec<PartV1> {
-    let mut parts = times("SQL Server fails once", &measured.overlap);
+    let mut parts = time_parts("SQL Server fails once", &measured.overlap);
     if let Some(reverse) = &measured.reverse {
-        parts.extend(times("SSIS fails once", reverse));
+        parts.extend(time_parts("SSIS fails once", reverse));
     }
     parts
 }
 
-fn times(when: &str, overlap: &Overlap) -> Vec<PartV1> {
+fn time_parts(when: &str, overlap: &Overlap) -> Vec<PartV1> {
     let part = |what: &str, time: Millis| PartV1 {
         when: when.to_owned(),
         what: what.to_owned(),
@@ -102,14 +102,15 @@ fn times(when: &str, overlap: &Overlap) -> Vec<PartV1> {
     ]
 }
 
-/// What has to be there for both to be online or offline together, met or missing.
+/// Lists the conditions for SSIS and SQL Server to go offline and online together, each marked as met or
+/// missing.
 fn conditions(measured: &Measured) -> Vec<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else {
         return vec!["missing: SSIS is not a cluster resource, so it cannot depend on SQL Server".to_owned()];
     };
     let estate = measured.estate();
     let resource = &estate.resources[ssis];
-    let mut conditions = vec![match chain(measured) {
+    let mut conditions = vec![match dependency_path(measured) {
         Some(chain) => format!("met: SSIS depends on SQL Server ({chain})"),
         None => "missing: SSIS does not depend on SQL Server".to_owned(),
     }];
@@ -139,7 +140,7 @@ fn conditions(measured: &Measured) -> Vec<String> {
     conditions
 }
 
-/// What comes online and goes offline, and how long that takes.
+/// Lists the start and stop times of SQL Server and SSIS, as inputs of a cell.
 pub(super) fn timings(measured: &Measured) -> Vec<InputV1> {
     let estate = measured.estate();
     let input = |id: ResourceId| {

@@ -1,4 +1,4 @@
-//! Seconds can be compared where the same things take the same time.
+//! Detects differences in timing settings, which would make the estates' times incomparable.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use callboard_sim::model::time::Timing;
 use super::Column;
 use crate::json::comparison::ColumnsV1;
 
-/// The first resource of each type, with its times.
+/// Maps each resource type to the start and stop times of its first resource.
 fn by_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
     let mut times = BTreeMap::new();
     for resource in estate.resources.iter() {
@@ -18,7 +18,8 @@ fn by_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
     times
 }
 
-/// In what the other columns differ from the first: the releases, and the times of a type.
+/// Lists where the other estates differ from the first in Windows release, or in the times of a resource
+/// type.
 pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
     let first = columns.same.measured.estate();
     let own = by_type(first);
@@ -28,7 +29,8 @@ pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
         if first.cluster.windows != other.cluster.windows {
             let (here, there) = (first.cluster.windows, other.cluster.windows);
             found.push(format!(
-                "{name}: this estate runs Windows Server {there} and the first runs {here}, so their defaults can differ"
+                "{name}: this estate runs Windows Server {there} and the first runs {here}, so their \
+                 defaults can differ"
             ));
         }
         for (kind, (shown, online, offline)) in by_type(other) {
@@ -38,7 +40,8 @@ pub(super) fn differences(columns: &ColumnsV1<Column>) -> Vec<String> {
                     format!("{}/{}", online.nominal().spoken(), offline.nominal().spoken())
                 };
                 found.push(format!(
-                    "{name}: {shown} takes {} to come online/go offline, but {} in the first estate, so the times are not comparable",
+                    "{name}: {shown} takes {} to come online/go offline, but {} in the first estate, so \
+                     the times are not comparable",
                     times(online, offline),
                     times(*own_online, *own_offline)
                 ));

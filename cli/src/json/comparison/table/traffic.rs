@@ -1,4 +1,4 @@
-//! Row 3.
+//! Row 3 of the comparison: network traffic per package.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::RequestAction;
@@ -6,48 +6,48 @@ use callboard_sim::model::transfer::{Figure, Transfer};
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::traffic::Carried;
 
-use super::{assumptions_of_runs, node_name, when, when_it_turned};
+use super::{assumptions_of_runs, node_name, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
 
-/// The bytes of a load or a save before anything fails, then those of every run.
+/// Builds the cell. Its value is the bytes per load or save without a fault; its parts cover every run.
 pub(super) fn cell(measured: &Measured) -> CellV1 {
     let estate = measured.estate();
-    let all = measured.courses.iter().zip(&measured.traffic).flat_map(|(course, carried)| {
-        let when = when(estate, course);
+    let all = measured.courses.iter().zip(&measured.traffic).flat_map(|(run, carried)| {
+        let when = run_label(estate, run);
         carried.iter().flat_map(move |carried| parts(estate, &when, carried))
     });
     CellV1 {
         value: value(&measured.traffic[0]),
         unit: "bytes",
         assumed: is_assumed(measured),
-        detail: detail(estate, &measured.traffic[0]),
+        detail: explanation(estate, &measured.traffic[0]),
         conditions: conditions(measured),
         inputs: inputs(measured),
         parts: all.collect(),
     }
 }
 
-/// The most of what any SSIS service carries.
-fn worst(carried: &[Carried]) -> Option<&Carried> {
+/// Returns the successful transfer with the most network traffic.
+fn largest_transfer(carried: &[Carried]) -> Option<&Carried> {
     let arrived = carried.iter().filter(|carried| carried.sql.is_some());
     arrived.max_by_key(|carried| carried.bytes)
 }
 
 fn value(carried: &[Carried]) -> ValueV1 {
-    match worst(carried) {
+    match largest_transfer(carried) {
         Some(carried) => ValueV1::Number(carried.bytes),
         None => ValueV1::Word("unavailable".to_owned()),
     }
 }
 
-/// Whether anything is on the wire, and the estate does not state how much or how fast.
+/// Returns true if there is network traffic and its size or speed is assumed.
 fn is_assumed(measured: &Measured) -> bool {
     let Transfer { package_size, link_speed, round_trips, round_trip_time } = measured.estate().transfer;
     let any = [package_size, link_speed, round_trips, round_trip_time].iter().any(|figure| figure.assumed);
-    any && worst(&measured.traffic[0]).is_some_and(|carried| carried.bytes > 0)
+    any && largest_transfer(&measured.traffic[0]).is_some_and(|carried| carried.bytes > 0)
 }
 
-/// Its bytes and its time, or that it came to nothing.
+/// Returns the size and duration of a transfer, or the reason why it failed.
 fn parts(estate: &Estate, when: &str, carried: &Carried) -> Vec<PartV1> {
     let action = match carried.action {
         RequestAction::Save => "save",
@@ -75,11 +75,11 @@ fn parts(estate: &Estate, when: &str, carried: &Carried) -> Vec<PartV1> {
     }
 }
 
-fn detail(estate: &Estate, carried: &[Carried]) -> String {
-    match (worst(carried), carried.first()) {
+fn explanation(estate: &Estate, carried: &[Carried]) -> String {
+    match (largest_transfer(carried), carried.first()) {
         (Some(Carried { ssis, sql: Some(sql), time, bytes, .. }), _) if ssis != sql => {
             let (from, to) = (node_name(estate, *ssis), node_name(estate, *sql));
-            let size = size(*bytes);
+            let size = format_size(*bytes);
             format!(
                 "each load or save sends {size} in {} between SSIS on {from} and msdb on {to}",
                 time.spoken()
@@ -94,8 +94,8 @@ fn detail(estate: &Estate, carried: &[Carried]) -> String {
     }
 }
 
-/// A size in the largest unit that divides it.
-fn size(bytes: u64) -> String {
+/// Formats a size in the largest unit that divides it evenly.
+fn format_size(bytes: u64) -> String {
     let units = [(1 << 30, "GB"), (1 << 20, "MB"), (1 << 10, "KB")];
     let (unit, name) =
         units.into_iter().find(|(unit, _)| bytes.is_multiple_of(*unit)).unwrap_or((1, "bytes"));
@@ -106,11 +106,11 @@ fn conditions(measured: &Measured) -> Vec<String> {
     let estate = measured.estate();
     let before = value(&measured.traffic[0]);
     let mut conditions = Vec::new();
-    for (course, carried) in measured.courses.iter().zip(&measured.traffic).skip(1) {
+    for (run, carried) in measured.courses.iter().zip(&measured.traffic).skip(1) {
         let after = value(carried);
         if after != before {
-            let when = when_it_turned(estate, course);
-            conditions.push(format!("changes {when}: {}", detail(estate, carried)));
+            let when = run_label_with_time(estate, run);
+            conditions.push(format!("changes {when}: {}", explanation(estate, carried)));
         }
     }
     if conditions.is_empty() {

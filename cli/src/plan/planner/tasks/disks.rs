@@ -1,7 +1,8 @@
-//! Tasks for the files on a disk that is replaced, and for drive letters.
+//! Plan tasks for moving the files off a replaced disk, and for changing drive letters.
 //!
-//! An estate does not say which files are on a disk, so a disk on which something depends is taken to hold some. A person moves
-//! them while their users are offline. A new disk takes over a letter only after the old one has given it up.
+//! An estate does not list all files on a disk, so any disk that has dependents is assumed to hold some. A
+//! person moves them while the dependents are offline. A new disk gets a letter only after the old disk has
+//! released it.
 
 use std::collections::BTreeSet;
 
@@ -10,31 +11,31 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
-use super::resources::{below, has};
+use super::resources::{all_providers, contains_name};
 use super::{Task, setting_task};
-use crate::plan::planner::differences::{Differences, stated};
+use crate::plan::planner::differences::{Differences, stored_value};
 use crate::plan::planner::services::is_instance;
 
-/// The work on the disks of both estates.
+/// The file migrations and drive letter changes that a plan needs.
 pub(super) struct DiskWork {
     migrations: Vec<Migration>,
-    /// The disks that get other drive letters or mount points, new ones too.
-    relettered: Vec<Relettered>,
+    /// The disks, including new ones, that get different drive letters or mount points.
+    letter_changes: Vec<LetterChange>,
 }
 
-/// A disk whose files have to move.
+/// A disk whose files must move to other disks.
 struct Migration {
     disk: String,
     targets: Vec<String>,
     users: Vec<String>,
 }
 
-struct Relettered {
+struct LetterChange {
     disk: String,
     users: Vec<String>,
 }
 
-pub(super) fn volumes(disk: &str) -> Setting {
+pub(super) fn volumes_setting(disk: &str) -> Setting {
     Setting::Other { kind: Kind::Resource, name: disk.to_owned(), key: Key::Volumes.name() }
 }
 
@@ -43,10 +44,10 @@ fn disks(cluster: &LiveCluster) -> impl Iterator<Item = &String> {
 }
 
 fn disks_below(cluster: &LiveCluster, resource: &str) -> Vec<String> {
-    below(cluster, resource).filter(|one| one.is_disk()).map(|disk| disk.name.clone()).collect()
+    all_providers(cluster, resource).filter(|one| one.is_disk()).map(|disk| disk.name.clone()).collect()
 }
 
-/// The resources other than disks that depend on a disk, directly or not.
+/// Returns the non-disk resources that depend on a disk, directly or indirectly.
 fn users_of(cluster: &LiveCluster, disk: &str) -> Vec<String> {
     let resources = &cluster.estate().resources;
     let (mut waiting, mut seen) = (Vec::from_iter(cluster.resource(disk)), BTreeSet::new());
@@ -60,8 +61,9 @@ fn users_of(cluster: &LiveCluster, disk: &str) -> Vec<String> {
         .collect()
 }
 
-/// Whether a disk of the desired estate has a drive letter or mount point that a disk has today.
-pub(in crate::plan::planner) fn takes_over(all: &Differences<'_>, new: &str, old: &str) -> bool {
+/// Returns true if the desired disk `new` takes over a drive letter or mount point from the current disk
+/// `old`.
+pub(in crate::plan::planner) fn takes_over_letter(all: &Differences<'_>, new: &str, old: &str) -> bool {
     let held = all.current.description().mount_points(old);
     !same_name(new, old)
         && !all.desired.description().mount_points(old).iter().any(|kept| held.contains(kept))
@@ -79,8 +81,9 @@ fn migration(all: &Differences<'_>, disk: &str) -> Option<Migration> {
     if same_name(role, AVAILABLE_STORAGE) {
         return None;
     }
-    let stays_in_role = |name: &str| all.stays(Kind::Resource, name) && same_name(new.role_of(name), role);
-    let is_retired = !all.stays(Kind::Resource, disk) || same_name(new.role_of(disk), AVAILABLE_STORAGE);
+    let stays_in_role =
+        |name: &str| all.is_in_both(Kind::Resource, name) && same_name(new.role_of(name), role);
+    let is_retired = !all.is_in_both(Kind::Resource, disk) || same_name(new.role_of(disk), AVAILABLE_STORAGE);
     let mut added: Vec<String> =
         disks(&all.desired).filter(|one| same_name(new.role_of(one), role)).cloned().collect();
     added.retain(|one| !same_name(old.role_of(one), role));
@@ -92,15 +95,16 @@ fn migration(all: &Differences<'_>, disk: &str) -> Option<Migration> {
         let used = services(estate, group).into_iter().map(|id| &estate.resources[id]);
         users.extend(used.filter(|one| !one.is_disk()).map(|one| one.name.clone()));
     }
-    users.retain(|user| stays_in_role(user) && !has(&disks_below(&all.desired, user), disk));
+    users.retain(|user| stays_in_role(user) && !contains_name(&disks_below(&all.desired, user), disk));
     if !is_undeclared && !users.iter().any(|user| is_retired || is_database(all.current, user)) {
         return None;
     }
 
-    let mut targets: Vec<String> = added.iter().filter(|one| takes_over(all, one, disk)).cloned().collect();
+    let mut targets: Vec<String> =
+        added.iter().filter(|one| takes_over_letter(all, one, disk)).cloned().collect();
     if targets.is_empty() {
         targets = added;
-        targets.retain(|one| !disks(all.current).any(|other| takes_over(all, one, other)));
+        targets.retain(|one| !disks(all.current).any(|other| takes_over_letter(all, one, other)));
     }
     if targets.is_empty() {
         targets = users.first().map(|user| disks_below(&all.desired, user)).unwrap_or_default();
@@ -115,38 +119,38 @@ impl DiskWork {
                 || setting.key() == Some(Key::Volumes)
         };
         if !all.wanted.iter().any(rearranges) {
-            return DiskWork { migrations: Vec::new(), relettered: Vec::new() };
+            return DiskWork { migrations: Vec::new(), letter_changes: Vec::new() };
         }
         let migrations: Vec<Migration> = disks(all.current).filter_map(|disk| migration(all, disk)).collect();
-        let is_relettered = |disk: &&String| match all.stays(Kind::Resource, disk) {
+        let is_relettered = |disk: &&String| match all.is_in_both(Kind::Resource, disk) {
             true => {
-                all.target(&volumes(disk)).is_some()
+                all.target(&volumes_setting(disk)).is_some()
                     && !all.current.description().mount_points(disk).is_empty()
             }
-            false => disks(all.current).any(|old| takes_over(all, disk, old)),
+            false => disks(all.current).any(|old| takes_over_letter(all, disk, old)),
         };
         let with_users = |disk: &String| {
             let mut users = users_of(all.current, disk);
-            let replaced = migrations.iter().filter(|one| takes_over(all, disk, &one.disk));
+            let replaced = migrations.iter().filter(|one| takes_over_letter(all, disk, &one.disk));
             users.extend(replaced.flat_map(|one| one.users.clone()));
-            Relettered { disk: disk.clone(), users }
+            LetterChange { disk: disk.clone(), users }
         };
         DiskWork {
-            relettered: disks(&all.desired).filter(is_relettered).map(with_users).collect(),
+            letter_changes: disks(&all.desired).filter(is_relettered).map(with_users).collect(),
             migrations,
         }
     }
 
-    /// The resources that must be offline meanwhile.
+    /// Returns the resources that must be offline during the disk work.
     pub(super) fn users(&self) -> impl Iterator<Item = &String> {
         self.migrations
             .iter()
             .flat_map(|one| &one.users)
-            .chain(self.relettered.iter().flat_map(|one| &one.users))
+            .chain(self.letter_changes.iter().flat_map(|one| &one.users))
     }
 
-    pub(super) fn reletters(&self, disk: &str) -> bool {
-        self.relettered.iter().any(|one| same_name(&one.disk, disk))
+    pub(super) fn changes_letter(&self, disk: &str) -> bool {
+        self.letter_changes.iter().any(|one| same_name(&one.disk, disk))
     }
 
     pub(super) fn moves_files_of(&self, disk: &str) -> bool {
@@ -161,12 +165,12 @@ impl DiskWork {
             let place = if targets.is_empty() { "another place".to_owned() } else { targets.join(" and ") };
             let prepared =
                 users.iter().flat_map(|user| users_of(all.current, user).into_iter().chain([user.clone()]));
-            // No user stops before the disk that gets its files is ready.
+            // The dependents stop only after the target disks are ready, to keep the outage short.
             tasks.push(
                 Task::barrier()
                     .after_all(Started, targets)
                     .after_all(Regrouped, targets)
-                    .gives_all(Prepared, &Vec::from_iter(prepared)),
+                    .provides_all(Prepared, &Vec::from_iter(prepared)),
             );
             tasks.push(
                 Task::new(format!("Move the files from {disk} to {place}"))
@@ -174,27 +178,28 @@ impl DiskWork {
                     .after_all(Stopped, users)
                     .after_all(Started, targets)
                     .after_all(Regrouped, targets)
-                    .gives(FilesMoved, disk)
-                    .gives_all(Configured, users),
+                    .provides(FilesMoved, disk)
+                    .provides_all(Configured, users),
             );
         }
-        tasks.extend(self.relettered.iter().map(|one| self.new_letter(all, one)));
+        tasks.extend(self.letter_changes.iter().map(|one| self.new_letter(all, one)));
         tasks
     }
 
-    /// SQL Server accepts a path only on a disk that it depends on, and uses it from its next start.
+    /// Builds the tasks that add the new disks as dependencies and then change the database file paths. SQL
+    /// Server accepts a path only on a disk that it depends on, and uses it from its next start.
     fn new_paths(&self, all: &Differences<'_>, sql: &str) -> Vec<Task> {
         let (before, after) = (disks_below(all.current, sql), disks_below(&all.desired, sql));
         let kept: Vec<String> =
             after.iter().flat_map(|disk| all.desired.description().mount_points(disk)).collect();
         let loses_paths = |disk: &String| match &all.current.description().mount_points(disk)[..] {
-            [] => !has(&after, disk),
+            [] => !contains_name(&after, disk),
             roots => roots.iter().any(|root| !kept.contains(root)),
         };
-        if !all.stays(Kind::Resource, sql) || !before.iter().any(loses_paths) {
+        if !all.is_in_both(Kind::Resource, sql) || !before.iter().any(loses_paths) {
             return Vec::new();
         }
-        let added: Vec<String> = after.into_iter().filter(|disk| !has(&before, disk)).collect();
+        let added: Vec<String> = after.into_iter().filter(|disk| !contains_name(&before, disk)).collect();
         let mut parts = all.current.description().dependencies(sql);
         parts.extend(added.iter().map(|disk| vec![disk.clone()]));
         let stopping: Vec<String> = users_of(all.current, sql).into_iter().chain([sql.to_owned()]).collect();
@@ -202,36 +207,36 @@ impl DiskWork {
             setting_task(sql, vec![(Setting::Dependencies(sql.to_owned()), Value::Dependencies(parts))])
                 .after_all(Started, &added)
                 .after_all(Regrouped, &added)
-                .gives(DisksAdded, sql),
+                .provides(DisksAdded, sql),
             Task::new(format!("Give {sql} the new paths of its database files"))
                 .set(Setting::FilePaths(sql.to_owned()), Value::DONE)
                 .after(DisksAdded, sql)
-                .gives_all(Prepared, &stopping),
+                .provides_all(Prepared, &stopping),
         ]
     }
 
-    fn new_letter(&self, all: &Differences<'_>, Relettered { disk, users }: &Relettered) -> Task {
-        let to = all.desired.read(&volumes(disk));
+    fn new_letter(&self, all: &Differences<'_>, LetterChange { disk, users }: &LetterChange) -> Task {
+        let to = all.desired.read(&volumes_setting(disk));
         let holders: Vec<String> =
-            disks(all.current).filter(|old| takes_over(all, disk, old)).cloned().collect();
+            disks(all.current).filter(|old| takes_over_letter(all, disk, old)).cloned().collect();
         let replaced: Vec<String> = holders.iter().filter(|old| self.moves_files_of(old)).cloned().collect();
-        // The files that the estate lists have moved with all others.
+        // The files that the estate lists have been moved along with all others.
         let contents =
             replaced.iter().flat_map(|old| all.current.description().contents(&Volume::Disk(old.clone())));
         let moved = contents.map(|content| {
-            let value = stated(all.current, &content);
+            let value = stored_value(all.current, &content);
             (on_disk(content, disk), value)
         });
         Task::new(format!("Give {disk} the drive letter {to}"))
-            .set(volumes(disk), to)
+            .set(volumes_setting(disk), to)
             .implying(moved.collect())
             .after_all(Stopped, users)
             .after(Started, disk)
             .after(FilesMoved, disk)
             .after_all(Removed, &holders)
             .after_all(LetterSet, &replaced)
-            .gives(LetterSet, disk)
-            .gives_all(Configured, users)
+            .provides(LetterSet, disk)
+            .provides_all(Configured, users)
     }
 }
 

@@ -1,6 +1,6 @@
-//! The part of SQL Server Setup when a node of a failover cluster instance comes or goes.
+//! Plan tasks for SQL Server Setup when a node joins or leaves a failover cluster instance.
 //!
-//! Setup adds only a machine that is a member already, and removes one only while it still is.
+//! Setup can add or remove a node only while it is a member of the cluster.
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
@@ -9,13 +9,13 @@ use super::Task;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::is_instance;
 
-/// The instances of both estates that may run on a node in one of them.
+/// Returns the instances that exist in both estates and have `node` as a possible owner in `cluster`.
 fn instances_on(all: &Differences<'_>, cluster: &LiveCluster, node: &str) -> Vec<String> {
     let resources = cluster.estate().resources.iter().filter(|one| is_instance(one));
     resources
         .filter(|one| cluster.node(node).is_ok_and(|node| one.possible_owners.contains(node)))
         .map(|one| one.name.clone())
-        .filter(|name| all.stays(Kind::Resource, name))
+        .filter(|name| all.is_in_both(Kind::Resource, name))
         .collect()
 }
 
@@ -31,7 +31,7 @@ pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
                 Task::new(format!("Add {node} to {resource} with SQL Server Setup"))
                     .set(instance(resource), Value::PRESENT)
                     .after(NodeJoined, node)
-                    .gives(NodesAdded, "")
+                    .provides(NodesAdded, "")
             }));
         } else if *to == Value::None && from != Value::DOWN {
             tasks.extend(instances_on(all, all.current, node).iter().map(|resource| {
@@ -40,7 +40,7 @@ pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
                     .after(NodesAdded, "")
                     .after(NodesFree, "")
                     .after(WitnessSet, "")
-                    .gives(InstancesRemoved, node)
+                    .provides(InstancesRemoved, node)
             }));
         }
     }

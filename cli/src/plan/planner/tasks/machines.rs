@@ -1,7 +1,7 @@
-//! Tasks for services, registries, folders and files.
+//! Plan tasks for Windows services, registry values, folders and files.
 //!
-//! SSIS reads its registry entry and its file only when it starts. It stops before either changes, so that the undo too starts
-//! it last.
+//! SSIS reads its registry entry and its configuration file only at startup. It is stopped before either
+//! changes, so that the undo also starts it last.
 
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of};
@@ -10,18 +10,18 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::Task;
-use crate::plan::planner::differences::{Differences, stated};
+use crate::plan::planner::differences::{Differences, stored_value};
 use crate::plan::planner::services::{ServiceClass, resources_of_service};
-use crate::plan::planner::step::Tie;
+use crate::plan::planner::step::Lifecycle;
 
-/// A service on a node.
+/// A Windows service on one node.
 #[derive(Clone, Copy)]
-struct Installed<'a> {
+struct NodeService<'a> {
     node: &'a str,
     service: &'a str,
 }
 
-impl Installed<'_> {
+impl NodeService<'_> {
     fn name(self) -> String {
         format!("{} on {}", self.service, self.node)
     }
@@ -35,8 +35,8 @@ pub(super) fn owns(cluster: &LiveCluster, node: &str, resource: &str) -> bool {
     cluster.owner(cluster.description().role_of(resource)).is_some_and(|owner| same_name(owner, node))
 }
 
-/// The services that read a setting when they start.
-fn readers<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<Installed<'a>> {
+/// Returns the SSIS services that read this registry value or file at startup.
+fn services_reading<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<NodeService<'a>> {
     let estate = cluster.estate();
     let mut readers = Vec::new();
     for (id, service) in estate.services.pairs().filter(|(id, _)| estate.is_ssis(*id)) {
@@ -59,26 +59,26 @@ fn readers<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<Installed<'a>
             _ => false,
         };
         if reads {
-            readers.push(Installed { node: &host.name, service: &service.name });
+            readers.push(NodeService { node: &host.name, service: &service.name });
         }
     }
     readers
 }
 
-fn reconfigured<'a>(all: &'a Differences<'_>) -> impl Iterator<Item = Installed<'a>> {
+fn reconfigured_services<'a>(all: &'a Differences<'_>) -> impl Iterator<Item = NodeService<'a>> {
     all.wanted.iter().flat_map(|(setting, _)| match setting {
-        Setting::ServiceAccount { node, service } if all.class_of(service) != ServiceClass::Foreign => {
-            vec![Installed { node, service }]
+        Setting::ServiceAccount { node, service } if all.service_class(service) != ServiceClass::Foreign => {
+            vec![NodeService { node, service }]
         }
-        _ => readers(all.current, setting),
+        _ => services_reading(all.current, setting),
     })
 }
 
 pub(super) fn resources_to_restart(all: &Differences<'_>) -> Vec<String> {
-    reconfigured(all)
+    reconfigured_services(all)
         .flat_map(|one| {
-            // The tools of SQL Server stop a clustered instance on whichever node they run.
-            let stops_anywhere = all.class_of(one.service) == ServiceClass::Instance;
+            // The SQL Server tools stop a clustered instance, no matter which node they run on.
+            let stops_anywhere = all.service_class(one.service) == ServiceClass::Instance;
             resources_of_service(all.current, one.service)
                 .into_iter()
                 .filter(move |resource| stops_anywhere || owns(all.current, one.node, resource))
@@ -86,30 +86,31 @@ pub(super) fn resources_to_restart(all: &Differences<'_>) -> Vec<String> {
         .collect()
 }
 
-/// A task comes after the stop of what reads its setting, and before the start.
+/// Orders a task after the stop, and before the start, of every service that reads its setting.
 fn between_stop_and_start(mut task: Task, all: &Differences<'_>, setting: &Setting) -> Task {
-    for one in readers(all.current, setting) {
+    for one in services_reading(all.current, setting) {
         task = task
             .after(ServiceStopped, &one.name())
             .after_all(Stopped, &resources_of_service(all.current, one.service));
     }
-    for one in readers(&all.desired, setting) {
+    for one in services_reading(&all.desired, setting) {
         task = task
-            .gives(ServiceConfigured, &one.name())
-            .gives_all(Configured, &resources_of_service(&all.desired, one.service));
+            .provides(ServiceConfigured, &one.name())
+            .provides_all(Configured, &resources_of_service(&all.desired, one.service));
     }
     task.after(ServicesInstalled, "")
 }
 
-/// The services that have work, those on the owner of their resource last: it should not depend on another node to end the outage.
-fn concerned<'a>(all: &'a Differences<'_>) -> Vec<Installed<'a>> {
+/// Returns the services that the plan changes. Those on their resource's owner node come last, so that ending
+/// the outage does not depend on another node.
+fn changed_services<'a>(all: &'a Differences<'_>) -> Vec<NodeService<'a>> {
     let changed = all.wanted.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
-        | Setting::Service { node, service } => Some(Installed { node, service }),
+        | Setting::Service { node, service } => Some(NodeService { node, service }),
         _ => None,
     });
-    let mut services: Vec<Installed<'_>> = changed.chain(reconfigured(all)).collect();
+    let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(all)).collect();
     services.sort_by_cached_key(|one| {
         (
             resources_of_service(&all.desired, one.service)
@@ -122,17 +123,18 @@ fn concerned<'a>(all: &'a Differences<'_>) -> Vec<Installed<'a>> {
     services
 }
 
-pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
-    let (mut tasks, restarted) = (Vec::new(), reconfigured(all).map(Installed::name).collect::<Vec<_>>());
-    for one in concerned(all) {
+pub(super) fn service_tasks(all: &Differences<'_>) -> Vec<Task> {
+    let (mut tasks, restarted) =
+        (Vec::new(), reconfigured_services(all).map(NodeService::name).collect::<Vec<_>>());
+    for one in changed_services(all) {
         let (name, node, service) = (one.name(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
             Task::new(title)
-                .gives(ServiceConfigured, &name)
-                .gives_all(Configured, &resources_of_service(&all.desired, one.service))
+                .provides(ServiceConfigured, &name)
+                .provides_all(Configured, &resources_of_service(&all.desired, one.service))
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
-        let class = all.class_of(one.service);
+        let class = all.service_class(one.service);
         let stops = class != ServiceClass::Instance
             && all.current.read(&one.state()) == Value::RUNNING
             && (all.target(&one.state()) == Some(&Value::STOPPED)
@@ -147,7 +149,9 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
                     .after_all(Stopped, &resources_of_service(all.current, one.service)),
             ),
             Some(to) if all.current.read(&start_type) == Value::None => {
-                tasks.push(task(format!("Install {name}")).set(start_type, to).gives(ServicesInstalled, ""));
+                tasks.push(
+                    task(format!("Install {name}")).set(start_type, to).provides(ServicesInstalled, ""),
+                );
             }
             Some(to) if stops => {
                 stop = task(format!("Stop {name}, with the start type {to}")).set(start_type, to);
@@ -158,7 +162,7 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
                     .after_all(Stopped, &resources_of_service(all.current, one.service)),
             ),
         }
-        tasks.extend(stops.then(|| stop.set(one.state(), Value::STOPPED).gives(ServiceStopped, &name)));
+        tasks.extend(stops.then(|| stop.set(one.state(), Value::STOPPED).provides(ServiceStopped, &name)));
         let account = Setting::ServiceAccount { node, service };
         tasks.extend(all.target(&account).map(|to| {
             let task = task(format!("Run {name} as {to}")).set(account.clone(), to.clone());
@@ -174,12 +178,14 @@ pub(super) fn services(all: &Differences<'_>) -> Vec<Task> {
 }
 
 pub(super) fn service_starts(all: &Differences<'_>) -> Vec<Task> {
-    let runs = |one: &Installed<'_>| {
+    let runs = |one: &NodeService<'_>| {
         all.target(&one.state()).cloned().unwrap_or_else(|| all.current.read(&one.state())) == Value::RUNNING
     };
-    concerned(all)
+    changed_services(all)
         .into_iter()
-        .filter(|one| matches!(all.class_of(one.service), ServiceClass::Simulated | ServiceClass::Foreign))
+        .filter(|one| {
+            matches!(all.service_class(one.service), ServiceClass::Simulated | ServiceClass::Foreign)
+        })
         .filter(runs)
         .map(|one| {
             Task::new(format!("Start {}", one.name()))
@@ -190,13 +196,13 @@ pub(super) fn service_starts(all: &Differences<'_>) -> Vec<Task> {
         .collect()
 }
 
-pub(super) fn registries(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn registry_tasks(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &all.wanted {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            readers(&all.desired, setting).is_empty(),
+            services_reading(&all.desired, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
@@ -214,13 +220,13 @@ pub(super) fn registries(all: &Differences<'_>) -> Vec<Task> {
         let task = Task::new(title)
             .set(setting.clone(), to.clone())
             .after_all(CheckpointRemoved, &saving(all.current))
-            .gives_all(RegistryEdited, &saving(&all.desired));
+            .provides_all(RegistryEdited, &saving(&all.desired));
         tasks.push(between_stop_and_start(task, all, setting));
     }
     tasks
 }
 
-pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn file_tasks(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for (setting, to) in &all.wanted {
         let (Setting::Folder(volume, path)
@@ -238,7 +244,7 @@ pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
             Task::new(title)
-                .set_all(missing_folders(all, volume, &parents), Tie::None)
+                .set_all(missing_folders(all, volume, &parents), Lifecycle::Kept)
                 .set(setting.clone(), to.clone())
                 .after_all(FolderCreated, &parents)
         };
@@ -252,14 +258,14 @@ pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
                     .filter(is_its_right)
                     .map(|one| (one, Value::None));
                 Task::new(format!("Delete the empty folder {place}"))
-                    .set_all(rights.collect(), Tie::Removal)
+                    .set_all(rights.collect(), Lifecycle::Removed)
                     .set(setting.clone(), Value::None)
                     .after(FolderEmptied, path)
-                    .gives_all(FolderEmptied, &parents)
+                    .provides_all(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
-                .set_all(all.wanted_of(volume.kind(), volume.name(), &is_its_right), Tie::Creation)
-                .gives(FolderCreated, path),
+                .set_all(all.changes_of(volume.kind(), volume.name(), &is_its_right), Lifecycle::Created)
+                .provides(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
                 Task::new(format!("Set the rights of {account} in {place}"))
                     .set(setting.clone(), to.clone())
@@ -267,7 +273,7 @@ pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
             }
             (_, Value::None) => Task::new(format!("Delete {place}"))
                 .set(setting.clone(), Value::None)
-                .gives_all(FolderEmptied, &parents),
+                .provides_all(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
         tasks.push(between_stop_and_start(
@@ -279,7 +285,8 @@ pub(super) fn contents(all: &Differences<'_>) -> Vec<Task> {
     tasks
 }
 
-/// From the top down. An estate lists too little of a local drive to tell.
+/// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
+/// little of a local drive.
 fn missing_folders(all: &Differences<'_>, volume: &Volume, parents: &[String]) -> Vec<(Setting, Value)> {
     let roots = all.desired.description().mount_points(volume.name());
     let inside = parents
@@ -287,7 +294,7 @@ fn missing_folders(all: &Differences<'_>, volume: &Volume, parents: &[String]) -
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| stated(all.current, folder) == Value::None)
+        .filter(|folder| stored_value(all.current, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

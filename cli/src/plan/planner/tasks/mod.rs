@@ -1,4 +1,5 @@
-//! Differences become tasks. A task waits only for what must come first by its nature; `order` finds the rest by simulating.
+//! Turns differences into tasks. A task declares only its hard prerequisites; `order` decides the rest by
+//! simulating.
 
 mod cluster;
 pub(super) mod disks;
@@ -16,47 +17,47 @@ use callboard_validator::words::names::same_name;
 
 use self::disks::DiskWork;
 use super::differences::Differences;
-use super::step::{Tie, holder_of};
+use super::step::{Lifecycle, object_of};
 
-/// What tasks bring about for the thing of some name. It is reached when all of them are done.
+/// A kind of prerequisite. For a given object name, it is reached when all tasks that provide it are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Milestone {
     NetworksConnected,
     NodeJoined,
-    /// The new nodes have joined, and can run what they are to run.
+    /// The new nodes have joined, and have the software for their roles.
     NodesAdded,
-    /// Nothing needs the nodes that leave.
+    /// Nothing depends on the departing nodes any more.
     NodesFree,
     /// SQL Server Setup has removed the node.
     InstancesRemoved,
     NodesRemoved,
     WitnessSet,
     RoleCreated,
-    /// No more resources come to the role or leave it.
+    /// All resources that move into or out of the role have moved.
     RoleRegrouped,
-    /// The role is on its last node.
+    /// The role is on its final node.
     RolePlaced,
     RoleEmptied,
     Created,
-    /// SQL Server depends on its new disks too.
+    /// The SQL Server resource now also depends on its new disks.
     DisksAdded,
-    /// All that has to precede the stop of the resource is done.
+    /// Everything that must happen before the resource stops is done.
     Prepared,
     Stopped,
     FilesMoved,
     LetterSet,
-    /// The resource has lost the dependencies that would take others along.
+    /// The dependencies that would drag other resources into another role are removed.
     Detached,
-    /// The resource no longer depends on what it is not to depend on.
+    /// The resource's unwanted dependencies are removed.
     DependenciesRemoved,
-    /// The resource is in its last role.
+    /// The resource is in its final role.
     Regrouped,
-    /// Each resource may run on every node that its role passes.
+    /// Each resource has as possible owners all nodes that its role will visit.
     OwnersWidened,
     CheckpointRemoved,
     Configured,
     Started,
-    /// Nothing refers to a resource that goes.
+    /// Nothing refers to the resource any more, so it can be removed.
     Released,
     Removed,
     ServicesInstalled,
@@ -65,19 +66,20 @@ pub(super) enum Milestone {
     FolderCreated,
     FolderEmptied,
     RegistryEdited,
-    /// One of several tasks that keep their sequence.
-    Turn,
+    /// A position in a fixed sequence of tasks.
+    SequencePosition,
 }
 
+/// A future step: the settings that it writes, and the milestones that it requires and provides.
 #[derive(Debug, Clone)]
 pub(super) struct Task {
     pub(super) title: String,
-    pub(super) writes: Vec<(Setting, Value, Tie)>,
-    /// Settings that change with a write, by its position.
+    pub(super) writes: Vec<(Setting, Value, Lifecycle)>,
+    /// The settings that change implicitly, keyed by the index of the write that causes them.
     pub(super) implied: BTreeMap<usize, Vec<(Setting, Value)>>,
-    pub(super) gives: Vec<(Milestone, String)>,
-    pub(super) awaits: Vec<(Milestone, String)>,
-    /// What makes it needless.
+    pub(super) provides: Vec<(Milestone, String)>,
+    pub(super) requires: Vec<(Milestone, String)>,
+    /// The task is skipped if this setting already has this value.
     pub(super) unless: Option<(Setting, Value)>,
 }
 
@@ -87,44 +89,44 @@ impl Task {
             title,
             writes: Vec::new(),
             implied: BTreeMap::new(),
-            gives: Vec::new(),
-            awaits: Vec::new(),
+            provides: Vec::new(),
+            requires: Vec::new(),
             unless: None,
         }
     }
 
-    /// A task without work, through which one milestone waits for others.
+    /// Creates an empty task that only makes one milestone wait for others.
     fn barrier() -> Task {
         Task::new(String::new())
     }
 
-    /// Adds settings that change with the last write.
+    /// Adds settings that the last write changes implicitly.
     fn implying(mut self, settings: Vec<(Setting, Value)>) -> Task {
         self.implied.insert(self.writes.len() - 1, settings);
         self
     }
 
     fn set(self, setting: Setting, to: Value) -> Task {
-        self.set_all(vec![(setting, to)], Tie::None)
+        self.set_all(vec![(setting, to)], Lifecycle::Kept)
     }
 
-    fn set_all(mut self, writes: Vec<(Setting, Value)>, tie: Tie) -> Task {
-        self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, tie)));
+    fn set_all(mut self, writes: Vec<(Setting, Value)>, lifecycle: Lifecycle) -> Task {
+        self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
         self
     }
 
-    fn gives(mut self, milestone: Milestone, name: &str) -> Task {
-        self.gives.push((milestone, folded(name)));
+    fn provides(mut self, milestone: Milestone, name: &str) -> Task {
+        self.provides.push((milestone, folded(name)));
         self
     }
 
     fn after(mut self, milestone: Milestone, name: &str) -> Task {
-        self.awaits.push((milestone, folded(name)));
+        self.requires.push((milestone, folded(name)));
         self
     }
 
-    fn gives_all(self, milestone: Milestone, names: &[String]) -> Task {
-        names.iter().fold(self, |task, name| task.gives(milestone, name))
+    fn provides_all(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.provides(milestone, name))
     }
 
     fn after_all(self, milestone: Milestone, names: &[String]) -> Task {
@@ -132,30 +134,30 @@ impl Task {
     }
 }
 
-/// In the order in which they are tried. What ends an outage comes first; the rest is as in Microsoft's procedure for SSIS:
-/// the resource, its checkpoint, folders and files, the registry.
+/// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
+/// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
 pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
     let disks = DiskWork::of(differences);
     let stopped = resources::to_stop(differences, &disks);
     let mut tasks = [
-        resources::starts(differences, &stopped),
+        resources::start_tasks(differences, &stopped),
         machines::service_starts(differences),
-        cluster::additions(differences, &disks),
+        cluster::addition_tasks(differences, &disks),
         instances::tasks(differences),
-        resources::creations(differences, &disks),
-        cluster::settings(differences),
-        resources::settings(differences),
-        resources::checkpoints(differences, &stopped),
-        machines::contents(differences),
-        machines::services(differences),
-        machines::registries(differences),
+        resources::creation_tasks(differences, &disks),
+        cluster::setting_tasks(differences),
+        resources::setting_tasks(differences),
+        resources::checkpoint_tasks(differences, &stopped),
+        machines::file_tasks(differences),
+        machines::service_tasks(differences),
+        machines::registry_tasks(differences),
         disks.tasks(differences),
-        resources::stops(differences, &stopped),
+        resources::stop_tasks(differences, &stopped),
         regrouping::tasks(differences, &disks),
-        cluster::moves(differences),
+        cluster::move_tasks(differences),
         replicas::tasks(differences),
-        resources::removals(differences),
-        cluster::removals(differences),
+        resources::removal_tasks(differences),
+        cluster::removal_tasks(differences),
     ]
     .concat();
     tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
@@ -166,11 +168,12 @@ pub(super) fn of(differences: &Differences<'_>) -> Vec<Task> {
     tasks
 }
 
-/// Node after node, those with the fewest resources first, so that most move once and to a node that is updated.
-/// Replicas have an order of their own.
-pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
+/// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
+/// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
+/// instead.
+pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
     if !cluster.estate().availability_groups.is_empty() {
-        return in_sequence("patch", replicas::of_rolling_upgrade(cluster));
+        return in_sequence("patch", replicas::rolling_upgrade_tasks(cluster));
     }
     let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
     let mut nodes = cluster.description().names(Kind::Node);
@@ -184,7 +187,7 @@ pub(super) fn of_patching(cluster: &LiveCluster) -> Vec<Task> {
     in_sequence("patch", nodes.iter().flat_map(|node| patch_node(cluster, node)).collect())
 }
 
-/// A node that is down has no tasks.
+/// Builds the drain, update and resume tasks for one node; none if the node is down.
 fn patch_node(cluster: &LiveCluster, node: &str) -> Vec<Task> {
     let state = Setting::Node(node.to_owned());
     match cluster.read(&state) {
@@ -204,32 +207,35 @@ fn in_sequence(name: &str, tasks: Vec<Task>) -> Vec<Task> {
         .into_iter()
         .zip(1..)
         .map(|(task, turn)| {
-            task.after(Milestone::Turn, &format!("{name} {}", turn - 1))
-                .gives(Milestone::Turn, &format!("{name} {turn}"))
+            task.after(Milestone::SequencePosition, &format!("{name} {}", turn - 1))
+                .provides(Milestone::SequencePosition, &format!("{name} {turn}"))
         })
         .collect()
 }
 
 impl Differences<'_> {
-    /// What is wanted of one thing.
-    fn wanted_of(&self, kind: Kind, name: &str, fits: &dyn Fn(&Setting) -> bool) -> Vec<(Setting, Value)> {
+    /// Returns the desired changes to one object's settings that `fits` accepts.
+    fn changes_of(&self, kind: Kind, name: &str, fits: &dyn Fn(&Setting) -> bool) -> Vec<(Setting, Value)> {
         let is_its = |setting| {
-            let (of, holder) = holder_of(setting);
+            let (of, holder) = object_of(setting);
             of == kind && same_name(holder, name)
         };
         self.wanted.iter().filter(|(setting, _)| fits(setting) && is_its(setting)).cloned().collect()
     }
 
-    /// What an undo would have to set again of a thing that goes, last first.
-    fn lost_with(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
+    /// Returns the settings that are lost when an object is removed and that the undo must restore, in
+    /// reverse order.
+    fn settings_lost_with(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
         let all = self.current.settings_of(kind, name).into_iter().rev();
-        all.filter(|setting| is_plain(setting) || matches!(setting, Setting::Owner(_)))
+        all.filter(|setting| is_simple_setting(setting) || matches!(setting, Setting::Owner(_)))
             .map(|setting| (setting, Value::None))
             .collect()
     }
 
-    /// What is given up stays for as long as it can, and prolongs no outage. A new alternative starts after its dependent names it,
-    /// because the undo can take it out again only while it is offline.
+    /// Returns true if a change should happen as late as possible.
+    ///
+    /// Removals are deferred so that they do not prolong an outage. A new OR dependency starts only after its
+    /// dependent refers to it, because the undo can remove it only while it is offline.
     fn should_defer(&self, setting: &Setting, to: &Value) -> bool {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
@@ -247,8 +253,8 @@ impl Differences<'_> {
     }
 }
 
-/// A setting that is only stored.
-fn is_plain(setting: &Setting) -> bool {
+/// Returns true for properties, owner lists and dependencies, which are simply stored.
+fn is_simple_setting(setting: &Setting) -> bool {
     matches!(
         setting,
         Setting::Property(..)
@@ -258,7 +264,7 @@ fn is_plain(setting: &Setting) -> bool {
     )
 }
 
-/// Settings of one thing as one task.
+/// Builds one task that changes several settings of one object.
 fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
     let label = |(setting, _): &(Setting, Value)| match setting {
         Setting::Property(_, property) => property.name.to_owned(),
@@ -275,5 +281,5 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
         [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
         all => format!("Change {} settings of {name}", all.len()),
     })
-    .set_all(writes, Tie::None)
+    .set_all(writes, Lifecycle::Kept)
 }

@@ -1,4 +1,5 @@
-//! Resources that change their role. Both roles must be on one node for that (`wsfc:W-GRP-06`), so one may have to visit the other.
+//! Plan tasks that move resources to another role. Both roles must be on the same node for that
+//! (`wsfc:W-GRP-06`), so one may have to move there temporarily.
 
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
@@ -9,21 +10,23 @@ use super::resources::witness_kind;
 use super::{Task, in_sequence};
 use crate::plan::planner::differences::Differences;
 
+/// The move of a resource from one role to another.
 struct Regrouping<'a> {
     resource: &'a str,
     from: &'a str,
     to: &'a str,
-    visit: Option<Visit<'a>>,
+    visit: Option<TemporaryMove<'a>>,
 }
 
+/// The move of the `guest` role to the node of the `host` role, so that they can exchange a resource.
 #[derive(Clone, Copy)]
-struct Visit<'a> {
+struct TemporaryMove<'a> {
     guest: &'a str,
     host: &'a str,
     node: &'a str,
 }
 
-/// In the order in which they happen.
+/// Returns the resources that change their role, in the order of their moves.
 fn regroupings<'a>(all: &'a Differences<'_>) -> Vec<Regrouping<'a>> {
     let estate = all.current.estate();
     let weight = |role: &str| {
@@ -37,7 +40,7 @@ fn regroupings<'a>(all: &'a Differences<'_>) -> Vec<Regrouping<'a>> {
     for wanted in &all.wanted {
         let (Setting::Resource(resource), Value::Resource { role: to, .. }) = wanted else { continue };
         // Set-ClusterQuorum takes its disk from Available Storage, and puts it back there.
-        if !all.stays(Kind::Resource, resource) || witness_kind(&all.desired, resource).is_some() {
+        if !all.is_in_both(Kind::Resource, resource) || witness_kind(&all.desired, resource).is_some() {
             continue;
         }
         let from = witness_kind(all.current, resource)
@@ -53,14 +56,14 @@ fn regroupings<'a>(all: &'a Differences<'_>) -> Vec<Regrouping<'a>> {
             .or(all.current.owner(host));
         let visit = node
             .filter(|_| !roles.iter().any(|role| same_name(role, AVAILABLE_STORAGE)))
-            .map(|node| Visit { guest, host, node });
+            .map(|node| TemporaryMove { guest, host, node });
         found.push(Regrouping { resource, from, to, visit });
     }
     found
 }
 
-/// The nodes on which a role meets others.
-pub(super) fn visits<'a>(all: &'a Differences<'_>, role: &str) -> Vec<&'a str> {
+/// Returns the nodes that a role temporarily moves to, in order to exchange resources with another role.
+pub(super) fn temporary_nodes<'a>(all: &'a Differences<'_>, role: &str) -> Vec<&'a str> {
     regroupings(all)
         .iter()
         .filter_map(|one| one.visit)
@@ -69,13 +72,13 @@ pub(super) fn visits<'a>(all: &'a Differences<'_>, role: &str) -> Vec<&'a str> {
         .collect()
 }
 
-/// Each node that the roles of a resource are on at some time; none if it stays where it is.
-pub(super) fn nodes_on_the_way(all: &Differences<'_>, resource: &str) -> Vec<String> {
+/// Returns every node that a resource's old or new role is on during the plan. Empty if there is only one.
+pub(super) fn visited_nodes(all: &Differences<'_>, resource: &str) -> Vec<String> {
     let roles = [all.current, &all.desired].map(|cluster| cluster.description().role_of(resource));
     let mut nodes: Vec<String> = roles
         .iter()
         .filter(|role| !same_name(role, AVAILABLE_STORAGE))
-        .flat_map(|role| visits(all, role).into_iter().chain(all.current.owner(role)))
+        .flat_map(|role| temporary_nodes(all, role).into_iter().chain(all.current.owner(role)))
         .map(str::to_owned)
         .collect();
     nodes.extend(all.target(&Setting::Owner(roles[1].to_owned())).map(Value::to_string));
@@ -87,14 +90,14 @@ pub(super) fn nodes_on_the_way(all: &Differences<'_>, resource: &str) -> Vec<Str
 pub(super) fn tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
     let mut tasks = Vec::new();
     let mut regroupings = regroupings(all);
-    // A disk leaves only after the one that gets its files has come.
+    // An old disk leaves the role only after the disk that gets its files has arrived.
     regroupings.sort_by_key(|one| disks.moves_files_of(one.resource));
     for Regrouping { resource, from, to, visit } in regroupings {
         let (setting, wanted) = (
             Setting::Resource(resource.to_owned()),
             all.desired.read(&Setting::Resource(resource.to_owned())),
         );
-        // It may have come along with another.
+        // The resource may already have moved along with one of its dependencies.
         let ready = |title| {
             Task { unless: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
                 .after(RoleCreated, to)
@@ -104,7 +107,7 @@ pub(super) fn tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
                 .after(WitnessSet, "")
                 .after(OwnersWidened, "")
         };
-        if let Some(Visit { guest, host, node }) = visit {
+        if let Some(TemporaryMove { guest, host, node }) = visit {
             tasks.push(
                 ready(format!("Move the role {host} to {node}"))
                     .set(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
@@ -117,11 +120,11 @@ pub(super) fn tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
         tasks.push(
             ready(format!("Move {resource} into the role {to}"))
                 .set(setting.clone(), wanted.clone())
-                .gives(Regrouped, resource)
-                .gives(Configured, resource)
-                .gives(RoleEmptied, from)
-                .gives(RoleRegrouped, from)
-                .gives(RoleRegrouped, to),
+                .provides(Regrouped, resource)
+                .provides(Configured, resource)
+                .provides(RoleEmptied, from)
+                .provides(RoleRegrouped, from)
+                .provides(RoleRegrouped, to),
         );
     }
     in_sequence("regrouping", tasks)

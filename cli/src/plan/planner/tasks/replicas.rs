@@ -1,4 +1,4 @@
-//! Tasks for availability groups with replicas: a rolling upgrade, other modes, another primary.
+//! Plan tasks for availability groups with replicas: rolling upgrades, mode changes and failovers.
 
 use callboard_sim::decisions::availability::GroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
@@ -18,7 +18,7 @@ const ASYNCHRONOUS: ModeChange = ModeChange::Availability(AvailabilityMode::Asyn
 const AUTOMATIC: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
 const MANUAL: ModeChange = ModeChange::Failover(FailoverMode::Manual);
 
-fn work(group: GroupView<'_>, replica: ReplicaId, operation: ReplicaOperation) -> Task {
+fn replica_task(group: GroupView<'_>, replica: ReplicaId, operation: ReplicaOperation) -> Task {
     let (replica, group) = (group.estate.replicas[replica].server_name.clone(), name_of(group).to_owned());
     let title = match &operation {
         ReplicaOperation::SetMode { to, .. } => {
@@ -43,7 +43,7 @@ fn set_mode(group: GroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
         AUTOMATIC => MANUAL,
         MANUAL => AUTOMATIC,
     };
-    work(group, replica, ReplicaOperation::SetMode { from, to })
+    replica_task(group, replica, ReplicaOperation::SetMode { from, to })
 }
 
 fn fail_over(group: GroupView<'_>, node: &str) -> Task {
@@ -55,8 +55,8 @@ fn node_of(group: GroupView<'_>, replica: ReplicaId) -> &str {
     &group.estate.cluster.nodes[group.node_of(replica)].name
 }
 
-/// The steps of `what-if patch` (`ag:AG-100`).
-pub(super) fn of_rolling_upgrade(cluster: &LiveCluster) -> Vec<Task> {
+/// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
+pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let group_of = |replica: ReplicaId| {
         groups(cluster).find(|one| one.group.replicas.contains(&replica)).expect("a replica has a group")
@@ -68,7 +68,7 @@ pub(super) fn of_rolling_upgrade(cluster: &LiveCluster) -> Vec<Task> {
             UpgradeStep::FailOver(replica) => {
                 let group = group_of(replica);
                 failovers += 1;
-                tasks.push(work(group, replica, ReplicaOperation::Synchronize(failovers)));
+                tasks.push(replica_task(group, replica, ReplicaOperation::Synchronize(failovers)));
                 tasks.push(fail_over(group, node_of(group, replica)));
             }
             UpgradeStep::MoveInstance(role, node) => {
@@ -84,37 +84,39 @@ pub(super) fn of_rolling_upgrade(cluster: &LiveCluster) -> Vec<Task> {
     tasks
 }
 
-/// The work on every availability group, one after the other.
+/// Builds the tasks for all availability groups, as one sequence.
 pub(super) fn tasks(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks = Vec::new();
     for old in groups(all.current) {
         if all.desired.resource(name_of(old)).is_ok() {
             tasks.extend(GroupChange::of(all, old).tasks());
         } else {
-            tasks.extend(old.secondaries().chain([old.primary()]).map(|id| remove(all, old, id)));
+            tasks.extend(old.secondaries().chain([old.primary()]).map(|id| remove_replica(all, old, id)));
         }
     }
     for new in groups(&all.desired).filter(|new| all.current.resource(name_of(*new)).is_err()) {
-        tasks.extend([new.primary()].into_iter().chain(new.secondaries()).map(|id| add(all, new, id)));
+        tasks
+            .extend([new.primary()].into_iter().chain(new.secondaries()).map(|id| add_replica(all, new, id)));
     }
     in_sequence("replicas", tasks)
 }
 
-fn table(cluster: &LiveCluster, group: GroupView<'_>, replica: ReplicaId) -> serde_json::Value {
+fn replica_settings(cluster: &LiveCluster, group: GroupView<'_>, replica: ReplicaId) -> serde_json::Value {
     cluster.description().replica(name_of(group), &group.estate.replicas[replica].server_name).clone()
 }
 
-fn add(all: &Differences<'_>, new: GroupView<'_>, replica: ReplicaId) -> Task {
-    work(new, replica, ReplicaOperation::Add(table(&all.desired, new, replica)))
+fn add_replica(all: &Differences<'_>, new: GroupView<'_>, replica: ReplicaId) -> Task {
+    replica_task(new, replica, ReplicaOperation::Add(replica_settings(&all.desired, new, replica)))
         .after(NodesAdded, "")
         .after(Created, name_of(new))
 }
 
-fn remove(all: &Differences<'_>, old: GroupView<'_>, replica: ReplicaId) -> Task {
-    work(old, replica, ReplicaOperation::Remove(table(all.current, old, replica))).gives(NodesFree, "")
+fn remove_replica(all: &Differences<'_>, old: GroupView<'_>, replica: ReplicaId) -> Task {
+    replica_task(old, replica, ReplicaOperation::Remove(replica_settings(all.current, old, replica)))
+        .provides(NodesFree, "")
 }
 
-/// A replica of the current estate, of the desired one, or of both.
+/// The planned change of one replica, which may also be new or removed.
 #[derive(Clone, Copy)]
 struct ReplicaChange<'a> {
     /// The group in the estate that `id` belongs to: the current one, unless the replica is new.
@@ -124,23 +126,23 @@ struct ReplicaChange<'a> {
     is_removed: bool,
     from: ReplicaModes,
     to: ReplicaModes,
-    /// Whether it is the source or the target of the failover.
+    /// Whether the replica is the source or the target of the failover.
     fails_over: bool,
 }
 
 impl ReplicaChange<'_> {
-    /// Whether it is synchronous at some point.
+    /// Returns true if the replica is synchronous at any point of the plan.
     fn is_ever_synchronous(&self) -> bool {
         self.from.is_synchronous() || self.to.is_synchronous() || self.fails_over
     }
 }
 
-/// An availability group that is in both estates.
+/// The planned changes of an availability group that exists in both estates.
 struct GroupChange<'a> {
     all: &'a Differences<'a>,
     old: GroupView<'a>,
     replicas: Vec<ReplicaChange<'a>>,
-    /// The node that is to own its role, if that changes.
+    /// The new owner node of the group's role, if that changes.
     owner: Option<String>,
     /// The position in `replicas` of the new primary, if that changes.
     target: Option<usize>,
@@ -199,8 +201,9 @@ impl<'a> GroupChange<'a> {
             || count(|one| one.to.is_automatic()) > limits.automatic
     }
 
-    /// Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL comes first and AUTOMATIC last. A synchronous
-    /// copy is given up after the new ones are there, unless the limits leave no room for both.
+    /// Orders the group's tasks. Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL is set
+    /// first and AUTOMATIC last. An old synchronous replica is dropped after the new ones are added, unless
+    /// the replica limits forbid having both.
     fn tasks(&self) -> Vec<Task> {
         let is_full = self.exceeds_limits();
         let yields_early = |one: &ReplicaChange<'_>| is_full && !one.fails_over;
@@ -213,7 +216,7 @@ impl<'a> GroupChange<'a> {
         };
         let give_up = |is_early: bool| -> Vec<Task> {
             let task = |one: &ReplicaChange<'_>| match one.is_removed {
-                true => Some(remove(self.all, one.group, one.id)),
+                true => Some(remove_replica(self.all, one.group, one.id)),
                 false => (one.is_ever_synchronous() && !one.to.is_synchronous())
                     .then(|| set_mode(one.group, one.id, ASYNCHRONOUS)),
             };
@@ -225,7 +228,7 @@ impl<'a> GroupChange<'a> {
             self.replicas
                 .iter()
                 .filter(|one| one.is_new)
-                .map(|one| add(self.all, one.group, one.id))
+                .map(|one| add_replica(self.all, one.group, one.id))
                 .collect(),
             self.old.group.replicas.iter().flat_map(|id| self.other_keys(*id)).collect(),
             set(SYNCHRONOUS, |one| one.is_ever_synchronous() && !one.from.is_synchronous()),
@@ -239,17 +242,19 @@ impl<'a> GroupChange<'a> {
     fn other_keys(&self, replica: ReplicaId) -> Vec<Task> {
         let (old, desired) = (self.old, &self.all.desired);
         let Some(id) = counterpart(old, replica, desired) else { return Vec::new() };
-        let (from, to) = (table(self.all.current, old, replica), table(desired, old, replica));
+        let (from, to) =
+            (replica_settings(self.all.current, old, replica), replica_settings(desired, old, replica));
         keys_to_change(&old.estate.replicas[replica], &desired.estate().replicas[id])
             .into_iter()
-            // An account that the replica does not state is that of a service, which has its own task.
+            // If the replica states no account, it uses that of its service, which has its own task.
             .filter(|key| *key != Key::ReplicaAccount || !to[*key].is_null())
             .map(|key| ReplicaOperation::SetKey { key, from: from[key].clone(), to: to[key].clone() })
-            .map(|operation| work(old, replica, operation))
+            .map(|operation| replica_task(old, replica, operation))
             .collect()
     }
 
-    /// The group follows a failover cluster instance by itself (`ag:AG-92`), so instances move first.
+    /// Builds the failover tasks. They wait for the moves of failover cluster instances, because the group
+    /// follows its instance automatically (`ag:AG-92`).
     fn failover(&self) -> Vec<Task> {
         let Some(node) = &self.owner else { return Vec::new() };
         let (estate, role) = (self.old.estate, role_of(self.old));
@@ -260,9 +265,9 @@ impl<'a> GroupChange<'a> {
         let instances: Vec<String> = self.old.group.replicas.iter().filter_map(role_of_instance).collect();
         let target = self.target.map(|at| self.replicas[at]);
         target
-            .map(|one| work(one.group, one.id, ReplicaOperation::Synchronize(1)))
+            .map(|one| replica_task(one.group, one.id, ReplicaOperation::Synchronize(1)))
             .into_iter()
-            .chain([fail_over(self.old, node).gives(RolePlaced, role).gives(NodesFree, "")])
+            .chain([fail_over(self.old, node).provides(RolePlaced, role).provides(NodesFree, "")])
             .map(|task| task.after_all(RolePlaced, &instances))
             .collect()
     }

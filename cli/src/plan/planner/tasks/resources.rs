@@ -1,4 +1,4 @@
-//! Tasks for resources.
+//! Plan tasks that create, configure, start, stop and remove cluster resources.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +8,14 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
-use super::disks::{DiskWork, volumes};
-use super::regrouping::nodes_on_the_way;
-use super::{Task, is_plain, machines, setting_task};
+use super::disks::{DiskWork, volumes_setting};
+use super::regrouping::visited_nodes;
+use super::{Task, is_simple_setting, machines, setting_task};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::Tie;
+use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{addresses, services};
 
-pub(super) fn has(names: &[String], name: &str) -> bool {
+pub(super) fn contains_name(names: &[String], name: &str) -> bool {
     names.iter().any(|one| same_name(one, name))
 }
 
@@ -27,8 +27,8 @@ fn providers(cluster: &LiveCluster, resource: &str) -> Vec<String> {
     cluster.description().dependencies(resource).concat()
 }
 
-/// The resources that a resource depends on, directly or not.
-pub(super) fn below<'a>(
+/// Returns the resources that a resource depends on, directly or indirectly.
+pub(super) fn all_providers<'a>(
     cluster: &'a LiveCluster,
     resource: &str,
 ) -> impl Iterator<Item = &'a Resource> + use<'a> {
@@ -40,22 +40,23 @@ pub(super) fn below<'a>(
     seen.into_iter().map(|one| &resources[one])
 }
 
-/// Whether an instance loses all the names, or all the addresses, on which it listens. It binds new ones only when it starts.
+/// Returns true if an instance loses all network names, or all addresses, that it listens on. It binds new
+/// ones only at startup.
 fn loses_endpoints(all: &Differences<'_>, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
         |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
     ];
-    let later: Vec<String> = below(&all.desired, instance).map(|one| one.name.clone()).collect();
+    let later: Vec<String> = all_providers(&all.desired, instance).map(|one| one.name.clone()).collect();
     kinds.iter().any(|is_of_kind| {
-        let used =
-            below(all.current, instance).filter(|one| is_of_kind(one) && is_online(all.current, &one.name));
-        used.map(|one| has(&later, &one.name)).max() == Some(false)
+        let used = all_providers(all.current, instance)
+            .filter(|one| is_of_kind(one) && is_online(all.current, &one.name));
+        used.map(|one| contains_name(&later, &one.name)).max() == Some(false)
     })
 }
 
-/// The instances that have to restart for other names or addresses.
-fn rebinding(all: &Differences<'_>) -> Vec<String> {
+/// Returns the instances that must restart to bind new network names or addresses.
+fn instances_to_rebind(all: &Differences<'_>) -> Vec<String> {
     let instances = all.current.estate().resources.iter().filter(|one| services::is_instance(one));
     instances.map(|one| one.name.clone()).filter(|name| loses_endpoints(all, name)).collect()
 }
@@ -77,7 +78,8 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
     }
 }
 
-/// The resources of one estate that the other lacks, but for those that `Set-ClusterQuorum` makes and removes.
+/// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
+/// and removes.
 fn only_in(all: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
     let names = all
         .wanted
@@ -86,7 +88,7 @@ fn only_in(all: &Differences<'_>, cluster: &LiveCluster) -> Vec<String> {
     names
         .filter(|name| {
             cluster.resource(name).is_ok()
-                && !all.stays(Kind::Resource, name)
+                && !all.is_in_both(Kind::Resource, name)
                 && !matches!(witness_kind(cluster, name), Some(Witness::Share(_) | Witness::Cloud))
         })
         .cloned()
@@ -97,22 +99,23 @@ fn needs_restart(setting: &Setting) -> bool {
     matches!(setting, Setting::Property(..) | Setting::Other { .. }) && setting.effect().needs_restart()
 }
 
-/// Whether a resource loses a dependency on an alternative that is online, which it can't while it runs (`wsfc:W-DEP-10`).
-fn loses_alternative(all: &Differences<'_>, name: &str, to: &Value) -> bool {
+/// Returns true if a resource loses an OR dependency that is online. Windows refuses that while the resource
+/// runs (`wsfc:W-DEP-10`).
+fn loses_or_dependency(all: &Differences<'_>, name: &str, to: &Value) -> bool {
     all.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(|one| {
         is_online(all.current, one)
-            && !(has(&to.names(), one) && all.stays(Kind::Resource, one))
+            && !(contains_name(&to.names(), one) && all.is_in_both(Kind::Resource, one))
             && !may_stop_first(all, name, one)
     })
 }
 
-/// Whether a provider goes offline for good, and another alternative carries its dependent meanwhile.
+/// Returns true if `provider` goes offline permanently while another OR dependency keeps `dependent` online.
 fn may_stop_first(all: &Differences<'_>, dependent: &str, provider: &str) -> bool {
     let carries = |other: &String| {
-        all.stays(Kind::Resource, other)
+        all.is_in_both(Kind::Resource, other)
             && is_online(all.current, other)
             && is_online(&all.desired, other)
-            && has(&providers(&all.desired, dependent), other)
+            && contains_name(&providers(&all.desired, dependent), other)
     };
     !is_online(&all.desired, provider)
         && all
@@ -120,73 +123,76 @@ fn may_stop_first(all: &Differences<'_>, dependent: &str, provider: &str) -> boo
             .description()
             .dependencies(dependent)
             .iter()
-            .all(|any| !has(any, provider) || any.iter().any(carries))
+            .all(|any| !contains_name(any, provider) || any.iter().any(carries))
 }
 
-/// What is online and has to stop, for good or for a while, with all that can't run without it.
+/// Returns the online resources that must stop, temporarily or permanently, including their dependents.
 pub(super) fn to_stop(all: &Differences<'_>, disks: &DiskWork) -> Vec<String> {
     let mut open = only_in(all, all.current);
     open.extend(machines::resources_to_restart(all));
     open.extend(disks.users().cloned());
-    open.extend(rebinding(all));
+    open.extend(instances_to_rebind(all));
     for (setting, to) in &all.wanted {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => open.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
                 open.push(name.clone());
             }
-            Setting::Dependencies(name) if loses_alternative(all, name, to) => open.push(name.clone()),
+            Setting::Dependencies(name) if loses_or_dependency(all, name, to) => open.push(name.clone()),
             _ => {}
         }
     }
     let mut stopped = Vec::new();
     while let Some(name) = open.pop() {
-        if !is_online(all.current, &name) || has(&stopped, &name) {
+        if !is_online(all.current, &name) || contains_name(&stopped, &name) {
             continue;
         }
         stopped.push(name.clone());
         let has_no_other = |any: &Vec<String>| {
-            has(any, &name) && any.iter().all(|one| has(&stopped, one) || !is_online(all.current, one))
+            contains_name(any, &name)
+                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(all.current, one))
         };
         open.extend(dependents(all.current, &name).into_iter().filter(|one| {
-            (has(&providers(&all.desired, one), &name) || may_stop_first(all, one, &name))
+            (contains_name(&providers(&all.desired, one), &name) || may_stop_first(all, one, &name))
                 && all.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
     stopped
 }
 
-pub(super) fn stops(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn stop_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     stopped
         .iter()
         .map(|name| {
             let (stopping, running): (Vec<_>, Vec<_>) =
-                dependents(all.current, name).into_iter().partition(|one| has(stopped, one));
-            let letting_go: Vec<_> = running
+                dependents(all.current, name).into_iter().partition(|one| contains_name(stopped, one));
+            let detaching: Vec<_> = running
                 .into_iter()
-                .filter(|one| !has(&providers(&all.desired, one), name) && !may_stop_first(all, one, name))
+                .filter(|one| {
+                    !contains_name(&providers(&all.desired, one), name) && !may_stop_first(all, one, name)
+                })
                 .collect();
             let task = Task::new(format!("Take {name} offline"))
                 .set(Setting::State(name.clone()), Value::OFFLINE)
                 .after_all(Stopped, &stopping)
                 .after(Prepared, name)
                 .after(FilesMoved, name)
-                .after_all(DependenciesRemoved, &letting_go)
-                .gives(Stopped, name);
+                .after_all(DependenciesRemoved, &detaching)
+                .provides(Stopped, name);
             if witness_kind(all.current, name).is_some() { task.after(WitnessSet, "") } else { task }
         })
         .collect()
 }
 
-pub(super) fn starts(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn start_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     let mut tasks = Vec::new();
     for name in
         all.desired.description().names(Kind::Resource).iter().filter(|name| is_online(&all.desired, name))
     {
         let state = Setting::State(name.clone());
-        if !has(stopped, name) && all.target(&state).is_none()
+        if !contains_name(stopped, name) && all.target(&state).is_none()
             || matches!(witness_kind(&all.desired, name), Some(Witness::Share(_) | Witness::Cloud))
-                && !has(stopped, name)
+                && !contains_name(stopped, name)
         {
             continue;
         }
@@ -196,9 +202,9 @@ pub(super) fn starts(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
             .after(Stopped, name)
             .after(Configured, name)
             .after_all(Started, &providers(&all.desired, name))
-            .gives(Started, name);
-        // One outage is better than two.
-        tasks.push(if has(stopped, name) {
+            .provides(Started, name);
+        // A stopped resource starts only after its role has moved, to avoid a second outage.
+        tasks.push(if contains_name(stopped, name) {
             task.after(RolePlaced, all.desired.description().role_of(name))
         } else {
             task
@@ -207,8 +213,9 @@ pub(super) fn starts(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     tasks
 }
 
-/// With its policies in the same step: by the defaults, a new resource that fails moves its whole role.
-pub(super) fn creations(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
+/// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
+/// resource fails over its whole role.
+pub(super) fn creation_tasks(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
     only_in(all, &all.desired)
         .iter()
         .map(|name| {
@@ -222,75 +229,82 @@ pub(super) fn creations(all: &Differences<'_>, disks: &DiskWork) -> Vec<Task> {
                 role: role.to_owned(),
             };
             let providers = providers(&all.desired, name);
-            let limited_later = !possible_owners(all, name).is_empty();
+            let limited_later = !possible_owner_tasks(all, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
-                is_plain(setting) && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
+                is_simple_setting(setting)
+                    && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
             Task::new(format!("Create the resource {name} in the role {role}, offline"))
                 .set(Setting::Resource(name.clone()), resource)
-                // The old disk still has its letter.
-                .implying(Vec::from_iter(disks.reletters(name).then(|| (volumes(name), Value::None))))
-                .set_all(all.wanted_of(Kind::Resource, name, &is_set_at_once), Tie::Creation)
+                // The new disk has no letter yet, because the old disk still holds it.
+                .implying(Vec::from_iter(
+                    disks.changes_letter(name).then(|| (volumes_setting(name), Value::None)),
+                ))
+                .set_all(all.changes_of(Kind::Resource, name, &is_set_at_once), Lifecycle::Created)
                 .after(RoleCreated, role)
                 .after(Removed, name)
                 .after(ServicesInstalled, "")
                 .after(NodesAdded, "")
                 .after_all(Created, &providers)
                 .after_all(Regrouped, &providers)
-                .gives(Created, name)
+                .provides(Created, name)
         })
         .collect()
 }
 
-pub(super) fn removals(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn removal_tasks(all: &Differences<'_>) -> Vec<Task> {
     only_in(all, all.current)
         .iter()
         .map(|name| {
             let (old, providers) = (all.current.description(), providers(all.current, name));
             let is_in_the_way = providers.iter().any(|one| {
-                all.stays(Kind::Resource, one)
+                all.is_in_both(Kind::Resource, one)
                     && !same_name(old.role_of(one), all.desired.description().role_of(one))
             });
             let task = Task::new(format!("Remove the resource {name}"))
-                .set_all(all.lost_with(Kind::Resource, name), Tie::Removal)
+                .set_all(all.settings_lost_with(Kind::Resource, name), Lifecycle::Removed)
                 .set(Setting::Resource(name.clone()), Value::None)
                 .after(Stopped, name)
                 .after(Released, name)
                 .after(CheckpointRemoved, name)
                 .after(FilesMoved, name)
-                .gives(Removed, name)
-                .gives_all(Released, &providers)
-                .gives(RoleEmptied, old.role_of(name))
-                .gives(NodesFree, "");
-            if is_in_the_way { task.gives(Detached, old.role_of(name)) } else { task }
+                .provides(Removed, name)
+                .provides_all(Released, &providers)
+                .provides(RoleEmptied, old.role_of(name))
+                .provides(NodesFree, "");
+            if is_in_the_way { task.provides(Detached, old.role_of(name)) } else { task }
         })
         .collect()
 }
 
-pub(super) fn settings(all: &Differences<'_>) -> Vec<Task> {
+pub(super) fn setting_tasks(all: &Differences<'_>) -> Vec<Task> {
     let mut tasks: Vec<Task> =
-        only_in(all, &all.desired).iter().flat_map(|name| possible_owners(all, name)).collect();
-    for name in
-        all.desired.description().names(Kind::Resource).iter().filter(|name| all.stays(Kind::Resource, name))
+        only_in(all, &all.desired).iter().flat_map(|name| possible_owner_tasks(all, name)).collect();
+    for name in all
+        .desired
+        .description()
+        .names(Kind::Resource)
+        .iter()
+        .filter(|name| all.is_in_both(Kind::Resource, name))
     {
         let task =
-            |fits: &dyn Fn(&Setting) -> bool| setting_task(name, all.wanted_of(Kind::Resource, name, fits));
+            |fits: &dyn Fn(&Setting) -> bool| setting_task(name, all.changes_of(Kind::Resource, name, fits));
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
         tasks.extend(
-            while_offline(all, name)
+            restart_setting_tasks(all, name)
                 .into_iter()
-                .map(|task| task.after(Stopped, name).gives(Configured, name)),
+                .map(|task| task.after(Stopped, name).provides(Configured, name)),
         );
-        tasks.extend(possible_owners(all, name));
-        tasks.extend(dependencies(all, name));
+        tasks.extend(possible_owner_tasks(all, name));
+        tasks.extend(dependency_tasks(all, name));
     }
     tasks
 }
 
-/// The settings that count only from the next start.
-fn while_offline(all: &Differences<'_>, name: &str) -> Vec<Task> {
+/// Builds the tasks for the settings that take effect only at the resource's next start.
+fn restart_setting_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = all
-        .wanted_of(Kind::Resource, name, &needs_restart)
+        .changes_of(Kind::Resource, name, &needs_restart)
         .into_iter()
         .partition(|(setting, _)| matches!(setting, Setting::Property(..)));
     let mut tasks = Vec::from_iter(new_subnet(all, name, &mut properties));
@@ -308,17 +322,18 @@ fn while_offline(all: &Differences<'_>, name: &str) -> Vec<Task> {
     tasks
 }
 
-/// Takes address, network and mask out of the properties if the subnet changes. Windows accepts them only together.
+/// If the subnet changes, moves address, network and mask from `properties` into one task. Windows accepts
+/// them only together.
 fn new_subnet(all: &Differences<'_>, name: &str, properties: &mut Vec<(Setting, Value)>) -> Option<Task> {
     let address = addresses::property(name, Key::Address);
     let to = all.target(&address)?.clone();
-    let companions = addresses::companions(all.current, &all.desired, name);
+    let companions = addresses::subnet_changes(all.current, &all.desired, name);
     if companions.is_empty() {
         return None;
     }
     properties
         .retain(|(setting, _)| !matches!(setting.key(), Some(Key::Address | Key::Network | Key::SubnetMask)));
-    // An estate that leaves a key out goes on deriving its value.
+    // A key that neither estate states is not written, so that its value is still derived.
     let stated = [Key::Network, Key::SubnetMask].into_iter().filter_map(|key| {
         let setting = addresses::property(name, key);
         let value =
@@ -336,40 +351,49 @@ fn new_subnet(all: &Differences<'_>, name: &str, properties: &mut Vec<(Setting, 
     )
 }
 
-/// The account of an instance on each node that lists its service. SQL Server Configuration Manager changes them all.
+/// Returns an instance's service account setting on each node that lists the service. SQL Server
+/// Configuration Manager changes them all at once.
 fn service_accounts(all: &Differences<'_>, instance: &str) -> Vec<Setting> {
     let Some(service) =
         services::instance_of(all.current, instance).map(|one| services::engine_service(&one))
     else {
         return Vec::new();
     };
-    let nodes =
-        all.current.description().names(Kind::Node).into_iter().filter(|node| all.stays(Kind::Node, node));
+    let nodes = all
+        .current
+        .description()
+        .names(Kind::Node)
+        .into_iter()
+        .filter(|node| all.is_in_both(Kind::Node, node));
     nodes
         .map(|node| Setting::ServiceAccount { node, service: service.clone() })
         .filter(|account| all.current.read(account) != Value::None)
         .collect()
 }
 
-/// A resource has to be allowed on each node that its role passes, so its list may first grow and shrink at the end.
-fn possible_owners(all: &Differences<'_>, name: &str) -> Vec<Task> {
-    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), nodes_on_the_way(all, name));
+/// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
+/// visits, so the list may first grow and then shrink.
+fn possible_owner_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
+    let (setting, visited) = (Setting::PossibleOwners(name.to_owned()), visited_nodes(all, name));
     let (mut wide, wanted) = (all.current.read(&setting).names(), all.target(&setting).map(Value::names));
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
             .after(NodesAdded, "")
-            .gives(NodesFree, "")
+            .provides(NodesFree, "")
     };
-    if let Some(wanted) = wanted.clone().filter(|wanted| visited.iter().all(|node| has(wanted, node))) {
+    if let Some(wanted) =
+        wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
+    {
         return all
-            .stays(Kind::Resource, name)
-            .then(|| task(wanted).gives(OwnersWidened, ""))
+            .is_in_both(Kind::Resource, name)
+            .then(|| task(wanted).provides(OwnersWidened, ""))
             .into_iter()
             .collect();
     }
     let is_limited =
-        all.stays(Kind::Resource, name) && all.current.description().states(name, Key::PossibleOwners);
-    let lacking: Vec<String> = visited.into_iter().filter(|node| is_limited && !has(&wide, node)).collect();
+        all.is_in_both(Kind::Resource, name) && all.current.description().states(name, Key::PossibleOwners);
+    let lacking: Vec<String> =
+        visited.into_iter().filter(|node| is_limited && !contains_name(&wide, node)).collect();
     let last = wanted.or((!lacking.is_empty()).then(|| wide.clone()));
     let last = last.map(|nodes| {
         task(nodes)
@@ -380,44 +404,53 @@ fn possible_owners(all: &Differences<'_>, name: &str) -> Vec<Task> {
     });
     let first = (!lacking.is_empty()).then(|| {
         wide.extend(lacking);
-        task(wide).gives(OwnersWidened, "")
+        task(wide).provides(OwnersWidened, "")
     });
     first.into_iter().chain(last).collect()
 }
 
-fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
+fn dependency_tasks(all: &Differences<'_>, name: &str) -> Vec<Task> {
     let (old, new, setting) =
         (all.current.description(), all.desired.description(), Setting::Dependencies(name.to_owned()));
     let task = |parts| {
-        let mut instances = rebinding(all);
-        instances.retain(|instance| below(all.current, instance).any(|one| same_name(&one.name, name)));
+        let mut instances = instances_to_rebind(all);
+        instances
+            .retain(|instance| all_providers(all.current, instance).any(|one| same_name(&one.name, name)));
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
             .after_all(Stopped, &instances)
-            .gives_all(Configured, &instances)
+            .provides_all(Configured, &instances)
             .after(Stopped, name)
             .after(Prepared, name)
-            .gives(Configured, name)
+            .provides(Configured, name)
     };
-    // One command from the old expression to the new is best. But a resource that changes its role would take old providers
-    // along, and one that is made anew can't stay in the expression.
-    let is_rearranged = all.wanted.iter().any(|(one, _)| matches!(one, Setting::Resource(name) if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)));
+    // Normally one command replaces the expression. Old dependencies are removed first if a resource changes
+    // its role, which would drag them along, or is re-created.
+    let is_rearranged = all.wanted.iter().any(|(one, _)| {
+        matches!(
+            one,
+            Setting::Resource(name)
+                if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)
+        )
+    });
     let wanted = providers(&all.desired, name);
-    let must_part =
-        |provider: &String| is_rearranged && !(all.stays(Kind::Resource, provider) && has(&wanted, provider));
-    let (parting, staying): (Vec<_>, Vec<_>) = providers(all.current, name).into_iter().partition(must_part);
+    let must_be_removed = |provider: &String| {
+        is_rearranged && !(all.is_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
+    };
+    let (removed, staying): (Vec<_>, Vec<_>) =
+        providers(all.current, name).into_iter().partition(must_be_removed);
     let mut tasks = Vec::new();
-    if !parting.is_empty() {
+    if !removed.is_empty() {
         let mut kept = old.dependencies(name);
-        kept.iter_mut().for_each(|any| any.retain(|provider| !has(&parting, provider)));
+        kept.iter_mut().for_each(|any| any.retain(|provider| !contains_name(&removed, provider)));
         kept.retain(|any| !any.is_empty());
         tasks.push(
             task(kept)
-                .gives(DependenciesRemoved, name)
-                .gives(Detached, old.role_of(name))
-                .gives_all(Released, &parting),
+                .provides(DependenciesRemoved, name)
+                .provides(Detached, old.role_of(name))
+                .provides_all(Released, &removed),
         );
     }
-    if !parting.is_empty() || all.target(&setting).is_some() {
+    if !removed.is_empty() || all.target(&setting).is_some() {
         let last = task(new.dependencies(name))
             .after(Detached, old.role_of(name))
             .after(Regrouped, name)
@@ -426,13 +459,13 @@ fn dependencies(all: &Differences<'_>, name: &str) -> Vec<Task> {
         tasks.push(if is_rearranged {
             last
         } else {
-            last.gives(DependenciesRemoved, name).gives_all(Released, &staying)
+            last.provides(DependenciesRemoved, name).provides_all(Released, &staying)
         });
     }
     tasks
 }
 
-pub(super) fn checkpoints(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn checkpoint_tasks(all: &Differences<'_>, stopped: &[String]) -> Vec<Task> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
@@ -440,20 +473,28 @@ pub(super) fn checkpoints(all: &Differences<'_>, stopped: &[String]) -> Vec<Task
             .set(setting(name, key), Value::PRESENT)
             .after(Created, name)
             .after(CheckpointRemoved, name)
-            .gives(Configured, name)
+            .provides(Configured, name)
     };
     let mut tasks = Vec::new();
     for (name, key, _) in all.current.description().checkpoints() {
-        let goes =
-            all.target(&setting(name, key)) == Some(&Value::None) || has(&only_in(all, all.current), name);
-        // A checkpoint saves nothing while its resource is offline, so it has to take a new copy.
-        let is_renewed = (has(stopped, name) || !is_online(all.current, name)) && all.wanted.iter().any(|(one, _)| matches!(one, Setting::RegistryValue { key: edited, node, .. } if is_at_or_below(edited, key) && machines::owns(all.current, node, name)));
+        let goes = all.target(&setting(name, key)) == Some(&Value::None)
+            || contains_name(&only_in(all, all.current), name);
+        // A checkpoint does not track edits while its resource is offline, so it must be removed and added
+        // again.
+        let is_renewed = (contains_name(stopped, name) || !is_online(all.current, name))
+            && all.wanted.iter().any(|(one, _)| {
+                matches!(
+                    one,
+                    Setting::RegistryValue { key: edited, node, .. }
+                        if is_at_or_below(edited, key) && machines::owns(all.current, node, name)
+                )
+            });
         if goes || is_renewed {
             tasks.push(
                 Task::new(format!("Remove the registry checkpoint of {name}"))
                     .set(setting(name, key), Value::None)
                     .after(Stopped, name)
-                    .gives(CheckpointRemoved, name),
+                    .provides(CheckpointRemoved, name),
             );
             tasks.extend((!goes).then(|| add(name, key)));
         }

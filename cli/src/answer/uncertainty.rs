@@ -1,4 +1,5 @@
-//! Sentences for what keeps a verdict open: random choices, unread facts, and what is not simulated.
+//! Sentences about the causes of an uncertain verdict: random choices, facts missing from the estate, and
+//! effects that are not simulated.
 
 use crate::json::reasons::{ReasonKind, ReasonV1};
 use callboard_sim::model::decision::Site;
@@ -10,29 +11,35 @@ use callboard_sim::verdict::{
     unread_facts,
 };
 
-use super::impact::Simulated;
+use super::impact::AssessedRun;
 use super::wording::{self, node, resource, role};
-use super::{flaws, obstacles, unknown};
+use super::{failure_causes, unknown, validation};
 use crate::analysis::findings;
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list, sentence};
 
 const MAX_SUSPECTS: usize = 2;
 
-/// The clause that goes before all effects, because they are only one of several outcomes.
-pub(super) fn lead(estate: &Estate, assessment: &Assessment) -> Option<String> {
+/// Returns the opening clause that warns that the described effects are only one of several possible
+/// outcomes.
+pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option<String> {
     let effects = &assessment.effects;
     let facts = || unknown::summary(estate, assessment.deciding_facts());
     match &assessment.chance {
         _ if assessment.harm_is_uncertain && effects.cluster_stop.is_some() => Some(
-            "it is unknown whether the cluster keeps quorum. What follows counts only the votes that the estate states"
+            "it is unknown whether the cluster keeps quorum. What follows counts only the votes that the \
+             estate states"
                 .to_owned(),
         ),
         Some(chance) if !assessment.harm_is_uncertain => {
             let is_lucky = chance.worse.is_some();
-            Some(format!("{}. What follows is the {} case", decides(estate, chance), if is_lucky { "lucky" } else { "unlucky" }))
+            Some(format!(
+                "{}. What follows is the {} case",
+                describe_random_choice(estate, chance),
+                if is_lucky { "lucky" } else { "unlucky" }
+            ))
         }
-        // The clause about a role without resources says the same, and names the role.
+        // A later clause reports the role whose resources are missing, and names it.
         _ if assessment.deciding_facts().count() == 1
             && effects.missing_evidence.iter().any(|one| matches!(one, MissingEvidence::Resources(_))) =>
         {
@@ -42,8 +49,8 @@ pub(super) fn lead(estate: &Estate, assessment: &Assessment) -> Option<String> {
     }
 }
 
-/// A clause that says what a random choice decides.
-pub(super) fn decides(estate: &Estate, chance: &DecidingChoice) -> String {
+/// Describes which result depends on a random choice, as a clause.
+pub(super) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -> String {
     let (count, roles) = (chance.roles.len(), list(chance.roles.iter().map(|one| role(estate, *one)), "and"));
     match (chance.site, count) {
         (Site::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
@@ -56,21 +63,27 @@ pub(super) fn decides(estate: &Estate, chance: &DecidingChoice) -> String {
     }
 }
 
-/// The first harm of a run, as a clause.
+/// Describes the most serious problem of a run, as a clause.
 pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<String> {
     let lost = effects.lost.iter().find_map(|lost| {
-        let (why, _) = obstacles::of_role(estate, lost.impact.role, lost.cause.as_ref()?, NodeSet::EMPTY);
+        let (why, _) = failure_causes::explain_offline_role(
+            estate,
+            lost.impact.role,
+            lost.cause.as_ref()?,
+            NodeSet::EMPTY,
+        );
         Some(format!("role {} stays offline, because {why}", role(estate, lost.impact.role)))
     });
     let wrong = || {
         let (service, (on, effective)) = effects.aftermath.wrong_starts.first_key_value()?;
         Some(wording::wrong_start(estate, *service, *on, *effective))
     };
-    lost.or_else(wrong)
-        .or_else(|| effects.failed_orders.first().map(|order| obstacles::of_order(estate, order).0))
+    lost.or_else(wrong).or_else(|| {
+        effects.failed_orders.first().map(|order| failure_causes::explain_failed_action(estate, order).0)
+    })
 }
 
-/// Adds what the other outcomes of a random choice are, and how to rule them out.
+/// Adds the other possible outcomes of a random choice, and advice on how to prevent them.
 pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
     let Some(chance) = &assessment.chance else { return };
     if chance.site == Site::TieBreakerVote {
@@ -91,7 +104,7 @@ pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &As
         .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
     answer
         .to_do
-        .push(match chance.roles.iter().any(|one| obstacles::availability_group(estate, *one).is_some()) {
+        .push(match chance.roles.iter().any(|one| failure_causes::availability_group(estate, *one).is_some()) {
         true => "Make each possible owner able to run the role.".to_owned(),
         false => {
             "Make each possible owner able to run the role, or remove the others from its possible owners."
@@ -100,8 +113,9 @@ pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &As
     });
 }
 
-/// Adds what the simulation can't show. Returns the clauses that are effects of the run.
-pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) -> Vec<String> {
+/// Adds the results that the simulation cannot determine. Returns the clauses that belong in the list of
+/// effects.
+pub(super) fn add_missing_evidence(of: &AssessedRun<'_>, answer: &mut AnswerV1) -> Vec<String> {
     let estate = of.estate();
     let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
     let mut unplaced = Vec::new();
@@ -119,7 +133,7 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
             MissingEvidence::Configuration(service, gap) => {
                 answer.unknown.push(unknown::configuration(estate, service, gap));
             }
-            // The answer to the request says so itself.
+            // The sentence about the client's request already says that it is unknown.
             MissingEvidence::Request(_) => {}
             MissingEvidence::DcomAccess(on) => {
                 answer
@@ -133,7 +147,7 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
                     clauses.push(clause);
                 }
             }
-            // `flaws::add_new` names the error.
+            // `validation::add_new` names the error.
             MissingEvidence::NewError => {
                 clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned());
             }
@@ -141,13 +155,16 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
             MissingEvidence::Resources(one) => restarted.push(role(estate, one)),
             MissingEvidence::Registration(name) => unregistered.push(resource(estate, name)),
             MissingEvidence::Suspect(one, on) => {
-                let about = findings::unsimulated(of.findings)
+                let about = findings::unsimulated_problems(of.findings)
                     .filter(|it| findings::role_of(estate, it) == Some(one));
                 for finding in about.take(MAX_SUSPECTS.saturating_sub(clauses.len())) {
                     let help = finding.help.as_ref().map(|help| help.replace('`', "\""));
                     answer.to_do.extend(help.map(|help| sentence(&format!("first {help}"))));
                     let (role, node) = (role(estate, one), node(estate, on));
-                    clauses.push(format!("role {role} may not work on {node}: {}", flaws::clause(finding)));
+                    clauses.push(format!(
+                        "role {role} may not work on {node}: {}",
+                        validation::finding_clause(finding)
+                    ));
                 }
             }
         }
@@ -169,14 +186,15 @@ pub(super) fn add_missing_evidence(of: &Simulated<'_>, answer: &mut AnswerV1) ->
     }
     if !unregistered.is_empty() {
         answer.unknown.push(format!(
-            "whether clients find {}: the new address was not registered, so DNS has it only if RegisterAllProvidersIP is 1",
+            "whether clients find {}: the new address was not registered, so DNS has it only if \
+             RegisterAllProvidersIP is 1",
             list(unregistered, "and")
         ));
     }
     clauses
 }
 
-/// Adds the unread facts, with the way to find each out.
+/// Adds the facts that are missing from the estate, each with the command that reads it.
 pub(super) fn add_unread(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
     let of_risks = assessment.unread.iter().filter(|one| one.influence == Influence::Risk);
     if !assessment.effects.aftermath.risks.is_empty() {
@@ -188,7 +206,7 @@ pub(super) fn add_unread(answer: &mut AnswerV1, estate: &Estate, assessment: &As
     unknown::add(answer, estate, &assessment.unread);
 }
 
-/// Says first of all that the result of a sweep depends on unread facts.
+/// Prepends a warning to a sweep's answer if the result depends on facts that are missing from the estate.
 pub(crate) fn qualify_sweep(answer: &mut AnswerV1, estate: &Estate, evidence: &SweepEvidence) {
     let Some(facts) = unknown::summary(estate, evidence.deciding_facts()) else { return };
     let mut lead = format!("The result is unknown: it depends on {facts}.");
@@ -206,7 +224,7 @@ pub(crate) fn qualify_sweep(answer: &mut AnswerV1, estate: &Estate, evidence: &S
     answer.reasons.extend(evidence.deciding_facts().map(reason));
 }
 
-/// Says that a comparison took the defaults for facts that can change its result.
+/// Adds a warning to a comparison's answer if defaults replaced missing facts that could change the result.
 pub(crate) fn qualify_comparison(answer: &mut AnswerV1, path: &str, estate: &Estate) {
     let mut unread = unread_facts(estate);
     unread.retain(|one| one.influence == Influence::Verdict);

@@ -1,4 +1,4 @@
-//! Of all that happens in a what-if, what makes the difference between before and after.
+//! Filters the trace of a what-if down to the changes that last until the end.
 
 use std::collections::BTreeSet;
 
@@ -8,9 +8,10 @@ use callboard_sim::model::expectation::Subject;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::world::World;
 
-/// The last change of each node, group and resource that ends otherwise than it began, and of the votes.
-pub(crate) fn lasting_changes(chain: &Chain, played: &ChainOutcome) -> Vec<Record> {
-    let (before, after) = (&played.before, &played.run.last);
+/// Returns the last record for each node, role and resource whose final state differs from its initial state,
+/// and for the quorum votes if they differ.
+pub(crate) fn lasting_changes(chain: &Chain, outcome: &ChainOutcome) -> Vec<Record> {
+    let (before, after) = (&outcome.before, &outcome.run.last);
     let state = |world: &World, subject| state_text(chain.scenario.in_force(world.estate), world, subject);
     let mut seen = BTreeSet::new();
     let is_last_and_lasts = |record: &&Record| {
@@ -30,7 +31,8 @@ pub(crate) fn lasting_changes(chain: &Chain, played: &ChainOutcome) -> Vec<Recor
                 state(before, subject) != state(after, subject)
             })
     };
-    let mut changes: Vec<Record> = played.run.trace.iter().rev().filter(is_last_and_lasts).cloned().collect();
+    let mut changes: Vec<Record> =
+        outcome.run.trace.iter().rev().filter(is_last_and_lasts).cloned().collect();
     changes.reverse();
     changes
 }

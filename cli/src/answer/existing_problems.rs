@@ -1,4 +1,5 @@
-//! What is wrong before anything fails. No answer may hide it, although no question asks for it.
+//! Reports the problems that a cluster has before any fault. Every answer includes them, although the user
+//! did not ask.
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
@@ -10,7 +11,7 @@ use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
 use super::wording::{configuration, resource};
-use super::{flaws, unknown};
+use super::{unknown, validation};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{agree, list};
 
@@ -25,12 +26,13 @@ pub(crate) fn existing_problems(estate: &Estate, start: &World) -> Vec<String> {
     answer.sentences
 }
 
-/// Adds the errors of an estate, and what doesn't work in it as it stands.
+/// Adds the estate's validation errors, its missing facts, and the services that do not work in its initial
+/// state.
 pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
     add_problems_with(answer, path, estate, report, &unread_facts(estate));
 }
 
-/// The same for a command that has found out which of the unread facts decide.
+/// Like [`add_problems_of_estate`], for a command that has already determined which missing facts matter.
 pub(crate) fn add_problems_with(
     answer: &mut AnswerV1,
     path: &str,
@@ -50,43 +52,46 @@ pub(crate) fn add_problems_with(
         );
     }
     unknown::add(answer, estate, unread);
-    flaws::add_unsimulated(answer, &report.findings);
+    validation::add_unsimulated(answer, &report.findings);
     add_errors_of_estate(answer, path, estate, report);
 }
 
 /// Adds only the errors that validation found. The estate need not have a cluster.
 pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
-    flaws::add_first_error(answer, estate, &report.findings, &|_| true);
-    flaws::advise_validate(answer, path, &report.findings);
+    validation::add_first_error(answer, estate, &report.findings, &|_| true);
+    validation::advise_validate(answer, path, &report.findings);
 }
 
-/// The same as sentences that name no path, for a result that is stored and merged elsewhere.
+/// Returns the estate's existing problems as sentences without file paths, for results that are merged on
+/// another computer.
 pub(crate) fn caveats(estate: &Estate, report: &Report) -> Vec<String> {
-    const MOST_UNKNOWN: usize = 3;
+    const MAX_UNKNOWN_FACTS: usize = 3;
     let mut answer = AnswerV1::default();
     add_problems_of_estate(&mut answer, "", estate, report);
     if !estate.replicas.is_empty() {
         answer.sentences.push(
-            "Nobody fails an availability group over by hand here: without a synchronized automatic partner it waits for its primary."
+            "Nobody fails an availability group over by hand here: without a synchronized automatic \
+             partner it waits for its primary."
                 .to_owned(),
         );
     }
     answer
         .sentences
         .into_iter()
-        .chain(answer.unknown.iter().take(MOST_UNKNOWN).map(|fact| format!("Unknown: {fact}")))
+        .chain(answer.unknown.iter().take(MAX_UNKNOWN_FACTS).map(|fact| format!("Unknown: {fact}")))
         .collect()
 }
 
-/// Adds what doesn't work in a state, of the resources that nothing else is said about.
+/// Adds the services that are offline or wrongly configured in `world`, limited to those that `is_unreported`
+/// accepts.
 pub(super) fn add_problems(
     answer: &mut AnswerV1,
     estate: &Estate,
     world: &World,
-    is_untold: &dyn Fn(ResourceId) -> bool,
+    is_unreported: &dyn Fn(ResourceId) -> bool,
 ) {
     for (service, effective) in
-        impact::wrong_configurations(estate, world).into_iter().filter(|(service, _)| is_untold(*service))
+        impact::wrong_configurations(estate, world).into_iter().filter(|(service, _)| is_unreported(*service))
     {
         answer.sentences.push(format!(
             "{} already runs with the wrong configuration: {}.",
@@ -96,7 +101,7 @@ pub(super) fn add_problems(
     }
     let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
     let offline: Vec<String> = services
-        .filter(|one| !world.serving(estate, *one) && is_untold(*one))
+        .filter(|one| !world.serving(estate, *one) && is_unreported(*one))
         .map(|one| resource(estate, one))
         .collect();
     if !offline.is_empty() {

@@ -1,4 +1,4 @@
-//! Sentences about the findings of an estate that change an answer.
+//! Sentences about validation findings that affect the answer of a simulation.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
@@ -10,42 +10,44 @@ use crate::json::diff::DiffV1;
 use crate::text::phrases::{argument, list, name};
 use crate::text::plural;
 
-/// A finding as a clause, with its code.
-pub(super) fn clause(finding: &Finding) -> String {
+/// Formats a finding as a clause, followed by its rule code.
+pub(super) fn finding_clause(finding: &Finding) -> String {
     format!("{} ({})", finding.message.replace('`', "\""), finding.code)
 }
 
-/// Adds the harm that no simulation shows to an answer about every failover.
+/// Warns that a real failover may end worse than simulated, if a finding says so.
 pub(super) fn add_unsimulated(answer: &mut AnswerV1, findings: &[Finding]) {
-    let first = findings::unsimulated(findings).take(1);
-    answer
-        .sentences
-        .extend(first.map(|one| format!("A failover may end worse than simulated: {}.", clause(one))));
+    let first = findings::unsimulated_problems(findings).take(1);
+    answer.sentences.extend(
+        first.map(|one| format!("A failover may end worse than simulated: {}.", finding_clause(one))),
+    );
 }
 
 fn errors(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|one| one.severity == Severity::Error)
 }
 
-/// Names the first error in the roles that an answer is about.
+/// Mentions the first validation error in the roles that the answer is about.
 pub(super) fn add_first_error(
     answer: &mut AnswerV1,
     estate: &Estate,
     all: &[Finding],
     is_about: &dyn Fn(GroupId) -> bool,
 ) {
-    let first = errors(all).find(|one| findings::concerns(estate, one, is_about));
-    answer
-        .sentences
-        .extend(first.map(|one| format!("This answer includes an error of the estate: {}.", clause(one))));
+    let first = errors(all).find(|one| findings::concerns_roles(estate, one, is_about));
+    answer.sentences.extend(
+        first.map(|one| format!("This answer includes an error of the estate: {}.", finding_clause(one))),
+    );
 }
 
-/// Names the findings that a `set` brings about, the worst first. `validate` would not show them: the file is unchanged.
+/// Mentions the findings that a `set` action causes, worst first. `validate` would not report them, because
+/// the file is unchanged.
 pub(super) fn add_new(answer: &mut AnswerV1, new: &[Finding]) {
     const MAX_NAMED: usize = 2;
     let mut new: Vec<&Finding> = new.iter().filter(|one| one.acknowledged.is_none()).collect();
     new.sort_by_key(|one| !findings::forbids_change(one));
-    let sentences = new.iter().take(MAX_NAMED).map(|one| format!("After the change, {}.", clause(one)));
+    let sentences =
+        new.iter().take(MAX_NAMED).map(|one| format!("After the change, {}.", finding_clause(one)));
     answer.sentences.splice(1..1, sentences);
     let refused = new.first().filter(|one| findings::forbids_change(one));
     let advice = refused.and_then(|one| one.help.as_ref());
@@ -54,7 +56,7 @@ pub(super) fn add_new(answer: &mut AnswerV1, new: &[Finding]) {
         .splice(..0, advice.map(|help| format!("Do not make this change; {}.", help.replace('`', "\""))));
 }
 
-/// Sends the reader to `validate` if the estate has errors.
+/// Advises running `validate` if the estate has errors.
 pub(super) fn advise_validate(answer: &mut AnswerV1, path: &str, findings: &[Finding]) {
     if let count @ 1.. = errors(findings).count() {
         answer.to_do.push(format!(
@@ -65,19 +67,20 @@ pub(super) fn advise_validate(answer: &mut AnswerV1, path: &str, findings: &[Fin
     }
 }
 
-/// Puts the differences that only the rules show in front of the answer of `diff`.
+/// Prepends the differences that only validation detects to the answer of `diff`.
 pub(crate) fn add_changes(answer: &mut AnswerV1, changes: &FindingChanges, DiffV1 { a, b, .. }: &DiffV1) {
     let errors = changes.new_errors.first().map(|one| {
         format!(
             "{b} has {} that {a} does not have: {}.",
             plural(changes.new_errors.len(), "error"),
-            clause(one)
+            finding_clause(one)
         )
     });
-    let brought = changes.brought.iter().map(|one| format!("{b} is worse at a failover: {}.", clause(one)));
+    let introduced =
+        changes.introduced.iter().map(|one| format!("{b} is worse at a failover: {}.", finding_clause(one)));
     let corrected = (changes.corrected.iter())
-        .map(|one| format!("{b} is better at a failover. It corrects this in {a}: {}.", clause(one)));
-    let first: Vec<String> = errors.into_iter().chain(brought).chain(corrected).collect();
+        .map(|one| format!("{b} is better at a failover. It corrects this in {a}: {}.", finding_clause(one)));
+    let first: Vec<String> = errors.into_iter().chain(introduced).chain(corrected).collect();
     if !first.is_empty() {
         answer.sentences[0].insert_str(0, "Apart from that: ");
         answer.sentences.splice(..0, first);

@@ -1,4 +1,4 @@
-//! Sentences for a role that stays offline and for an order that fails, with what a person has to do.
+//! Explains why a role stays offline or an administrator's action fails, and what to do about it.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
@@ -19,13 +19,14 @@ pub(super) fn failure(estate: &Estate, failure: &ResourceFailure) -> String {
     )
 }
 
-/// The availability group in a role. SQL Server sets its owners, so no advice may be to change them.
+/// Returns the availability group in a role. SQL Server manages its possible owners, so advice must never
+/// suggest changing them.
 pub(super) fn availability_group(estate: &Estate, role: GroupId) -> Option<ResourceId> {
     estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
-/// A failed order as a clause, and what to do.
-pub(super) fn of_order(estate: &Estate, order: &FailedOrder) -> (String, Option<String>) {
+/// Describes why an administrator's action failed, and returns the advice if there is any.
+pub(super) fn explain_failed_action(estate: &Estate, order: &FailedOrder) -> (String, Option<String>) {
     let what = match (order.failure, &order.cause) {
         (OrderFailure::Refused(..), Some(OrderCause::NotAPossibleOwner(..))) => {
             "the cluster refuses".to_owned()
@@ -48,7 +49,7 @@ pub(super) fn of_order(estate: &Estate, order: &FailedOrder) -> (String, Option<
     };
     let Some(cause) = &order.cause else { return (what, None) };
     if let OrderCause::Replicas(refusal) = cause {
-        return recovery::of_order(estate, order.failure, refusal, &what);
+        return recovery::explain_failed_action(estate, order.failure, refusal, &what);
     }
     let group = match order.failure {
         OrderFailure::Refused(_, Object::Group(one)) | OrderFailure::DrainFailed(one) => {
@@ -108,8 +109,13 @@ fn order_cause(estate: &Estate, cause: &OrderCause) -> String {
     }
 }
 
-/// The reason why a role stays offline, and what to do. `gone` are the nodes that the run has lost.
-pub(super) fn of_role(estate: &Estate, id: GroupId, cause: &OfflineCause, gone: NodeSet) -> (String, String) {
+/// Returns why a role stays offline, and the advice. `gone` has the nodes that were lost during the run.
+pub(super) fn explain_offline_role(
+    estate: &Estate,
+    id: GroupId,
+    cause: &OfflineCause,
+    gone: NodeSet,
+) -> (String, String) {
     let name = role(estate, id);
     match cause {
         OfflineCause::NoQuorum => (
@@ -126,7 +132,8 @@ pub(super) fn of_role(estate: &Estate, id: GroupId, cause: &OfflineCause, gone: 
                 )
             } else {
                 format!(
-                    "Bring {owners} back. To prevent this, make another node a possible owner of every resource in {name}."
+                    "Bring {owners} back. To prevent this, make another node a possible owner of every \
+                     resource in {name}."
                 )
             };
             (
@@ -168,7 +175,8 @@ pub(super) fn of_role(estate: &Estate, id: GroupId, cause: &OfflineCause, gone: 
         ),
         OfflineCause::FailoverThreshold { failure: failed, limit, period } => (
             format!(
-                "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
+                "{}, and {name} does not fail over because it has reached its failover threshold ({limit} \
+                 in {})",
                 failure(estate, failed),
                 duration(*period)
             ),
