@@ -75,7 +75,7 @@ pub(crate) fn write(files: &[PendingWrite]) -> Result<(), WriteError> {
     Ok(())
 }
 
-/// Like [`write`], plus one new private file. On Unix only its owner can read it; on Windows it inherits the
+/// Like [`write()`], plus one new private file. On Unix only its owner can read it; on Windows it inherits the
 /// folder's permissions.
 pub(crate) fn write_with_private(
     files: &[PendingWrite],

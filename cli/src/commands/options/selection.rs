@@ -24,7 +24,7 @@ pub struct Selection {
     /// Do not report these rules in matching files; a pattern without `/` matches the file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
-    /// Leave out the warnings and notes that the estate accepts with [[acknowledge]]; GitHub makes an alert
+    /// Leave out the warnings and notes that the estate accepts with `[[acknowledge]]`; GitHub makes an alert
     /// of each
     #[arg(long)]
     hide_acknowledged: bool,
