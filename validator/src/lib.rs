@@ -1,17 +1,21 @@
-//! The text boundary: reads every file format into a document, reports findings, lowers to the model.
+//! Reads callboard's input files, reports problems in them, and converts them to the simulator's model.
 //!
-//! Begin with
+//! An *estate* is a TOML file that describes a cluster. A *scenario* is a TOML file with an estate, a script
+//! of faults and commands, and the expected results.
 //!
-//! * [`check::check`]: an estate, a scenario, a configuration file or a registry export in, a [`finding::Report`] out.
-//! * [`check::scenario`]: a scenario to simulate. [`check::Rehearsal::play`] gives a run with the verdict of `callboard run`.
-//! * [`outcome::Outcome::of`]: the same for any scenario of a suite, also where Windows would refuse the estate.
-//! * [`import::import`]: the exports of a real cluster in, an estate out.
-//! * [`change::LiveCluster`]: a simulated cluster whose settings are read and written one by one.
-//! * [`keys::Key`]: each key of an estate, with its unit, range, default and name in Windows.
-//! * [`what_if::read`]: an estate and orders or faults in, something for `callboard_sim::chain::play` out.
+//! Entry points:
 //!
-//! Nothing here touches a disk. Files come from a [`files::Files`]: a function that reads them, [`files::MemoryFiles`], or
-//! `callboard::files()`. `docs/library.md` in the project has a complete program for each use.
+//! * [`check::check`] validates an estate, a scenario, an SSIS configuration file or a registry export, and
+//!   returns a [`finding::Report`].
+//! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run` does.
+//! * [`check::stage`] also loads scenarios whose estate Windows would reject.
+//! * [`import::import`] builds an estate from the exports of a real cluster.
+//! * [`change::LiveCluster`] is a simulated cluster whose settings are read and written one by one.
+//! * [`keys::Key`] lists each key of an estate with its unit, range, default and name in Windows.
+//! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.
+//!
+//! This crate never touches a disk. Files come from a [`files::Files`]: a function that reads them,
+//! [`files::MemoryFiles`], or `callboard::files()`. `docs/library.md` has a complete program for each use.
 
 pub mod artefact;
 pub mod change;

@@ -9,9 +9,9 @@ use crate::source::text::{Encoding, declared_encoding};
 use crate::source::{Place, Source, SourceId};
 
 /// Encoding names that browsers accept, but .NET does not.
-const WEB_ONLY: [&str; 5] = ["utf8", "unicode11utf8", "unicode20utf8", "cp1252", "iso88591"];
+const BROWSER_ONLY_ENCODINGS: [&str; 5] = ["utf8", "unicode11utf8", "unicode20utf8", "cp1252", "iso88591"];
 /// Console code pages that .NET accepts, but browsers do not.
-const DOTNET_ONLY: [&str; 6] = ["ibm437", "cp437", "ibm850", "cp850", "ibm852", "cp852"];
+const DOTNET_ONLY_ENCODINGS: [&str; 6] = ["ibm437", "cp437", "ibm850", "cp850", "ibm852", "cp852"];
 
 /// Returns the encoding error that would keep the SSIS service from reading the file, if any.
 pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
@@ -23,9 +23,10 @@ pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
         None => "utf-8",
     };
     let is_among = |names: &[&str]| names.iter().any(|known| known.eq_ignore_ascii_case(name));
-    let declared = encoding_rs::Encoding::for_label(name.as_bytes()).filter(|_| !is_among(&WEB_ONLY));
+    let declared =
+        encoding_rs::Encoding::for_label(name.as_bytes()).filter(|_| !is_among(&BROWSER_ONLY_ENCODINGS));
     let name = Excerpt(name);
-    let (span, message) = if declared.is_none() && !is_among(&DOTNET_ONLY) {
+    let (span, message) = if declared.is_none() && !is_among(&DOTNET_ONLY_ENCODINGS) {
         (span?, format!(".NET does not know the encoding `{name}`"))
     } else if is_utf16 != [Some(UTF_16LE), Some(UTF_16BE)].contains(&declared) {
         let saved = if is_utf16 {

@@ -12,7 +12,7 @@ pub mod registry_values;
 pub mod service_configuration;
 mod xml;
 
-pub(crate) use xml::ESCAPED_BRACKETS;
+pub(crate) use xml::ESCAPED_BRACKETS_HELP;
 
 use crate::source::Place;
 

@@ -23,7 +23,7 @@ impl Problems {
     }
 
     /// Whether any reported problem makes the whole file unusable.
-    pub(super) fn refused(&self) -> bool {
+    pub(super) fn has_fatal_problem(&self) -> bool {
         self.refused
     }
 
@@ -89,9 +89,9 @@ mod tests {
         for byte in 0..10_000 {
             problems.report(ProblemClass::Suspicious, byte..byte, format_args!("m"), format_args!("h"));
         }
-        assert!(!problems.refused());
+        assert!(!problems.has_fatal_problem());
         problems.report(ProblemClass::Invalid, 0..0, format_args!("m"), format_args!("h"));
-        assert!(problems.refused(), "also counts what is no longer listed");
+        assert!(problems.has_fatal_problem(), "also counts what is no longer listed");
         let found = problems.into_found();
         assert_eq!(found.len(), MAX_PROBLEMS + 1);
         assert!(found[MAX_PROBLEMS].message.starts_with("more than 200 problems"));

@@ -79,9 +79,9 @@ pub fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
         export: RegistryExport { version: HeaderVersion::Version5, keys: Vec::new() },
         current_key: CurrentKey::None,
     };
-    parser.header();
+    parser.parse_header();
     while let Some(line) = parser.lines.next() {
-        parser.line(line);
+        parser.parse_line(line);
     }
     (parser.export, parser.problems.into_found())
 }
@@ -105,27 +105,28 @@ struct ExportParser<'a> {
 }
 
 impl ExportParser<'_> {
-    fn header(&mut self) {
-        const ADVICE: &str = "the first line must be `Windows Registry Editor Version 5.00` or `REGEDIT4`";
+    fn parse_header(&mut self) {
+        const HEADER_HELP: &str =
+            "the first line must be `Windows Registry Editor Version 5.00` or `REGEDIT4`";
         let after_header = self.lines.next;
         let Some(line) = self.lines.next() else {
-            return self.malformed(0..0, format_args!("the file is empty"), ADVICE);
+            return self.report_malformed(0..0, format_args!("the file is empty"), HEADER_HELP);
         };
         match self.text[line.clone()].trim_end_matches(WHITESPACE) {
             VERSION_5 => {}
             VERSION_4 => self.export.version = HeaderVersion::Regedit4,
             "" => {
-                self.malformed(
+                self.report_malformed(
                     line,
                     format_args!("the first line is empty, so Windows does not import the file"),
-                    ADVICE,
+                    HEADER_HELP,
                 );
             }
             other => {
-                self.malformed(
+                self.report_malformed(
                     line,
                     format_args!("`{}` is not the header of a .reg file", Excerpt(other)),
-                    ADVICE,
+                    HEADER_HELP,
                 );
                 // A file whose header is merely missing starts with a comment, a key or a blank line.
                 if other.trim_start_matches(WHITESPACE).starts_with(['[', ';', '"', '@']) {
@@ -135,7 +136,7 @@ impl ExportParser<'_> {
         }
     }
 
-    fn line(&mut self, line: Range<usize>) {
+    fn parse_line(&mut self, line: Range<usize>) {
         let line = trimmed(self.text, line);
         let content = &self.text[line.clone()];
         match content.as_bytes().first() {
@@ -143,15 +144,15 @@ impl ExportParser<'_> {
             // `copy a.reg+b.reg` leaves repeated headers and a final Ctrl-Z in the file. Windows ignores both
             // on import.
             _ if matches!(content.trim_start_matches('\u{feff}'), VERSION_5 | VERSION_4 | "\u{1a}") => {}
-            Some(b'[') => self.key(line),
-            Some(b'@') => self.value(None, line.start + 1, line),
+            Some(b'[') => self.parse_key(line),
+            Some(b'@') => self.parse_value(None, line.start + 1, line),
             Some(b'"') => {
-                if let Some(string) = self.string(line.start..line.end) {
+                if let Some(string) = self.parse_string(line.start..line.end) {
                     let after = string.place.span().end;
-                    self.value(Some(string), after, line);
+                    self.parse_value(Some(string), after, line);
                 }
             }
-            Some(_) => self.malformed(
+            Some(_) => self.report_malformed(
                 line,
                 format_args!("`{}` is neither a key nor a value", Excerpt(content)),
                 "write a key as `[HKEY_LOCAL_MACHINE\\...]`, and a value as `\"name\"=data` or `@=data`",
@@ -159,19 +160,19 @@ impl ExportParser<'_> {
         }
     }
 
-    fn key(&mut self, line: Range<usize>) {
+    fn parse_key(&mut self, line: Range<usize>) {
         self.current_key = CurrentKey::Unreadable;
         let content = &self.text[line.clone()];
         // A key name may hold `]`, so the last one closes.
         let Some(close) = content.rfind(']') else {
             let message = format_args!("`{}` has no closing `]`", Excerpt(content));
-            return self.malformed(line, message, "end the key with `]`, on the same line");
+            return self.report_malformed(line, message, "end the key with `]`, on the same line");
         };
         let deleted = content[1..close].starts_with('-');
         let path = line.start + 1 + usize::from(deleted)..line.start + close;
         if path.is_empty() {
             let whole = line.start..line.start + close + 1;
-            return self.malformed(
+            return self.report_malformed(
                 whole,
                 format_args!("the key has no name"),
                 "write the full path of the key",
@@ -180,7 +181,7 @@ impl ExportParser<'_> {
         let rest = trimmed(self.text, line.start + close + 1..line.end);
         if !self.is_end_of_line(&rest) {
             let message = format_args!("unexpected `{}` after the key", Excerpt(&self.text[rest.clone()]));
-            self.malformed(rest, message, "write nothing after the `]`");
+            self.report_malformed(rest, message, "write nothing after the `]`");
         }
         let path = Located::new(
             self.text[path.clone()].trim_end_matches('\\').to_owned(),
@@ -191,23 +192,23 @@ impl ExportParser<'_> {
     }
 
     /// Parses the rest of a value line, starting at the offset `after` just past the name.
-    fn value(&mut self, name: Option<Located<String>>, after: usize, line: Range<usize>) {
+    fn parse_value(&mut self, name: Option<Located<String>>, after: usize, line: Range<usize>) {
         let rest = trimmed(self.text, after..line.end);
         if !self.text[rest.clone()].starts_with('=') {
             let message = format_args!("`{}` has no `=`", Excerpt(&self.text[line.clone()]));
-            return self.malformed(line, message, "write the data as `\"name\"=data`");
+            return self.report_malformed(line, message, "write the data as `\"name\"=data`");
         }
         let named = line.start..rest.start + 1;
         let right = trimmed(self.text, rest.start + 1..line.end);
         // The data is parsed even without a key, because it may continue on the next lines.
-        let data = self.data(named.clone(), right);
+        let data = self.parse_data(named.clone(), right);
         let key = match self.current_key {
             CurrentKey::Unreadable => return,
             CurrentKey::Last => self.export.keys.last_mut(),
             CurrentKey::None => None,
         };
         match (key, data) {
-            (None, _) => self.malformed(
+            (None, _) => self.report_malformed(
                 named,
                 format_args!("a value comes before the first key"),
                 "put the `[key]` that it belongs to above it",
@@ -218,14 +219,14 @@ impl ExportParser<'_> {
     }
 
     /// Parses a quoted string at the start of `span`. Its location includes the quotes.
-    fn string(&mut self, span: Range<usize>) -> Option<Located<String>> {
+    fn parse_string(&mut self, span: Range<usize>) -> Option<Located<String>> {
         let mut value = String::new();
         let mut from = span.start + 1;
         loop {
             let Some(special) = self.text[from..span.end].find(['"', '\\']) else {
                 let message = format_args!("`{}` has no closing `\"`", Excerpt(&self.text[span.clone()]));
                 let help = "end the string with `\"`; a backslash in a string is written `\\\\`";
-                self.malformed(span, message, help);
+                self.report_malformed(span, message, help);
                 return None;
             };
             let special = from + special;
@@ -278,7 +279,7 @@ impl ExportParser<'_> {
         rest.is_empty() || self.text.as_bytes()[rest.start] == b';'
     }
 
-    fn malformed(&mut self, span: Range<usize>, message: std::fmt::Arguments<'_>, help: &str) {
+    fn report_malformed(&mut self, span: Range<usize>, message: std::fmt::Arguments<'_>, help: &str) {
         self.problems.report(ProblemClass::Malformed, span, message, format_args!("{help}"));
     }
 }

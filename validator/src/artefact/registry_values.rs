@@ -152,7 +152,7 @@ mod tests {
     use crate::artefact::registry_export::read;
     use crate::source::Sources;
 
-    fn shown(text: &str) -> Vec<String> {
+    fn formatted_values(text: &str) -> Vec<String> {
         let text = format!("Windows Registry Editor Version 5.00\n{text}");
         let source = Sources::default().add("x.reg", text.as_str());
         let values = values(&read(source, &text).0);
@@ -163,9 +163,9 @@ mod tests {
     fn later_lines_win_and_deleting_a_key_deletes_its_subkeys() {
         let set = "[HKLM\\A]\n\"x\"=\"1\"\n\"y\"=\"2\"\n[hklm\\a\\B]\n@=\"3\"\n[HKLM\\A-C]\n@=\"4\"\n[HKLM\\AB]\n@=\"5\"\n";
         assert_eq!(
-            shown(&format!("{set}[HKLM\\a]\n\"X\"=\"6\"\n\"Y\"=-\n")),
+            formatted_values(&format!("{set}[HKLM\\a]\n\"X\"=\"6\"\n\"Y\"=-\n")),
             [r"a\B =3", "A-C =4", "AB =5", "a X=6"]
         );
-        assert_eq!(shown(&format!("{set}[-HKLM\\a]\n")), ["A-C =4", "AB =5"]);
+        assert_eq!(formatted_values(&format!("{set}[-HKLM\\a]\n")), ["A-C =4", "AB =5"]);
     }
 }

@@ -24,10 +24,10 @@ pub(super) use namespaces::{Namespace, SCHEMA_INSTANCE};
 /// Elements nested deeper than this are refused. The configuration file needs four levels.
 const MAX_DEPTH: usize = 64;
 
-const ONE_ROOT: &str = "an XML file must have one root element, with only comments around it";
+const ONE_ROOT_HELP: &str = "an XML file must have one root element, with only comments around it";
 
 /// The help text for a backslash before a `<`, which results from copying Markdown source.
-pub(crate) const ESCAPED_BRACKETS: &str = "remove the `\\` before each `<`: the example in the Microsoft \
+pub(crate) const ESCAPED_BRACKETS_HELP: &str = "remove the `\\` before each `<`: the example in the Microsoft \
     documentation shows Markdown escapes that do not belong to the file";
 
 /// An event of the XML pull parser.
@@ -150,14 +150,14 @@ impl<'a> XmlReader<'a> {
             let event = event.map_err(|error| markup::explain_error(&error, self.text, at.start))?;
             let text = &self.text[at.clone()];
             match event {
-                events::Event::Start(_) => return self.start(at, false).map(Some),
-                events::Event::Empty(_) => return self.start(at, true).map(Some),
-                events::Event::End(_) => return self.end(at).map(Some),
+                events::Event::Start(_) => return self.start_element(at, false).map(Some),
+                events::Event::Empty(_) => return self.start_element(at, true).map(Some),
+                events::Event::End(_) => return self.end_element(at).map(Some),
                 events::Event::Eof => return self.finish(at.start).map(|()| None),
-                events::Event::DocType(_) => return Err(markup::document_type(at)),
-                events::Event::Comment(_) => markup::comment(text, &at)?,
-                events::Event::Decl(_) => self.declaration(at)?,
-                events::Event::PI(_) => markup::instruction(text, at)?,
+                events::Event::DocType(_) => return Err(markup::doctype_error(at)),
+                events::Event::Comment(_) => markup::check_comment(text, &at)?,
+                events::Event::Decl(_) => self.check_declaration(at)?,
+                events::Event::PI(_) => markup::check_instruction(text, at)?,
                 events::Event::Text(_) => {
                     if let Some(close) = text.find("]]>") {
                         let close = start + close..start + close + 3;
@@ -201,11 +201,11 @@ impl<'a> XmlReader<'a> {
         Err(XmlError::new(character, message, "delete it"))
     }
 
-    fn start(&mut self, at: Range<usize>, empty: bool) -> Result<Event<'a>, XmlError> {
+    fn start_element(&mut self, at: Range<usize>, empty: bool) -> Result<Event<'a>, XmlError> {
         let tag = tag::parse(self.text, at.clone(), empty)?;
         if self.open.is_empty() && self.root_seen {
             let message = format!("`<{}>` follows the root element", Excerpt(tag.name));
-            return Err(XmlError::new(at, message, ONE_ROOT));
+            return Err(XmlError::new(at, message, ONE_ROOT_HELP));
         }
         if self.open.len() == MAX_DEPTH {
             let message = format!("elements are nested deeper than {MAX_DEPTH} levels");
@@ -217,7 +217,7 @@ impl<'a> XmlReader<'a> {
         self.namespaces.element(tag, at).map(Event::Start)
     }
 
-    fn end(&mut self, at: Range<usize>) -> Result<Event<'a>, XmlError> {
+    fn end_element(&mut self, at: Range<usize>) -> Result<Event<'a>, XmlError> {
         let name = self.text[at.start + "</".len()..at.end - ">".len()].trim_end_matches(WHITESPACE);
         match self.open.last() {
             Some((open, _)) if *open == name => {
@@ -257,7 +257,7 @@ impl<'a> XmlReader<'a> {
         if self.root_seen || self.has_error {
             return Ok(());
         }
-        Err(XmlError::new(end..end, "the file has no XML element", ONE_ROOT))
+        Err(XmlError::new(end..end, "the file has no XML element", ONE_ROOT_HELP))
     }
 
     fn check_whitespace_only(&self, text: &str, start: usize) -> Result<(), XmlError> {
@@ -269,7 +269,7 @@ impl<'a> XmlReader<'a> {
         let at = start + lead..start + lead + content.len();
         let side = if self.root_seen { "after" } else { "before" };
         let message = format!("unexpected `{}` {side} the root element", Excerpt(content));
-        let help = if content == "\\" { ESCAPED_BRACKETS } else { ONE_ROOT };
+        let help = if content == "\\" { ESCAPED_BRACKETS_HELP } else { ONE_ROOT_HELP };
         Err(XmlError::new(at, message, help).recoverable())
     }
 
@@ -281,7 +281,7 @@ impl<'a> XmlReader<'a> {
         }
     }
 
-    fn declaration(&self, at: Range<usize>) -> Result<(), XmlError> {
+    fn check_declaration(&self, at: Range<usize>) -> Result<(), XmlError> {
         // Any other text before the declaration was already reported.
         let reported = self.has_error && !self.root_seen;
         if at.start > 0 && !reported {
@@ -290,6 +290,6 @@ impl<'a> XmlReader<'a> {
                 XmlError::new(at, "the XML declaration is not at the start of the file", help).recoverable()
             );
         }
-        markup::declaration(self.text, at)
+        markup::check_declaration(self.text, at)
     }
 }

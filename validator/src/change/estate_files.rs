@@ -58,7 +58,7 @@ impl Description {
                 optional: Vec::new(),
                 left_out,
             };
-            writer.estate();
+            writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
             let mut report = check(&writer.files, ESTATE_FILE);
             let errors = report
@@ -90,14 +90,14 @@ impl Description {
 }
 
 impl EstateWriter<'_> {
-    fn estate(&mut self) {
+    fn write_estate(&mut self) {
         let description = self.description;
         let top = description.get(Kind::Estate, "");
         let (tables, plain): (Vec<_>, Vec<_>) =
             keys(top).partition(|(_, value)| value.is_object() || value[0].is_object());
-        plain.into_iter().for_each(|(key, value)| self.line(key, value));
-        self.table("[cluster]", description.get(Kind::Cluster, ""), None);
-        self.table("[quorum]", description.get(Kind::Quorum, ""), None);
+        plain.into_iter().for_each(|(key, value)| self.write_line(key, value));
+        self.write_table("[cluster]", description.get(Kind::Cluster, ""), None);
+        self.write_table("[quorum]", description.get(Kind::Quorum, ""), None);
         for kind in Kind::NAMED {
             let (names, header) = (description.names(kind), kind.header().map_or("", Key::name));
             for (position, name) in (1..).zip(&names) {
@@ -113,53 +113,54 @@ impl EstateWriter<'_> {
                     _ => notes.is_implied && is_empty(),
                 };
                 if !is_implied {
-                    self.table(&format!("[[{header}]]"), object, Some(notes));
+                    self.write_table(&format!("[[{header}]]"), object, Some(notes));
                 }
                 if kind == Kind::Node {
-                    self.node_id_and_registry(name, position);
+                    self.write_node_id_and_registry(name, position);
                 }
             }
         }
-        self.checkpoints();
+        self.write_checkpoints();
         for (key, value) in tables {
             for table in items(value) {
-                self.optional(&|writer| writer.table(&format!("[[{key}]]"), table, None));
+                self.write_optional(&|writer| writer.write_table(&format!("[[{key}]]"), table, None));
             }
             if value.is_object() {
-                self.optional_keys(key, value);
+                self.write_optional_keys(key, value);
             }
         }
     }
 
-    fn node_id_and_registry(&mut self, node: &str, position: u64) {
+    fn write_node_id_and_registry(&mut self, node: &str, position: u64) {
         let node_id = self.description.notes(Kind::Node, node).node_id;
         if !self.description.states(node, Key::NodeId) && node_id != Some(position) {
-            self.line(Key::NodeId.name(), &json!(node_id));
+            self.write_line(Key::NodeId.name(), &json!(node_id));
         }
         if let Some(registry) = self.description.registry(node) {
-            let file = self.add_file("reg", encode(&registry.exported(), Encoding::Utf16Le));
-            self.line(Key::Registry.name(), &file);
+            let file = self.add_file("reg", encode(&registry.to_reg_syntax(), Encoding::Utf16Le));
+            self.write_line(Key::Registry.name(), &file);
         }
     }
 
-    fn checkpoints(&mut self) {
+    fn write_checkpoints(&mut self) {
         let description = self.description;
         for (resource, key, copy) in description.checkpoints() {
             let owner = description.text(description.role_of(resource), Key::OwnerNode);
             let of_owner =
-                owner.map(|node| description.registry(node).map(|all| all.below(key)).unwrap_or_default());
+                owner.map(|node| description.registry(node).map(|all| all.subtree(key)).unwrap_or_default());
             let copy = copy.filter(|copy| of_owner.is_none_or(|values| !values.has_values_of(copy)));
-            let copy = copy.map(|copy| self.add_file("reg", encode(&copy.exported(), Encoding::Utf16Le)));
+            let copy =
+                copy.map(|copy| self.add_file("reg", encode(&copy.to_reg_syntax(), Encoding::Utf16Le)));
             let keys = [
                 (Key::CheckpointResource, json!(resource)),
                 (Key::CheckpointKey, json!(key)),
                 (Key::CheckpointCopy, json!(copy)),
             ];
-            self.table("[[checkpoint]]", &table(keys), None);
+            self.write_table("[[checkpoint]]", &table(keys), None);
         }
     }
 
-    fn optional(&mut self, write: &dyn Fn(&mut Self)) {
+    fn write_optional(&mut self, write: &dyn Fn(&mut Self)) {
         let start = self.toml.len();
         if !self.left_out.contains(&self.optional.len()) {
             write(self);
@@ -167,56 +168,61 @@ impl EstateWriter<'_> {
         self.optional.push(start..self.toml.len());
     }
 
-    fn optional_keys(&mut self, heading: &str, table: &Json) {
+    fn write_optional_keys(&mut self, heading: &str, table: &Json) {
         self.toml += &format!("\n[{heading}]\n");
         let has_header = |name: &str| {
             [Key::OnlineTimes, Key::OfflineTimes, Key::Intended].iter().any(|key| key.name() == name)
         };
         let (inner, plain): (Vec<_>, Vec<_>) = keys(table).partition(|(key, _)| has_header(key));
         for (key, value) in plain {
-            self.optional(&|writer| writer.line(key, value));
+            self.write_optional(&|writer| writer.write_line(key, value));
         }
         for (name, table) in inner {
             self.toml += &format!("\n[{heading}.{name}]\n");
             for (key, value) in table.as_object().into_iter().flatten() {
-                self.optional(&|writer| writer.line(&quoted(key), value));
+                self.write_optional(&|writer| writer.write_line(&quoted(key), value));
             }
         }
     }
 
     /// Writes a table with its name first. `notes` tells which folders of a node or disk can be omitted.
-    fn table(&mut self, heading: &str, table: &Json, notes: Option<&Notes>) {
+    fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&Notes>) {
         self.toml.extend(["\n", heading, "\n"]);
         let (name, rest): (Vec<_>, Vec<_>) =
             keys(table).partition(|(key, _)| *key == Key::ResourceName.name());
         for (key, value) in name.into_iter().chain(rest) {
             match TableKind::Resource.key(key).zip(notes) {
-                Some((Key::DependsOn, _)) if value[0].is_array() => self.line(key, &expression(value)),
+                Some((Key::DependsOn, _)) if value[0].is_array() => {
+                    self.write_line(key, &format_dependencies(value))
+                }
                 Some((Key::DiskFolders, notes)) => {
                     let listed: Vec<Json> = items(value)
                         .iter()
-                        .filter(|folder| !is_implied(folder, table, notes))
+                        .filter(|folder| !is_implied_folder(folder, table, notes))
                         .cloned()
                         .collect();
                     if !listed.is_empty() || table[Key::DiskFiles].is_null() {
-                        self.line(key, &listed.into());
+                        self.write_line(key, &listed.into());
                     }
                 }
-                _ => self.line(key, value),
+                _ => self.write_line(key, value),
             }
         }
     }
 
-    fn line(&mut self, key: &str, value: &Json) {
-        let value = self.inline(value);
+    fn write_line(&mut self, key: &str, value: &Json) {
+        let value = self.inline_value(value);
         self.toml.extend([key, " = ", &value, "\n"]);
     }
 
-    fn inline(&mut self, value: &Json) -> String {
+    fn inline_value(&mut self, value: &Json) -> String {
         match value {
             Json::String(text) => quoted(text),
             Json::Array(list) => {
-                format!("[{}]", list.iter().map(|item| self.inline(item)).collect::<Vec<_>>().join(", "))
+                format!(
+                    "[{}]",
+                    list.iter().map(|item| self.inline_value(item)).collect::<Vec<_>>().join(", ")
+                )
             }
             Json::Object(_) => {
                 let from = self.description.stored(value).map(|file| self.add_text_file(file));
@@ -224,7 +230,7 @@ impl EstateWriter<'_> {
                 let others = keys(value).filter(|(key, _)| *key != Key::FileFrom.name());
                 let all = others.chain(from.iter().map(|name| (Key::FileFrom.name(), name)));
                 let all: Vec<String> =
-                    all.map(|(key, value)| format!("{key} = {}", self.inline(value))).collect();
+                    all.map(|(key, value)| format!("{key} = {}", self.inline_value(value))).collect();
                 format!("{{ {} }}", all.join(", "))
             }
             _ => value.to_string(),
@@ -265,7 +271,7 @@ fn keys(table: &Json) -> impl Iterator<Item = (&str, &Json)> {
 
 /// Whether a folder can be omitted from the estate, because it was created only to hold files and not
 /// packages.
-fn is_implied(folder: &Json, volume: &Json, notes: &Notes) -> bool {
+fn is_implied_folder(folder: &Json, volume: &Json, notes: &Notes) -> bool {
     let path = canonical(path_of(folder));
     let holds_something = || {
         let inside = format!("{path}\\");
@@ -278,7 +284,7 @@ fn is_implied(folder: &Json, volume: &Json, notes: &Notes) -> bool {
 
 /// Formats dependencies as a list if there are no alternatives, because an expression cannot hold a name with
 /// a bracket.
-fn expression(parts: &Json) -> Json {
+fn format_dependencies(parts: &Json) -> Json {
     let parts: Vec<Vec<String>> = items(parts).iter().map(texts).collect();
     if parts.iter().all(|any| any.len() == 1) {
         return parts.concat().into();

@@ -46,7 +46,7 @@ pub(super) struct Notes {
 pub(super) enum FolderOrigin {
     /// A command created it.
     Created,
-    /// Its last file was deleted, so it must be listed explicitly.
+    /// The folder's last file was deleted, so the folder must be listed explicitly.
     Emptied,
 }
 

@@ -281,7 +281,7 @@ impl LiveCluster {
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) => {
                 exists()
-                    || was_read(volume.name(), volume.files())
+                    || was_read(volume.name(), volume.files_key())
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
             Setting::Rights { volume, path, .. } => described.knows_rights(volume, path),

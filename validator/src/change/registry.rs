@@ -51,7 +51,7 @@ impl RegistryData {
         Some(RegistryData { kind, text: as_text(data)? })
     }
 
-    fn exported(&self) -> String {
+    fn to_reg_syntax(&self) -> String {
         let wide = |text: String| {
             text.encode_utf16().flat_map(u16::to_le_bytes).map(|byte| format!("{byte:02x}")).collect()
         };
@@ -154,14 +154,14 @@ impl Registry {
     }
 
     /// Returns a copy with only the key `root` and its subkeys.
-    pub(super) fn below(&self, root: &str) -> Registry {
+    pub(super) fn subtree(&self, root: &str) -> Registry {
         let mut copy = self.clone();
         copy.retain(&|key| is_at_or_below(key, root));
         copy
     }
 
     /// Renders the registry in the format of `reg export`.
-    pub(super) fn exported(&self) -> String {
+    pub(super) fn to_reg_syntax(&self) -> String {
         let mut text = "Windows Registry Editor Version 5.00\r\n".to_owned();
         for key in self.0.values() {
             text += &format!("\r\n[HKEY_LOCAL_MACHINE\\{}]\r\n", key.path);
@@ -169,7 +169,7 @@ impl Registry {
                 text += &format!(
                     "{}={}\r\n",
                     if name.is_empty() { "@".to_owned() } else { quoted(name) },
-                    data.exported()
+                    data.to_reg_syntax()
                 );
             }
         }

@@ -184,12 +184,12 @@ impl Volume {
     }
 
     /// Returns the estate key that lists the volume's files.
-    pub(super) fn files(&self) -> Key {
+    pub(super) fn files_key(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFiles } else { Key::DiskFiles }
     }
 
     /// Returns the estate key that lists the volume's folders.
-    pub(super) fn folders(&self) -> Key {
+    pub(super) fn folders_key(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFolders } else { Key::DiskFolders }
     }
 }

@@ -52,17 +52,17 @@ pub(super) fn path_of(table: &Json) -> &str {
     text(&table[Key::FilePath])
 }
 
-fn is_at(table: &Json, path: &str) -> bool {
+fn has_path(table: &Json, path: &str) -> bool {
     canonical(path_of(table)) == canonical(path)
 }
 
-fn is_within(table: &Json, folder: &str) -> bool {
+fn is_within_folder(table: &Json, folder: &str) -> bool {
     is_at_or_below(&canonical(path_of(table)), &canonical(folder))
 }
 
 /// Finds the table with this path in a list, and adds it if it is missing.
 fn entry_at<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
-    let spelled = items(list).iter().find(|table| is_at(table, path)).map_or(path, path_of).to_owned();
+    let spelled = items(list).iter().find(|table| has_path(table, path)).map_or(path, path_of).to_owned();
     entry(list, Key::FilePath, &spelled)
 }
 
@@ -76,19 +76,22 @@ impl Description {
     }
 
     fn add_folder(&mut self, volume: &Volume, path: &str, origin: FolderOrigin) {
-        entry_at(self.list_mut(volume, volume.folders()), path);
+        entry_at(self.list_mut(volume, volume.folders_key()), path);
         self.notes_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
     fn folder(&self, volume: &Volume, path: &str) -> &Json {
-        self.listed(volume, volume.folders()).iter().find(|folder| is_at(folder, path)).unwrap_or(&Json::Null)
+        self.listed(volume, volume.folders_key())
+            .iter()
+            .find(|folder| has_path(folder, path))
+            .unwrap_or(&Json::Null)
     }
 
     fn has_folder(&self, volume: &Volume, path: &str) -> bool {
-        self.listed(volume, volume.folders())
+        self.listed(volume, volume.folders_key())
             .iter()
-            .chain(self.listed(volume, volume.files()))
-            .any(|table| is_within(table, path))
+            .chain(self.listed(volume, volume.files_key()))
+            .any(|table| is_within_folder(table, path))
     }
 
     /// Returns the names of the SSIS packages in a folder.
@@ -98,7 +101,7 @@ impl Description {
 
     /// Whether the estate says which files a volume has.
     pub fn lists_files(&self, volume: &Volume) -> bool {
-        self.states(volume.name(), volume.files()) || self.states(volume.name(), volume.folders())
+        self.states(volume.name(), volume.files_key()) || self.states(volume.name(), volume.folders_key())
     }
 
     /// Lists the settings for the folders, folder rights and files of a volume.
@@ -106,7 +109,7 @@ impl Description {
         let path =
             |table: &Json| paths::expand(path_of(table)).replace('/', "\\").trim_end_matches('\\').to_owned();
         let mut all = Vec::new();
-        for folder in self.listed(volume, volume.folders()) {
+        for folder in self.listed(volume, volume.folders_key()) {
             all.push(Setting::Folder(volume.clone(), path(folder)));
             all.extend(items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
                 volume: volume.clone(),
@@ -115,7 +118,9 @@ impl Description {
             }));
         }
         all.extend(
-            self.listed(volume, volume.files()).iter().map(|file| Setting::File(volume.clone(), path(file))),
+            self.listed(volume, volume.files_key())
+                .iter()
+                .map(|file| Setting::File(volume.clone(), path(file))),
         );
         all
     }
@@ -125,7 +130,7 @@ impl Description {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
             Setting::File(volume, path) => {
-                self.listed(volume, volume.files()).iter().find(|file| is_at(file, path)).map(|file| {
+                self.listed(volume, volume.files_key()).iter().find(|file| has_path(file, path)).map(|file| {
                     let empty = TextFile { text: String::new(), is_utf16: false };
                     Value::File(self.stored(file).cloned().unwrap_or(empty))
                 })
@@ -197,8 +202,8 @@ impl LiveCluster {
             if exists {
                 return next.add_folder(volume, path, FolderOrigin::Created);
             }
-            for list in [volume.files(), volume.folders()] {
-                items_mut(next.list_mut(volume, list)).retain(|table| !is_within(table, path));
+            for list in [volume.files_key(), volume.folders_key()] {
+                items_mut(next.list_mut(volume, list)).retain(|table| !is_within_folder(table, path));
             }
             let folders = &mut next.notes_mut(volume.kind(), volume.name()).new_folders;
             folders.retain(|folder, _| !is_at_or_below(folder, &canonical(path)));
@@ -209,9 +214,9 @@ impl LiveCluster {
         self.edit_volume(volume, path, &|next| match to {
             Value::File(file) => {
                 let file = table([(Key::FilePath, json!(path)), (Key::FileFrom, next.store(file.clone()))]);
-                *entry_at(next.list_mut(volume, volume.files()), path) = file;
+                *entry_at(next.list_mut(volume, volume.files_key()), path) = file;
             }
-            _ => items_mut(next.list_mut(volume, volume.files())).retain(|file| !is_at(file, path)),
+            _ => items_mut(next.list_mut(volume, volume.files_key())).retain(|file| !has_path(file, path)),
         })
     }
 
@@ -232,7 +237,8 @@ impl LiveCluster {
             .flat_map(|(_, words)| words.iter().copied())
             .collect();
         self.edit_volume(volume, path, &|next| {
-            let grants = items_mut(&mut entry_at(next.list_mut(volume, volume.folders()), path)[Key::Grants]);
+            let grants =
+                items_mut(&mut entry_at(next.list_mut(volume, volume.folders_key()), path)[Key::Grants]);
             grants.retain(|grant| !same_account(text(&grant[Key::GrantTo]), account));
             grants.extend(
                 (!words.is_empty())

@@ -50,7 +50,7 @@ fn check_date(
     reader: &mut Reader<'_>,
 ) {
     let Some(written) = acknowledge.value.until.located() else { return };
-    match until(&acknowledge.value) {
+    match expiry_date(&acknowledge.value) {
         None => {
             let message = format!("`{}` is not a date", written.value);
             let help = "write year, month and day: `until = \"2027-01-31\"`";
@@ -65,7 +65,7 @@ fn check_date(
     }
 }
 
-fn until(acknowledge: &AcknowledgeDocument) -> Option<Date> {
+fn expiry_date(acknowledge: &AcknowledgeDocument) -> Option<Date> {
     acknowledge.until.text()?.trim().parse().ok()
 }
 
@@ -74,7 +74,7 @@ pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding)
     let holds = |acknowledge: &&Located<AcknowledgeDocument>| {
         let names_it =
             acknowledge.value.rule.text().is_some_and(|rule| rule.trim().eq_ignore_ascii_case(finding.code));
-        let is_over = until(&acknowledge.value).zip(today).is_some_and(|(until, today)| today > until);
+        let is_over = expiry_date(&acknowledge.value).zip(today).is_some_and(|(until, today)| today > until);
         names_it && !is_over
     };
     let Some(acknowledge) = survey.document.acknowledge.iter().find(holds) else { return };
@@ -89,7 +89,7 @@ pub(crate) fn apply(survey: &Survey, today: Option<Date>, finding: &mut Finding)
 }
 
 /// Adds a note for each acknowledgment that matches no finding, or matches an error.
-pub(crate) fn unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
+pub(crate) fn report_unused(survey: &Survey, reader_findings: &mut Vec<Finding>) {
     let mut unused = Vec::new();
     for acknowledge in &survey.document.acknowledge {
         let Some(code) = acknowledge.value.rule.located() else { continue };

@@ -459,7 +459,7 @@ fn report(
         for finding in &mut findings {
             acknowledge::apply(survey, today, finding);
         }
-        acknowledge::unused(survey, &mut findings);
+        acknowledge::report_unused(survey, &mut findings);
     }
     // No fixes are suggested while there are syntax or naming errors, because they could edit the wrong
     // entry.

@@ -9,37 +9,37 @@ use crate::survey::unknown::Table;
 
 /// Where a rule reads a key, relative to the object of its finding.
 #[derive(Clone, Copy)]
-enum Scope {
+enum KeyScope {
     Itself,
     Role,
     Anything,
 }
 
 /// The rules that would mistake an unread key for its default, as (keys, scope, rule codes).
-const KEYS_NEEDED_BY_RULES: &[(&[&str], Scope, &[&str])] = &[
-    (&["depends-on"], Scope::Itself, &["CLU016", "CLU020"]),
+const KEYS_NEEDED_BY_RULES: &[(&[&str], KeyScope, &[&str])] = &[
+    (&["depends-on"], KeyScope::Itself, &["CLU016", "CLU020"]),
     (
         &["depends-on"],
-        Scope::Role,
+        KeyScope::Role,
         &["SSIS006", "SSIS007", "SSIS027", "SSIS028", "CLU027", "CLU028", "CLU030", "CLU035", "CLU036"],
     ),
-    (&["possible-owners"], Scope::Role, &["CLU021", "CLU022", "CLU028", "CLU029", "SSIS005", "SSIS023"]),
-    (&["type"], Scope::Role, &["CLU016", "CLU017", "CLU020", "CLU026", "CLU027", "SSIS004", "SSIS026"]),
-    (&["type"], Scope::Role, &["CLU035", "CLU036"]),
-    (&["resource"], Scope::Anything, &["SSIS026"]),
-    (&["quorum-resource"], Scope::Anything, &["CLU026", "CLU027"]),
-    (&["service"], Scope::Anything, &["SSIS033"]),
-    (&["deadlock-timeout"], Scope::Itself, &["CLU013"]),
-    (&["cross-subnet-threshold"], Scope::Anything, &["CLU012"]),
-    (&["preferred-owners"], Scope::Role, &["CLU006"]),
-    (&["restart-action"], Scope::Itself, &["CLU004", "CLU030", "SSIS028"]),
-    (&["service-name"], Scope::Itself, &["CLU021", "SSIS009"]),
-    (&["instance-name", "virtual-server-name", "dns-name"], Scope::Anything, &["SSIS015"]),
-    (&["volumes"], Scope::Role, &["SSIS012", "SSIS016"]),
-    (&["checkpoint"], Scope::Anything, &["SSIS010", "SSIS018", "CLU029"]),
-    (&["quorum", "quorum-type", "quorum-resource", "node-weight", "node"], Scope::Anything, &["CLU007"]),
-    (&["node"], Scope::Anything, &["CLU003", "CLU009"]),
-    (&["same-subnet-delay", "same-subnet-threshold", "lease-timeout"], Scope::Anything, &["CLU024"]),
+    (&["possible-owners"], KeyScope::Role, &["CLU021", "CLU022", "CLU028", "CLU029", "SSIS005", "SSIS023"]),
+    (&["type"], KeyScope::Role, &["CLU016", "CLU017", "CLU020", "CLU026", "CLU027", "SSIS004", "SSIS026"]),
+    (&["type"], KeyScope::Role, &["CLU035", "CLU036"]),
+    (&["resource"], KeyScope::Anything, &["SSIS026"]),
+    (&["quorum-resource"], KeyScope::Anything, &["CLU026", "CLU027"]),
+    (&["service"], KeyScope::Anything, &["SSIS033"]),
+    (&["deadlock-timeout"], KeyScope::Itself, &["CLU013"]),
+    (&["cross-subnet-threshold"], KeyScope::Anything, &["CLU012"]),
+    (&["preferred-owners"], KeyScope::Role, &["CLU006"]),
+    (&["restart-action"], KeyScope::Itself, &["CLU004", "CLU030", "SSIS028"]),
+    (&["service-name"], KeyScope::Itself, &["CLU021", "SSIS009"]),
+    (&["instance-name", "virtual-server-name", "dns-name"], KeyScope::Anything, &["SSIS015"]),
+    (&["volumes"], KeyScope::Role, &["SSIS012", "SSIS016"]),
+    (&["checkpoint"], KeyScope::Anything, &["SSIS010", "SSIS018", "CLU029"]),
+    (&["quorum", "quorum-type", "quorum-resource", "node-weight", "node"], KeyScope::Anything, &["CLU007"]),
+    (&["node"], KeyScope::Anything, &["CLU003", "CLU009"]),
+    (&["same-subnet-delay", "same-subnet-threshold", "lease-timeout"], KeyScope::Anything, &["CLU024"]),
 ];
 
 /// The rules that may miss a problem when a key was not read, as (key, rule code).
@@ -79,13 +79,13 @@ pub(super) fn skip_findings_on_unread_keys(
 }
 
 /// Whether an unread key belongs to the object of a finding, within `scope`.
-fn is_unread_for_object(survey: &Survey, object: &str, key: &'static str, scope: Scope) -> bool {
+fn is_unread_for_object(survey: &Survey, object: &str, key: &'static str, scope: KeyScope) -> bool {
     let resource = survey.resource(object);
     let role = survey.group(object).or_else(|| survey.resources[resource?].group);
     let lacks = |resource| survey.is_unknown(Table::Resource(resource), key);
     match (scope, resource, role) {
-        (Scope::Itself, Some(resource), _) => lacks(resource),
-        (Scope::Role, _, Some(role)) => {
+        (KeyScope::Itself, Some(resource), _) => lacks(resource),
+        (KeyScope::Role, _, Some(role)) => {
             survey.is_unknown(Table::Group(role), key) || survey.resources_in(role).any(lacks)
         }
         _ => true,

@@ -687,15 +687,17 @@ pub struct IntendedDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientDocument {
-    /// A name for the client.
+    /// A name for the client. Required.
     pub name: Field<String>,
-    /// The computer: a node's name, or any other. Default: the client's name.
+    /// The computer that the user works on: a node's name, or any other. Default: the client's name.
     pub computer: Field<String>,
-    /// The user.
+    /// The account of the user. Default: the client's name.
     pub user: Field<String>,
-    /// Groups the user is in.
+    /// The groups that the user is in. `dcom-access` and `grant` look at the user and these.
     pub groups: Vec<Located<String>>,
-    /// The server name typed in Management Studio. Default: the network name of the SSIS resource's role.
+    /// The server name typed in Management Studio: a node, the DnsName of a network name, or `localhost`, `.`
+    /// and `(local)` for the client's own computer. A full DNS name and the `address` of an IP Address
+    /// resource work too. Default: the network name that the SSIS resource depends on, else one of its role.
     pub connects_to: Field<String>,
     /// How the client logs on to the service: "negotiate" (Kerberos, else NTLM), "kerberos" or "ntlm". Default "negotiate".
     pub authentication: Field<String>,
@@ -703,7 +705,7 @@ pub struct ClientDocument {
     pub forwardable: Field<Flag>,
     /// Whether Credential Guard is on. Default 0. Windows turns it on by default from Windows 11 22H2 and Windows Server 2025 on.
     pub credential_guard: Field<Flag>,
-    /// What the client lets the service do: "anonymous", "identify", "impersonate" or "delegate". Default "delegate" (assumed): what Management Studio asks for is not documented.
+    /// The impersonation level that the client allows: "anonymous", "identify", "impersonate" or "delegate". Default "delegate" (assumed): what Management Studio asks for is not documented.
     pub impersonation_level: Field<String>,
     /// To which services the client program sends the user's TGT: "if-trusted" (as Windows), "never" (Edge without a policy, some libraries) or "always" (MIT Kerberos with delegation on). Default "if-trusted".
     pub forwards_ticket: Field<String>,

@@ -31,7 +31,7 @@ pub struct CaseDocument {
     pub accounts: Entries<AccountDocument>,
     /// The settings of the KDC, if they are not the defaults.
     pub kdc: Field<KdcDocument>,
-    /// What the actors try.
+    /// The double hop that is attempted.
     pub hop: Field<HopDocument>,
     /// The observed results, by the name of the KDC.
     pub observed: Entries<ObservedDocument>,
@@ -51,7 +51,7 @@ pub struct KdcDocument {
     pub supported_enctypes: Field<u32>,
 }
 
-/// The state of an account.
+/// The delegation settings of an Active Directory account in one test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub struct AccountDocument {
@@ -198,7 +198,7 @@ pub struct WindowsDocument {
     pub s4u2self_forwardable: Field<bool>,
     /// The encryption type of the last ticket.
     pub enctype: Field<String>,
-    /// Where it comes from. Not read.
+    /// The specification sections that the result is based on. Ignored.
     pub basis: Field<AnyValue>,
     /// The reason why the result is unknown. Ignored.
     pub why: Field<AnyValue>,

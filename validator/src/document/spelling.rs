@@ -81,7 +81,7 @@ fn normalize_scenario_value(key: &str, value: &mut Tree) {
             normalize_keyword(value, &[&["no", "NoFailback", "false"], &["immediate"], &["policy"]])
         }
         "property" => normalize_string(value, &keywords::key),
-        "validate" => items(value, &split_list),
+        "validate" => map_items(value, &split_list),
         _ => {}
     }
 }
@@ -98,7 +98,7 @@ pub(crate) fn normalize_value(row: &Row, value: &mut Tree) {
                 codes.iter().find_map(|(_, words)| one_of(written, words).map(|_| words[0]))
             });
             if codes.iter().all(|(_, words)| words[0].parse::<u32>().is_ok()) {
-                number(value);
+                normalize_number(value);
             }
         }
         Form::Hour => normalize_hour(value),
@@ -106,7 +106,7 @@ pub(crate) fn normalize_value(row: &Row, value: &mut Tree) {
             value.node = Node::Integer(NOT_SET.into());
         }
         Form::Time(..) if value.text().is_some_and(|text| text.starts_with(|c: char| c.is_ascii_digit())) => {
-            number(value);
+            normalize_number(value);
         }
         _ => {}
     }
@@ -136,19 +136,19 @@ fn normalize_text(meaning: Meaning, value: &mut Tree) {
 
 fn normalize_list(meaning: Meaning, value: &mut Tree) {
     match meaning {
-        Meaning::Account => items(value, &|written| {
+        Meaning::Account => map_items(value, &|written| {
             accounts::several(written).into_iter().map(accounts::plain_spelling).collect()
         }),
         Meaning::Package => {
-            list(value);
-            items(value, &|written| vec![names::package(written).to_owned()]);
+            normalize_to_list(value);
+            map_items(value, &|written| vec![names::package(written).to_owned()]);
         }
-        Meaning::Right => items(value, &split_rights),
-        Meaning::AccountFlag => items(value, &parse_account_flags),
-        Meaning::Volume | Meaning::Endpoint => items(value, &split_list),
+        Meaning::Right => map_items(value, &split_rights),
+        Meaning::AccountFlag => map_items(value, &parse_account_flags),
+        Meaning::Volume | Meaning::Endpoint => map_items(value, &split_list),
         // The name of a registry key may hold a comma.
         Meaning::RegistryKey => {}
-        _ => list(value),
+        _ => normalize_to_list(value),
     }
 }
 
@@ -176,7 +176,7 @@ fn normalize_keyword(value: &mut Tree, synonyms: Synonyms) {
     normalize_word(value, &|written| keywords::plain(written, synonyms));
 }
 
-fn number(value: &mut Tree) {
+fn normalize_number(value: &mut Tree) {
     if let Some(number) = value.text().and_then(keywords::number) {
         value.node = Node::Integer(number);
     }
@@ -185,7 +185,7 @@ fn number(value: &mut Tree) {
 /// Normalizes an hour of the day. PowerShell shows -1 ("no window") as 4294967295.
 fn normalize_hour(value: &mut Tree) {
     const HOUR: u64 = 3_600_000;
-    number(value);
+    normalize_number(value);
     match value.text().and_then(times::time_of_day) {
         Some(time) if time.0 % HOUR == 0 => value.node = Node::Integer((time.0 / HOUR).cast_signed()),
         _ if value.node == Node::Integer(NOT_SET.into()) => value.node = Node::Integer(-1),
@@ -194,9 +194,9 @@ fn normalize_hour(value: &mut Tree) {
 }
 
 /// Splits a single string into a list. Items that are already in a list keep their commas.
-fn list(value: &mut Tree) {
+fn normalize_to_list(value: &mut Tree) {
     if value.text().is_some() {
-        items(value, &split_list);
+        map_items(value, &split_list);
     }
 }
 
@@ -205,7 +205,7 @@ fn split_list(written: &str) -> Vec<String> {
 }
 
 /// Replaces each item of a list by the items that `plain` returns for it. A scalar counts as a list of one.
-fn items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
+fn map_items(value: &mut Tree, plain: &dyn Fn(&str) -> Vec<String>) {
     let written = match &mut value.node {
         Node::Array(items) => std::mem::take(items),
         Node::String(_) | Node::Integer(_) => vec![value.clone()],

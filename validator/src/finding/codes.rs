@@ -12,26 +12,26 @@ pub(crate) struct Code {
 }
 
 impl Code {
-    const fn of_format(code: &'static str, severity: Severity) -> Code {
+    const fn syntax_rule(code: &'static str, severity: Severity) -> Code {
         Code { code, severity, grade: Grade::Documented, sources: &["format"] }
     }
 }
 
-pub(crate) const SYN001: Code = Code::of_format("SYN001", Severity::Error);
-pub(crate) const SYN002: Code = Code::of_format("SYN002", Severity::Error);
+pub(crate) const SYN001: Code = Code::syntax_rule("SYN001", Severity::Error);
+pub(crate) const SYN002: Code = Code::syntax_rule("SYN002", Severity::Error);
 pub(crate) const SYN003: Code =
-    Code { sources: &["format", "wsfc:W-HP-02"], ..Code::of_format("SYN003", Severity::Error) };
-pub(crate) const SYN004: Code = Code::of_format("SYN004", Severity::Error);
-pub(crate) const SYN005: Code = Code::of_format("SYN005", Severity::Error);
-pub(crate) const SYN006: Code = Code::of_format("SYN006", Severity::Error);
-pub(crate) const SYN007: Code = Code::of_format("SYN007", Severity::Error);
-pub(crate) const SYN008: Code = Code::of_format("SYN008", Severity::Error);
-pub(crate) const SYN010: Code = Code::of_format("SYN010", Severity::Error);
+    Code { sources: &["format", "wsfc:W-HP-02"], ..Code::syntax_rule("SYN003", Severity::Error) };
+pub(crate) const SYN004: Code = Code::syntax_rule("SYN004", Severity::Error);
+pub(crate) const SYN005: Code = Code::syntax_rule("SYN005", Severity::Error);
+pub(crate) const SYN006: Code = Code::syntax_rule("SYN006", Severity::Error);
+pub(crate) const SYN007: Code = Code::syntax_rule("SYN007", Severity::Error);
+pub(crate) const SYN008: Code = Code::syntax_rule("SYN008", Severity::Error);
+pub(crate) const SYN010: Code = Code::syntax_rule("SYN010", Severity::Error);
 pub(crate) const SYN011: Code = Code {
     sources: &["wsfc:W-START-01", "wsfc:W-START-09", "wsfc:W-PLC-11", "wsfc:W-PLC-12"],
-    ..Code::of_format("SYN011", Severity::Warning)
+    ..Code::syntax_rule("SYN011", Severity::Warning)
 };
-pub(crate) const SYN012: Code = Code::of_format("SYN012", Severity::Warning);
+pub(crate) const SYN012: Code = Code::syntax_rule("SYN012", Severity::Warning);
 
 /// The rules that are reported while files are parsed.
 const SYNTAX_RULES: [Code; 11] =

@@ -255,7 +255,7 @@ impl Report {
         self.estate.as_deref().or(self.without_cluster.as_deref())
     }
 
-    /// The errors and warnings that an earlier report of the same cluster does not have.
+    /// Returns the errors and warnings that are new compared with an earlier report on the same cluster.
     pub(crate) fn findings_since(&self, earlier: &Report) -> Vec<Finding> {
         fn identity(finding: &Finding) -> (&str, &str, Severity) {
             (finding.code, &finding.object, finding.severity)

@@ -1,4 +1,4 @@
-//! Clients, and what they type in Management Studio.
+//! Lowers clients, and resolves the server names that they connect to.
 
 use std::collections::HashMap;
 
@@ -60,7 +60,7 @@ impl Lowering<'_, '_> {
             _ => network_names.get(&folded(wanted)).copied(),
         };
         let found = (self.survey.node(wanted), network_name);
-        // The service has no instances: a name with one reaches nothing (SSIS030).
+        // SSIS has no instances, so a name with an instance reaches no service (SSIS030).
         let target = match if instance.is_some() { (None, None) } else { found } {
             (Some(node), _) => NameTarget::Node(self.ids.nodes[node]),
             (None, Some(resource)) => NameTarget::NetworkName(self.ids.resources[resource]),
@@ -85,7 +85,8 @@ impl Lowering<'_, '_> {
         ConnectName { name: name.value.clone(), target }
     }
 
-    /// The network name that the SSIS resource depends on, else one of its group.
+    /// Returns the default name that clients connect to: the network name that SSIS depends on, or else one
+    /// in its role.
     fn default_connect_name(&self) -> Option<ConnectName> {
         let ssis = *self.survey.ssis_resources().first()?;
         let is_name = |resource: &usize| self.survey.resources[*resource].kind == ResourceType::NetworkName;

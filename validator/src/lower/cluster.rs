@@ -24,7 +24,7 @@ use crate::words::registry;
 const NETWORK_ROLES: [NetworkRole; 3] =
     [NetworkRole::None, NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient];
 /// The assumed time from power-on to a running Cluster service.
-const NODE_BOOT: Timing = Timing::Fixed(Millis::seconds(60));
+const DEFAULT_BOOT_TIME: Timing = Timing::Fixed(Millis::seconds(60));
 
 impl Lowering<'_, '_> {
     pub(super) fn cluster(&mut self, registry: &InternedRegistry, assumptions: &Assumptions) -> Cluster {
@@ -70,12 +70,12 @@ impl Lowering<'_, '_> {
         let arbitration =
             self.stated_duration(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
         let boot = self.timing(self.survey.document.timings.node_boot.located());
-        let witness = self.witness(assumptions);
-        let disk_only = self.disk_only();
+        let witness = self.lower_witness(assumptions);
+        let disk_only = self.is_disk_only_quorum();
         Cluster {
             name: document.name.text().unwrap_or("").to_owned(),
             windows,
-            nodes: self.nodes(registry),
+            nodes: self.lower_nodes(registry),
             thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
                 && self.survey.has_heartbeat_update().is_none()
                 && (document.same_subnet_threshold.0.is_none()
@@ -83,7 +83,7 @@ impl Lowering<'_, '_> {
             same_subnet,
             cross_subnet,
             cross_site,
-            networks: self.networks(),
+            networks: self.lower_networks(),
             regroup_tick: self.duration(Key::RegroupTick, &document.clus_svc_regroup_tick_in_milliseconds),
             regroup_stage_limits: opening + stage,
             regroup_pruning_timeout: pruning,
@@ -109,9 +109,9 @@ impl Lowering<'_, '_> {
             lower_quorum_priority_node: self.lower_quorum_priority_node(),
             witness,
             witness_share: self.witness_share(),
-            sites: self.sites(witness),
+            sites: self.lower_sites(witness),
             disk_only,
-            node_boot: boot.unwrap_or(NODE_BOOT),
+            node_boot: boot.unwrap_or(DEFAULT_BOOT_TIME),
             enforced_anti_affinity: self
                 .is_on(Key::EnforcedAntiAffinity, &document.cluster_enforced_anti_affinity),
             preferred_site: self.site(Key::ClusterPreferredSite, &document.preferred_site),
@@ -143,7 +143,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn networks(&mut self) -> IdVec<NetworkId, Network> {
+    fn lower_networks(&mut self) -> IdVec<NetworkId, Network> {
         let mut networks = Vec::new();
         for index in in_id_order(&self.ids.networks) {
             let facts = &self.survey.networks[index];
@@ -177,7 +177,7 @@ impl Lowering<'_, '_> {
         node.map(|node| self.ids.nodes[node])
     }
 
-    fn disk_only(&mut self) -> bool {
+    fn is_disk_only_quorum(&mut self) -> bool {
         let kinds = [
             ("NodeMajority", false),
             ("NodeAndDiskMajority", false),
@@ -201,7 +201,7 @@ impl Lowering<'_, '_> {
         disk_only
     }
 
-    fn witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
+    fn lower_witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
         // Older releases cannot set the delay, so a stated one gets a warning. It is still applied, to model
         // a slow witness.
         let stated = self.survey.document.quorum.arbitration_delay.clone();
@@ -254,7 +254,7 @@ impl Lowering<'_, '_> {
         Some(WitnessShare { path: canonical(path), host })
     }
 
-    fn sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
+    fn lower_sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
         let survey = self.survey;
         let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
             && self.witness_share().is_none_or(|share| share.host.is_none());
@@ -297,7 +297,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
+    fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
         for index in in_id_order(&self.ids.nodes) {
             let survey = self.survey;
@@ -309,7 +309,7 @@ impl Lowering<'_, '_> {
                 name: facts.name.value.clone(),
                 number: facts.number,
                 node_weight: self.is_on(Key::NodeWeight, &document.node_weight),
-                subnet: number_of(&mut subnets, document.subnet.text().unwrap_or("")),
+                subnet: subnet_number(&mut subnets, document.subnet.text().unwrap_or("")),
                 site: self.site(Key::NodeSite, &document.site),
                 capacity: survey.capacity_of(index),
                 starts_up,
@@ -317,14 +317,14 @@ impl Lowering<'_, '_> {
                 registry: registry.values[index].clone(),
                 registry_known: facts.registry_known,
                 open_keys: document.open_keys.iter().map(|key| registry::key(&key.value)).collect(),
-                dcom: self.dcom(index),
+                dcom: self.dcom_access(index),
             });
         }
         nodes.into_iter().collect()
     }
 
     /// Each client's access to the node's SSIS DCOM application, in the order of client ids.
-    fn dcom(&self, node: usize) -> Vec<Access> {
+    fn dcom_access(&self, node: usize) -> Vec<Access> {
         let access = |client: usize| match &self.survey.nodes[node].dcom {
             None => Access::NotStated,
             Some(allowed) if allowed.iter().any(|name| self.is_principal(client, name)) => Access::Granted,
@@ -340,7 +340,7 @@ impl Lowering<'_, '_> {
 }
 
 /// Returns the number of a subnet name, ignoring case, and assigns the next number to a new name.
-fn number_of(subnets: &mut Vec<String>, name: &str) -> u16 {
+fn subnet_number(subnets: &mut Vec<String>, name: &str) -> u16 {
     let name = folded(name);
     let position = subnets.iter().position(|known| *known == name).unwrap_or_else(|| {
         subnets.push(name);

@@ -19,7 +19,7 @@ use crate::survey::{folded, same_name};
 use crate::words::names::DEFAULT_INSTANCE;
 
 /// Lookup tables for resolving a server name to a SQL Server instance.
-struct Instances<'a> {
+struct InstanceLookup<'a> {
     resources: &'a IdVec<ResourceId, Resource>,
     msdb: &'a Msdb,
     /// Stand-alone instances by node and name.
@@ -30,7 +30,7 @@ struct Instances<'a> {
     service_network_names: Vec<ResourceId>,
 }
 
-impl<'a> Instances<'a> {
+impl<'a> InstanceLookup<'a> {
     fn new(
         services: &IdVec<ServiceId, Service>,
         resources: &'a IdVec<ResourceId, Resource>,
@@ -55,7 +55,7 @@ impl<'a> Instances<'a> {
                 _ => {}
             }
         }
-        Instances { resources, msdb, local, clustered, service_network_names }
+        InstanceLookup { resources, msdb, local, clustered, service_network_names }
     }
 }
 
@@ -67,27 +67,30 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         msdb: &Msdb,
     ) -> IdVec<ContentId, ServiceConfig> {
-        let instances = Instances::new(services, resources, msdb);
+        let instances = InstanceLookup::new(services, resources, msdb);
         let files = self.storage.configurations.clone();
-        let mut contents = vec![ServiceConfig::Valid(self.built_in(&instances))];
-        contents.extend(files.iter().map(|file| self.content(file, &instances)));
+        let mut contents = vec![ServiceConfig::Valid(self.built_in_configuration(&instances))];
+        contents.extend(files.iter().map(|file| self.lower_file(file, &instances)));
         IdVec::from_vec(contents)
     }
 
-    fn built_in(&mut self, instances: &Instances<'_>) -> Configuration {
+    fn built_in_configuration(&mut self, instances: &InstanceLookup<'_>) -> Configuration {
         let folders = vec![
             TopLevelFolder {
                 name: "MSDB".to_owned(),
-                store: self.sql_server(BUILT_IN_SERVER_NAME, instances),
+                store: self.sql_server_store(BUILT_IN_SERVER_NAME, instances),
             },
-            TopLevelFolder { name: "File System".to_owned(), store: self.file_system(BUILT_IN_STORE_PATH) },
+            TopLevelFolder {
+                name: "File System".to_owned(),
+                store: self.file_system_store(BUILT_IN_STORE_PATH),
+            },
         ];
         Configuration { stop_executing_packages_on_shutdown: true, folders }
     }
 
-    fn content(&mut self, file: &ConfigurationFile, instances: &Instances<'_>) -> ServiceConfig {
+    fn lower_file(&mut self, file: &ConfigurationFile, instances: &InstanceLookup<'_>) -> ServiceConfig {
         match &file.configuration {
-            Some(configuration) => ServiceConfig::Valid(self.configuration(configuration, instances)),
+            Some(configuration) => ServiceConfig::Valid(self.lower_configuration(configuration, instances)),
             None => {
                 let reason =
                     file.rejected_because().unwrap_or("it is not a service configuration").to_owned();
@@ -96,18 +99,22 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn configuration(&mut self, read: &ServiceConfiguration, instances: &Instances<'_>) -> Configuration {
+    fn lower_configuration(
+        &mut self,
+        read: &ServiceConfiguration,
+        instances: &InstanceLookup<'_>,
+    ) -> Configuration {
         let folders = read
             .folders
             .iter()
             .map(|folder| {
                 let location = folder.location.as_ref().map_or("", |location| &location.value);
                 let store = match folder.kind {
-                    FolderKind::SqlServer => self.sql_server(location.trim(), instances),
+                    FolderKind::SqlServer => self.sql_server_store(location.trim(), instances),
                     // A path with a line break must not match any folder (SSIS021), so the break is replaced
                     // and not trimmed.
                     FolderKind::FileSystem => {
-                        self.file_system(location.replace(char::is_control, "¶").trim())
+                        self.file_system_store(location.replace(char::is_control, "¶").trim())
                     }
                 };
                 TopLevelFolder {
@@ -120,11 +127,11 @@ impl Lowering<'_, '_> {
         Configuration { stop_executing_packages_on_shutdown: stop, folders }
     }
 
-    fn file_system(&mut self, store_path: &str) -> FolderStore {
+    fn file_system_store(&mut self, store_path: &str) -> FolderStore {
         FolderStore::FileSystem { store_path: store_path.to_owned(), folder: self.folder_path(store_path) }
     }
 
-    fn sql_server(&self, server_name: &str, instances: &Instances<'_>) -> FolderStore {
+    fn sql_server_store(&self, server_name: &str, instances: &InstanceLookup<'_>) -> FolderStore {
         let (host, instance) = split_server_name(server_name);
         let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
         let local =
@@ -158,7 +165,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn local_instance(instances: &Instances<'_>, node: NodeId, instance: &str) -> SqlTarget {
+fn local_instance(instances: &InstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
     match instances.local.get(&(node, folded(instance))) {
         Some(service) => SqlTarget::Local { service: *service, store: instances.msdb.local[service] },
         None => SqlTarget::Nothing,
@@ -167,7 +174,12 @@ fn local_instance(instances: &Instances<'_>, node: NodeId, instance: &str) -> Sq
 
 /// Finds a failover cluster instance by host and instance name. If `server_name` has a port, the instance
 /// name is ignored.
-fn clustered_instance(instances: &Instances<'_>, host: &str, server_name: &str, instance: &str) -> SqlTarget {
+fn clustered_instance(
+    instances: &InstanceLookup<'_>,
+    host: &str,
+    server_name: &str,
+    instance: &str,
+) -> SqlTarget {
     let by_port = server_name.contains(',');
     let is_it = |resource: &&ResourceId| {
         by_port || is_instance(&instances.resources[**resource].kind, host, instance)

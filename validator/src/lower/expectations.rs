@@ -33,7 +33,7 @@ impl LoweredExpectations {
 const GROUP_STATES: [&str; 5] = ["Online", "PartialOnline", "Offline", "Failed", "Pending"];
 const RESOURCE_STATES: [&str; 5] = ["Online", "OnlinePending", "Offline", "OfflinePending", "Failed"];
 const NODE_STATES: [&str; 4] = ["Up", "Down", "Paused", "Joining"];
-const CONNECTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
+const CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
 /// The state while expectations are lowered.
 struct ExpectationReader<'a, 'r> {
@@ -54,17 +54,19 @@ pub(super) fn read(
         .last
         .0
         .iter()
-        .filter_map(|(name, state)| words.state(Some(name.as_ref()), Some(state.as_ref()), "final"))
+        .filter_map(|(name, state)| words.lower_state(Some(name.as_ref()), Some(state.as_ref()), "final"))
         .collect();
-    let by = document.by.iter().filter_map(|by| words.by(by)).collect();
+    let by = document.by.iter().filter_map(|by| words.lower_timed_state(by)).collect();
     let never = document
         .never
         .iter()
-        .filter_map(|never| words.state(never.value.object.located(), never.value.state.located(), "never"))
+        .filter_map(|never| {
+            words.lower_state(never.value.object.located(), never.value.state.located(), "never")
+        })
         .collect();
-    let clients = document.client.iter().filter_map(|client| words.client(client)).collect();
-    let outages = document.outage.iter().filter_map(|outage| words.outage(outage)).collect();
-    let promises = document.promises.located().and_then(|written| words.promises(written));
+    let clients = document.client.iter().filter_map(|client| words.lower_client(client)).collect();
+    let outages = document.outage.iter().filter_map(|outage| words.lower_outage(outage)).collect();
+    let promises = document.promises.located().and_then(|written| words.lower_promises(written));
     let events = document
         .event
         .iter()
@@ -95,29 +97,29 @@ pub(super) fn read(
 }
 
 /// Parses the expected state of a node, role or resource, such as `Online@N2`.
-pub(super) fn pattern(
+pub(super) fn parse_state_pattern(
     survey: &Survey,
     ids: &Ids,
     reader: &mut Reader<'_>,
     subject: Subject,
     written: Located<&String>,
 ) -> Option<StatePattern> {
-    ExpectationReader { survey, ids, reader, moments: Vec::new() }.pattern(subject, written)
+    ExpectationReader { survey, ids, reader, moments: Vec::new() }.parse_state_pattern(subject, written)
 }
 
 impl ExpectationReader<'_, '_> {
-    fn promises(&mut self, written: Located<&String>) -> Option<PromisesExpectation> {
+    fn lower_promises(&mut self, written: Located<&String>) -> Option<PromisesExpectation> {
         let words = PromisesExpectation::NAMED.map(|(word, _)| word);
         let meant = self.one_of(written, &words)?;
         PromisesExpectation::NAMED.iter().find(|(word, _)| *word == meant).map(|(_, value)| *value)
     }
 
-    fn missing(&mut self, what: &str, place: crate::source::Place, keys: &str) {
+    fn report_missing(&mut self, what: &str, place: crate::source::Place, keys: &str) {
         let message = format!("an expectation of `{what}` needs {keys}");
         self.reader.report("SYN005", what, place, message).help("see docs/format.md");
     }
 
-    fn state(
+    fn lower_state(
         &mut self,
         name: Option<Located<&String>>,
         state: Option<Located<&String>>,
@@ -125,17 +127,17 @@ impl ExpectationReader<'_, '_> {
     ) -> Option<StateExpectation> {
         let (Some(name), Some(state)) = (name, state) else {
             let place = name.or(state).map_or(self.survey.place, |written| written.place);
-            self.missing(what, place, "an `object` and a `state`");
+            self.report_missing(what, place, "an `object` and a `state`");
             return None;
         };
-        let subject = self.subject(name)?;
-        let pattern = self.pattern(subject, state)?;
+        let subject = self.resolve_subject(name)?;
+        let pattern = self.parse_state_pattern(subject, state)?;
         let text = format!("{what}: {} is {}", name.value, state.value);
         Some(StateExpectation { subject, pattern, text })
     }
 
     /// Finds a resource, role or node by name, in that order of preference.
-    fn subject(&mut self, name: Located<&String>) -> Option<Subject> {
+    fn resolve_subject(&mut self, name: Located<&String>) -> Option<Subject> {
         let resource =
             self.survey.resource(name.value).map(|index| Subject::Resource(self.ids.resources[index]));
         let group = self.survey.group(name.value).map(|index| Subject::Group(self.ids.groups[index]));
@@ -156,7 +158,7 @@ impl ExpectationReader<'_, '_> {
 
     /// Parses a state such as `Online`, `Online@N2`, `Online (wrong configuration)` or
     /// `Online@N2 (wrong-file)`.
-    fn pattern(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
+    fn parse_state_pattern(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
         let text = written.value.trim();
         let (state, words) = match text.split_once('(') {
             Some((state, rest)) => (state.trim(), Some(rest.trim_end_matches(')').trim())),
@@ -215,13 +217,17 @@ impl ExpectationReader<'_, '_> {
                 Some(self.ids.nodes[index?])
             }
         };
-        let configuration = self.configuration(configuration, written)?;
-        let status = self.status(status, written)?;
+        let configuration = self.parse_configuration_status(configuration, written)?;
+        let status = self.parse_node_status(status, written)?;
         Some(StatePattern { state: (*state).to_owned(), node, configuration, status })
     }
 
     /// Parses the optional status in parentheses after a node's state. `Some(None)` accepts any status.
-    fn status(&mut self, words: Option<&str>, written: Located<&String>) -> Option<Option<&'static str>> {
+    fn parse_node_status(
+        &mut self,
+        words: Option<&str>,
+        written: Located<&String>,
+    ) -> Option<Option<&'static str>> {
         let Some(words) = words else { return Some(None) };
         let names = NodeStatus::ALL.map(NodeStatus::name);
         let known = names.into_iter().find(|name| same_word(name, words));
@@ -238,7 +244,7 @@ impl ExpectationReader<'_, '_> {
         ssis.into_iter().any(|resource| subject == Subject::Resource(self.ids.resources[resource]))
     }
 
-    fn configuration(
+    fn parse_configuration_status(
         &mut self,
         words: Option<&str>,
         written: Located<&String>,
@@ -261,10 +267,13 @@ impl ExpectationReader<'_, '_> {
         }
     }
 
-    fn by(&mut self, by: &Located<crate::document::scenario::ByDocument>) -> Option<TimedExpectation> {
+    fn lower_timed_state(
+        &mut self,
+        by: &Located<crate::document::scenario::ByDocument>,
+    ) -> Option<TimedExpectation> {
         let at = moment(self.reader, &by.value.at);
         let within = moment(self.reader, &by.value.within);
-        let mut what = self.state(by.value.object.located(), by.value.state.located(), "by")?;
+        let mut what = self.lower_state(by.value.object.located(), by.value.state.located(), "by")?;
         let (when, words, last) = match (at, within, moment(self.reader, &by.value.tolerance)) {
             (Some(at), None, None) => (When::At(at), format!("at {at}"), at),
             (Some(at), None, Some(by)) => {
@@ -277,7 +286,7 @@ impl ExpectationReader<'_, '_> {
             }
             (None, Some(within), None) => (When::Within(within), format!("within {within}"), within),
             _ => {
-                self.missing("by", by.place, "either `at` or `within`");
+                self.report_missing("by", by.place, "either `at` or `within`");
                 return None;
             }
         };
@@ -286,7 +295,7 @@ impl ExpectationReader<'_, '_> {
         Some(TimedExpectation { what, when })
     }
 
-    fn client(
+    fn lower_client(
         &mut self,
         client: &Located<crate::document::scenario::ClientExpectDocument>,
     ) -> Option<ClientExpectation> {
@@ -295,7 +304,7 @@ impl ExpectationReader<'_, '_> {
         let (Some(at), Some(name), Some(verdict)) =
             (at, document.client.located(), document.verdict.located())
         else {
-            self.missing("client", client.place, "`at`, `client` and `verdict`");
+            self.report_missing("client", client.place, "`at`, `client` and `verdict`");
             return None;
         };
         let index = self.survey.client(name.value);
@@ -315,7 +324,7 @@ impl ExpectationReader<'_, '_> {
             Verdict::ALL.into_iter().chain([Verdict::Unknown]).map(Verdict::name).collect();
         let verdict = self.one_of(verdict, &known)?;
         let connect = match document.connect.located() {
-            Some(connect) => Some(self.one_of(connect, &CONNECTS)?),
+            Some(connect) => Some(self.one_of(connect, &CONNECT_RESULTS)?),
             None => None,
         };
         let errors: Vec<&str> = KrbError::all().map(KrbError::name).collect();
@@ -351,13 +360,13 @@ impl ExpectationReader<'_, '_> {
         None
     }
 
-    fn outage(
+    fn lower_outage(
         &mut self,
         outage: &Located<crate::document::scenario::OutageDocument>,
     ) -> Option<OutageExpectation> {
         let document = &outage.value;
         let Some(name) = document.object.located() else {
-            self.missing("outage", outage.place, "an `object`");
+            self.report_missing("outage", outage.place, "an `object`");
             return None;
         };
         let index = self.survey.resource(name.value);
@@ -368,7 +377,7 @@ impl ExpectationReader<'_, '_> {
         let from = moment(self.reader, &document.from);
         let to = moment(self.reader, &document.to);
         if from.is_none() && document.to.0.is_some() {
-            self.missing("outage", outage.place, "a `from` with its `to`");
+            self.report_missing("outage", outage.place, "a `from` with its `to`");
             return None;
         }
         self.moments.extend(from.into_iter().chain(to));

@@ -34,7 +34,7 @@ pub(super) fn event(
         .collect();
     Some(EventExpectation {
         id,
-        node: node(name, survey, ids, reader)?,
+        node: resolve_node(name, survey, ids, reader)?,
         window: from.unwrap_or(SimTime::START)..=to.unwrap_or(SimTime(u64::MAX)),
         text: format!("event: {} logs {id}{when}", name.value),
     })
@@ -51,7 +51,7 @@ pub(super) fn votes(
     let nodes = written
         .iter()
         .filter(|name| !is_witness(name))
-        .filter_map(|name| node(name.as_ref(), survey, ids, reader))
+        .filter_map(|name| resolve_node(name.as_ref(), survey, ids, reader))
         .collect();
     let names: Vec<&str> = written.iter().map(|name| name.value.as_str()).collect();
     (!written.is_empty()).then(|| VotesExpectation {
@@ -61,7 +61,12 @@ pub(super) fn votes(
     })
 }
 
-fn node(name: Located<&String>, survey: &Survey, ids: &Ids, reader: &mut Reader<'_>) -> Option<NodeId> {
+fn resolve_node(
+    name: Located<&String>,
+    survey: &Survey,
+    ids: &Ids,
+    reader: &mut Reader<'_>,
+) -> Option<NodeId> {
     let found = survey.node(name.value);
     if found.is_none() {
         unknown_name(reader, "node", name, survey.nodes.iter().map(|node| node.name.value.as_str()));

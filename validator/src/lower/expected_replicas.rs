@@ -32,7 +32,7 @@ pub(super) fn replica(
         reader.report("SYN005", "replica", written.place, message).help(help);
         return None;
     };
-    let facts = find(group, name, survey, reader)?;
+    let facts = find_replica(group, name, survey, reader)?;
     let role = keyword(reader, &document.role, ReplicaRole::NAMED);
     let synchronization_state = keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
     let at = moment(reader, &document.at);
@@ -52,7 +52,7 @@ pub(super) fn replica(
     })
 }
 
-fn find<'a>(
+fn find_replica<'a>(
     group: Located<&String>,
     name: Located<&String>,
     survey: &'a Survey,

@@ -16,11 +16,11 @@ use crate::survey::folded;
 use crate::syntax::field::Field;
 
 /// The `StartupCount` value that means all roles of the set.
-const ALL: u32 = u32::MAX;
+const STARTUP_COUNT_ALL: u32 = u32::MAX;
 /// The `StartupCount` value that means a majority of the set's roles.
-const MAJORITY: u32 = 0;
+const STARTUP_COUNT_MAJORITY: u32 = 0;
 
-const KINDS: [(&str, AffinityKind); 4] = [
+const AFFINITY_KINDS: [(&str, AffinityKind); 4] = [
     ("SameNode", AffinityKind::SameNode),
     ("DifferentNode", AffinityKind::DifferentNode),
     ("SameFaultDomain", AffinityKind::SameFaultDomain),
@@ -64,14 +64,14 @@ impl Lowering<'_, '_> {
         let order = in_id_order(&ids);
         let sets: IdVec<GroupSetId, GroupSet> = order
             .into_iter()
-            .map(|index| self.group_set(&documents[index], &documents, &names, &ids))
+            .map(|index| self.lower_group_set(&documents[index], &documents, &names, &ids))
             .collect();
         self.check_membership(&documents);
         self.check_cycles(&documents, &ids, &sets);
         if known { sets } else { IdVec::new() }
     }
 
-    fn group_set(
+    fn lower_group_set(
         &mut self,
         set: &Located<GroupSetDocument>,
         all: &[Located<GroupSetDocument>],
@@ -79,12 +79,12 @@ impl Lowering<'_, '_> {
         ids: &[GroupSetId],
     ) -> GroupSet {
         let document = &set.value;
-        let groups = self.listed_groups(&document.groups);
+        let groups = self.resolve_roles(&document.groups);
         let settings = [("Delay", StartupSetting::Delay), ("Online", StartupSetting::Online)];
         let delay = self.duration(Key::StartupDelay, &document.startup_delay);
-        let startup_count = match document.startup_count.value().copied().unwrap_or(ALL) {
-            ALL => groups.len(),
-            MAJORITY => groups.len() / 2 + 1,
+        let startup_count = match document.startup_count.value().copied().unwrap_or(STARTUP_COUNT_ALL) {
+            STARTUP_COUNT_ALL => groups.len(),
+            STARTUP_COUNT_MAJORITY => groups.len() / 2 + 1,
             count => usize::try_from(count).unwrap_or(usize::MAX),
         };
         let mut providers: Vec<GroupSetId> = Vec::new();
@@ -110,7 +110,7 @@ impl Lowering<'_, '_> {
     }
 
     /// Resolves role names to sorted, distinct ids, and reports unknown names.
-    fn listed_groups(&mut self, names: &[Located<String>]) -> Vec<GroupId> {
+    fn resolve_roles(&mut self, names: &[Located<String>]) -> Vec<GroupId> {
         let mut groups = Vec::new();
         for name in names {
             match self.survey.group(&name.value) {
@@ -196,8 +196,8 @@ impl Lowering<'_, '_> {
                     .report("SYN005", "type", rule.place, message)
                     .help("one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain");
             }
-            let kind = self.word(&rule.value.kind, &KINDS, AffinityKind::SameNode);
-            let groups = self.listed_groups(&rule.value.groups);
+            let kind = self.word(&rule.value.kind, &AFFINITY_KINDS, AffinityKind::SameNode);
+            let groups = self.resolve_roles(&rule.value.groups);
             if known && self.is_on(Key::AffinityRuleEnabled, &rule.value.enabled) {
                 rules.push(AffinityRule { kind, groups });
             }

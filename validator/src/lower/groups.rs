@@ -42,7 +42,7 @@ const AVAILABLE_STORAGE: [&str; 16] = [
 ];
 
 const PRIORITIES: [Priority; 4] = [Priority::NoAutoStart, Priority::Low, Priority::Medium, Priority::High];
-const COLD_STARTS: [ColdStartSetting; 3] =
+const COLD_START_SETTINGS: [ColdStartSetting; 3] =
     [ColdStartSetting::Always, ColdStartSetting::DoNotStart, ColdStartSetting::Allowed];
 
 impl Lowering<'_, '_> {
@@ -59,10 +59,10 @@ impl Lowering<'_, '_> {
                 set_of.entry(*group).or_insert(id);
             }
         }
-        order.into_iter().map(|index| self.group(index, cluster, resources, &set_of)).collect()
+        order.into_iter().map(|index| self.lower_group(index, cluster, resources, &set_of)).collect()
     }
 
-    fn group(
+    fn lower_group(
         &mut self,
         index: usize,
         cluster: &Cluster,
@@ -101,13 +101,13 @@ impl Lowering<'_, '_> {
             cold_start_setting: self.variant(
                 Key::ColdStartSetting,
                 &document.cold_start_setting,
-                &COLD_STARTS,
+                &COLD_START_SETTINGS,
             ),
             default_owner: self
                 .default_owner(document)
                 .filter(|_| self.check_key_supported(Key::DefaultOwner, document.default_owner.place())),
             group_start_delay: self.duration(Key::GroupStartDelay, &document.group_start_delay),
-            failback: self.failback(document),
+            failback: self.failback_window(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
             preferred_site: self.site(Key::RolePreferredSite, &document.preferred_site),
             set: set_of.get(&self.ids.groups[index]).copied(),
@@ -140,7 +140,7 @@ impl Lowering<'_, '_> {
 
     /// Returns when the role may fail back, or `None` if never. A time window needs both hours
     /// (`wsfc:W-FB-03`).
-    fn failback(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
+    fn failback_window(&mut self, document: &GroupDocument) -> Option<FailbackWindow> {
         let start = Self::hour(&document.failback_window_start);
         let end = Self::hour(&document.failback_window_end);
         let allowed = self.variant(Key::AutoFailbackType, &document.auto_failback_type, &[false, true]);

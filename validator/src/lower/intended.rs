@@ -47,7 +47,7 @@ impl Lowering<'_, '_> {
         let mut derivation = Vec::new();
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
-            None => self.derived_file(ssis).map(|file| {
+            None => self.derive_configuration_file(ssis).map(|file| {
                 derivation.push(format!("configuration file {} (on the role's disk)", file.path.value));
                 file.path.value.clone()
             }),
@@ -66,7 +66,7 @@ impl Lowering<'_, '_> {
         let store = match stated.store_path.text() {
             Some(path) => Some(path.to_owned()),
             None => self
-                .derived_store(ssis)
+                .derive_package_folder(ssis)
                 .inspect(|path| derivation.push(format!("package store {path} (on the role's disk)"))),
         };
         let store = store.and_then(|path| match self.folder_path(&path) {
@@ -111,7 +111,7 @@ impl Lowering<'_, '_> {
 
     /// Derives the intended configuration file: one on a disk of the role, or else any shared one that a
     /// node's registry names.
-    fn derived_file(&self, ssis: usize) -> Option<&FileFacts> {
+    fn derive_configuration_file(&self, ssis: usize) -> Option<&FileFacts> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
         let named = shared.iter().copied().find(|file| own_disk(file));
@@ -122,7 +122,7 @@ impl Lowering<'_, '_> {
 
     /// Derives the intended package folder: `Packages` on a disk of the role, the only folder there, or the
     /// first `StorePath`.
-    fn derived_store(&self, ssis: usize) -> Option<String> {
+    fn derive_package_folder(&self, ssis: usize) -> Option<String> {
         let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
         let packages =
@@ -135,7 +135,7 @@ impl Lowering<'_, '_> {
             .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
             .map(|folder| folder.path.value.clone())
             .or_else(|| {
-                let file = self.derived_file(ssis)?.content.as_ref()?;
+                let file = self.derive_configuration_file(ssis)?.content.as_ref()?;
                 let location =
                     file.folders(FolderKind::FileSystem).find_map(|folder| folder.location.as_ref())?;
                 Some(location.value.clone())

@@ -30,14 +30,14 @@ const MAX_WITHIN_HOURS: u64 = 24 * 366;
 impl Lowering<'_, '_> {
     /// Lowers the promises in file order. Invalid ones are reported and skipped.
     pub(super) fn promises(&mut self) -> Vec<Promise> {
-        self.survey.document.promise.iter().filter_map(|promise| self.promise(promise)).collect()
+        self.survey.document.promise.iter().filter_map(|promise| self.lower_promise(promise)).collect()
     }
 
-    fn promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
+    fn lower_promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
         let document = &written.value;
         let is = self.state_condition(document, written.place);
         let can = self.client_condition(document, written.place);
-        let after = self.after(document, written.place);
+        let after = self.covered_faults(document, written.place);
         let within = match document.within.located() {
             Some(_) => {
                 let longest = Millis::hours(MAX_WITHIN_HOURS).0;
@@ -88,15 +88,15 @@ impl Lowering<'_, '_> {
         };
         let state = document.is.located()?;
         let pattern = match state.value.trim() {
-            word if same_word(word, AS_INTENDED) => self.as_intended(subject, state)?,
-            _ => expectations::pattern(self.survey, &self.ids, self.reader, subject, state)?,
+            word if same_word(word, AS_INTENDED) => self.as_intended_pattern(subject, state)?,
+            _ => expectations::parse_state_pattern(self.survey, &self.ids, self.reader, subject, state)?,
         };
         let text = format!("{} is {}", name.value, state.value.trim());
         let expected = StateExpectation { subject, pattern, text: text.clone() };
         Some(Some((text, Condition::Is(expected))))
     }
 
-    fn as_intended(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
+    fn as_intended_pattern(&mut self, subject: Subject, written: Located<&String>) -> Option<StatePattern> {
         let ssis = self.survey.ssis_resources();
         let is_ssis = ssis.into_iter().any(|index| subject == Subject::Resource(self.ids.resources[index]));
         if !is_ssis {
@@ -138,7 +138,7 @@ impl Lowering<'_, '_> {
         Some(Some((text, Condition::Can { client: self.ids.clients[index], request })))
     }
 
-    fn after(&mut self, document: &PromiseDocument, place: Place) -> Option<After> {
+    fn covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<After> {
         let Some(written) = document.after.located() else {
             self.report_missing_keys("`after`", place);
             return None;

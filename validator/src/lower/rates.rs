@@ -46,27 +46,27 @@ const FAILURE_VERBS: [Verb; 12] = [
 pub(super) fn rates(survey: &Survey, estate: &Estate, lowered: &Lowered, reader: &mut Reader<'_>) -> Rates {
     let document = &survey.document.rates;
     let mut lowering = RatesLowering { survey, estate, lowered, reader };
-    let mut failures = lowering.nodes(document);
+    let mut failures = lowering.node_failures(document);
     if document.failure.len() > MAX_FAILURES {
         let message =
             format!("too many failures to sample ({}); the limit is {MAX_FAILURES}", document.failure.len());
         let place = document.failure[MAX_FAILURES].place;
         lowering.reader.report("SYN008", "failure", place, message).help("remove those that matter least");
     } else {
-        failures.extend(document.failure.iter().filter_map(|failure| lowering.failure(failure)));
+        failures.extend(document.failure.iter().filter_map(|failure| lowering.lower_failure(failure)));
     }
     let usual = Rates::default();
     Rates {
         failures,
-        crews: lowering.crews(&document.crews),
-        coverage: chance(&document.coverage),
-        manual_restart: lowering.rate(&document.manual_restart).unwrap_or(usual.manual_restart),
-        restart_success: chance(&document.restart_success),
-        package_runs: lowering.all_package_runs(&document.package_run),
+        crews: lowering.parse_crews(&document.crews),
+        coverage: probability_or_certain(&document.coverage),
+        manual_restart: lowering.parse_mean_time(&document.manual_restart).unwrap_or(usual.manual_restart),
+        restart_success: probability_or_certain(&document.restart_success),
+        package_runs: lowering.lower_package_runs(&document.package_run),
     }
 }
 
-fn chance(field: &Field<Share>) -> Chance {
+fn probability_or_certain(field: &Field<Share>) -> Chance {
     field.value().and_then(|share| Chance::of_millionths(share.0)).unwrap_or(Chance::CERTAIN)
 }
 
@@ -79,8 +79,8 @@ struct RatesLowering<'a, 'r> {
 
 impl RatesLowering<'_, '_> {
     /// Creates a power failure for each node, if `[rates]` has `mttf` and `mttr`.
-    fn nodes(&mut self, document: &RatesDocument) -> Vec<Failure> {
-        let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
+    fn node_failures(&mut self, document: &RatesDocument) -> Vec<Failure> {
+        let (mttf, mttr) = (self.parse_mean_time(&document.mttf), self.parse_mean_time(&document.mttr));
         let place = document.mttf.place().or(document.mttr.place());
         let (Some(mttf), Some(mttr)) = (mttf, mttr) else {
             if let Some(place) = place.filter(|_| document.mttf.0.is_some() != document.mttr.0.is_some()) {
@@ -106,7 +106,7 @@ impl RatesLowering<'_, '_> {
         self.reader.report("SYN005", object, place, message).help(help);
     }
 
-    fn failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
+    fn lower_failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
         let document = &written.value;
         let strikes = self.fault_actions(written)?;
         let verb = strikes.first()?.verb();
@@ -115,7 +115,7 @@ impl RatesLowering<'_, '_> {
         if strikes.iter().any(|fault| self.manual_restart_action(fault).is_some()) {
             return self.crash_of_instance(written, name, strikes);
         }
-        let (mttf, mttr) = (self.rate(&document.mttf), self.rate(&document.mttr));
+        let (mttf, mttr) = (self.parse_mean_time(&document.mttf), self.parse_mean_time(&document.mttr));
         match (mends.is_empty(), document.mttr.place()) {
             (true, Some(place)) => {
                 let message = format!("`{}` needs no repair, because it ends immediately", verb.info().name);
@@ -134,7 +134,7 @@ impl RatesLowering<'_, '_> {
             mends,
             mttf: mttf?,
             mttr,
-            repair: self.repair(&document.repair),
+            repair: self.parse_repair_mode(&document.repair),
         })
     }
 
@@ -168,8 +168,10 @@ impl RatesLowering<'_, '_> {
         strikes.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
         let mends = strikes.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
         let by_hand = self.survey.document.rates.manual_restart.value().and_then(Spread::rate);
-        let mttr = self.rate(&document.mttr).or(by_hand).unwrap_or(Rates::default().manual_restart);
-        let (mttf, repair) = (self.rate(&document.mttf)?, self.repair(&document.repair));
+        let mttr =
+            self.parse_mean_time(&document.mttr).or(by_hand).unwrap_or(Rates::default().manual_restart);
+        let (mttf, repair) =
+            (self.parse_mean_time(&document.mttf)?, self.parse_repair_mode(&document.repair));
         Some(Failure { name, strikes, mends, mttf, mttr: Some(mttr), repair })
     }
 
@@ -212,7 +214,7 @@ impl RatesLowering<'_, '_> {
         Some(strikes)
     }
 
-    fn repair(&mut self, field: &Field<String>) -> Repair {
+    fn parse_repair_mode(&mut self, field: &Field<String>) -> Repair {
         let Some(written) = field.located() else { return Repair::Together };
         match written.value.as_str() {
             "together" => Repair::Together,
@@ -237,7 +239,7 @@ impl RatesLowering<'_, '_> {
         None
     }
 
-    fn crews(&mut self, field: &Field<u32>) -> Option<u32> {
+    fn parse_crews(&mut self, field: &Field<u32>) -> Option<u32> {
         let written = field.located()?;
         if *written.value == 0 {
             let help = "set 1 or more, or remove the key so that every repair starts immediately";
@@ -246,7 +248,7 @@ impl RatesLowering<'_, '_> {
         Some(*written.value)
     }
 
-    fn rate(&mut self, field: &Field<Spread>) -> Option<Timing> {
+    fn parse_mean_time(&mut self, field: &Field<Spread>) -> Option<Timing> {
         let written = field.located()?;
         let fits = |timing: &Timing| (Millis(1)..=MAX_MEAN_TIME).contains(&timing.nominal());
         let rate = written.value.rate().filter(fits);

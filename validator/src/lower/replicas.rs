@@ -39,8 +39,9 @@ impl Lowering<'_, '_> {
         let (survey, resource) = (self.survey, self.ids.resources[index]);
         let before = survey.replicas_of(index).take_while(|one| one.position != primary.position).count();
         let primary = ReplicaId::from_index(estate.replicas.len() + before);
-        let replicas = survey.replicas_of(index).map(|one| estate.replicas.push(self.replica(one))).collect();
-        let mut group = self.availability_group(index, replicas, primary);
+        let replicas =
+            survey.replicas_of(index).map(|one| estate.replicas.push(self.lower_replica(one))).collect();
+        let mut group = self.lower_availability_group(index, replicas, primary);
         group.stated_possible_owners =
             self.states_possible_owners(index).then_some(estate.resources[resource].possible_owners);
         let stated = group.stated_possible_owners.unwrap_or_default();
@@ -68,7 +69,7 @@ impl Lowering<'_, '_> {
         estate.availability_groups.push(group);
     }
 
-    fn availability_group(
+    fn lower_availability_group(
         &mut self,
         index: usize,
         replicas: Vec<ReplicaId>,
@@ -120,7 +121,7 @@ impl Lowering<'_, '_> {
         listeners
     }
 
-    fn replica(&mut self, facts: &ReplicaFacts) -> Replica {
+    fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
         let document = &self.survey.document.replica[facts.position].value;
         let session_timeout = self.duration(Key::SessionTimeout, &document.session_timeout);
         Replica {

@@ -24,7 +24,7 @@ use crate::words::names::folded;
 /// The special duration that means "never" or "use the value of the resource type".
 pub(super) const INFINITE: Quantity = Quantity::Number(NOT_SET as u64);
 
-const ACTIONS: [RestartAction; 3] =
+const RESTART_ACTIONS: [RestartAction; 3] =
     [RestartAction::DontRestart, RestartAction::RestartNoNotify, RestartAction::RestartNotify];
 
 impl Lowering<'_, '_> {
@@ -33,7 +33,7 @@ impl Lowering<'_, '_> {
         self.check_unused_timings();
         let order = in_id_order(&self.ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
-            order.into_iter().map(|index| self.resource(index, assumptions)).collect();
+            order.into_iter().map(|index| self.lower_resource(index, assumptions)).collect();
         self.add_identifier_problems(&mut resources);
         for dependent in resources.ids() {
             let providers: Vec<ResourceId> = resources[dependent].depends_on.providers().collect();
@@ -54,7 +54,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {
+    fn lower_resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {
         let survey = self.survey;
         let document = &survey.document.resource[index].value;
         let facts = &survey.resources[index];
@@ -78,7 +78,7 @@ impl Lowering<'_, '_> {
             type_name: document.kind.text().unwrap_or("").to_owned(),
             group: self.ids.groups[facts.group.expect("SYN005 and SYN006 reject resources without a group")],
             possible_owners: facts.owners.iter().map(|node| self.ids.nodes[*node]).collect(),
-            depends_on: self.expression(index),
+            depends_on: self.lower_dependencies(index),
             dependents: Vec::new(),
             restart_action,
             restart_threshold: self.count(Key::RestartThreshold, &document.restart_threshold),
@@ -131,7 +131,7 @@ impl Lowering<'_, '_> {
         (!is_unread).then_some(Defect::MissingDependency(kind))
     }
 
-    fn expression(&self, index: usize) -> DependencyExpression {
+    fn lower_dependencies(&self, index: usize) -> DependencyExpression {
         let facts = &self.survey.resources[index].depends_on;
         let provider = |provider: &crate::survey::dependencies::Provider| {
             self.ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
@@ -235,7 +235,7 @@ impl Lowering<'_, '_> {
         assumptions: &Assumptions,
     ) -> (RestartAction, bool) {
         if document.restart_action.0.is_some() {
-            return (self.variant(Key::RestartAction, &document.restart_action, &ACTIONS), false);
+            return (self.variant(Key::RestartAction, &document.restart_action, &RESTART_ACTIONS), false);
         }
         if kind != ResourceType::SqlServerAgent {
             return (RestartAction::RestartNotify, false);
@@ -243,7 +243,7 @@ impl Lowering<'_, '_> {
         let assumed =
             Key::RestartAction.row().form.stored_number(&assumptions.text(Assumption::SqlAgentRestartAction));
         (
-            ACTIONS
+            RESTART_ACTIONS
                 .into_iter()
                 .find(|action| Some(*action as i64) == assumed)
                 .unwrap_or(RestartAction::RestartNotify),

@@ -51,7 +51,7 @@ pub(crate) fn scenario(
     if expect.expectations.promises.is_some() {
         last = last + super::promises::longest_limit(&estate.promises);
     }
-    let horizon = horizon(document, last, reader);
+    let horizon = parse_horizon(document, last, reader);
     if last > horizon
         && let Some(place) = document.horizon.place()
     {
@@ -84,14 +84,14 @@ pub(crate) fn steps(
     let lowered = lines.map(|(number, line)| ScriptStep {
         at: line.at,
         action: match &line.step {
-            Step::Set(written) => Action::Set(setting(written, settings.next.get(&number), lowered)),
+            Step::Set(written) => Action::Set(lower_assignment(written, settings.next.get(&number), lowered)),
             step => action(step, estate, lowered),
         },
     });
     lowered.collect()
 }
 
-fn horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
+fn parse_horizon(document: &ScenarioDocument, last: SimTime, reader: &mut Reader<'_>) -> SimTime {
     let Some(written) = document.horizon.located() else { return last + DEFAULT_RUN_ON_TIME };
     match written.value.time(Unit::Milliseconds) {
         Some(time) if time <= MAX_HORIZON => SimTime(time.0),
@@ -140,9 +140,9 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         Step::NodeStop { node, how } => Action::NodeStop { node: ids.nodes[*node], how: *how },
         Step::NodeStart { node, how } => Action::NodeStart { node: ids.nodes[*node], how: *how },
         Step::NodeReboot(node) => Action::NodeReboot(ids.nodes[*node]),
-        Step::NetworkCut(cut) => Action::NetworkCut(reach(cut, ids)),
-        Step::NetworkHeal(cut) => Action::NetworkHeal(reach(cut, ids)),
-        Step::OneWayCut(cut) => Action::OneWayCut(reach(cut, ids)),
+        Step::NetworkCut(cut) => Action::NetworkCut(lower_cut(cut, ids)),
+        Step::NetworkHeal(cut) => Action::NetworkHeal(lower_cut(cut, ids)),
+        Step::OneWayCut(cut) => Action::OneWayCut(lower_cut(cut, ids)),
         Step::ClusterServiceKill(node) => Action::ClusterServiceKill(ids.nodes[*node]),
         Step::Interruption { fault, .. } => action(fault, estate, lowered),
         Step::Pause(node) => Action::Pause(ids.nodes[*node]),
@@ -178,11 +178,11 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
         Step::Restart(resource) => Action::Restart(ids.resources[*resource]),
         Step::RegistryEdit { node, key, value_name, data } => Action::RegistryEdit {
             node: ids.nodes[*node],
-            entry: entry(estate, key, value_name),
+            entry: entry_id(estate, key, value_name),
             data: data.as_ref().map(|data| data_id(estate, &data.value)),
         },
         Step::FileEdit { at, path, content } => Action::FileEdit {
-            file: file(estate, ids, *at, path),
+            file: file_id(estate, ids, *at, path),
             content: content.as_ref().map(|content| {
                 let position =
                     lowered.storage.configurations.iter().position(|known| known.name == content.name);
@@ -190,10 +190,10 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
             }),
         },
         Step::CheckpointAdd { resource, key } => {
-            Action::CheckpointAdd(checkpoint(estate, ids.resources[*resource], key))
+            Action::CheckpointAdd(checkpoint_id(estate, ids.resources[*resource], key))
         }
         Step::CheckpointRemove { resource, key } => {
-            Action::CheckpointRemove(checkpoint(estate, ids.resources[*resource], key))
+            Action::CheckpointRemove(checkpoint_id(estate, ids.resources[*resource], key))
         }
         Step::PackageRun { service: target, package: name, lasts } => {
             Action::PackageRun { service: service(target), package: package(name), lasts: *lasts }
@@ -221,7 +221,7 @@ pub(super) fn action(step: &Step, estate: &Estate, lowered: &Lowered) -> Action 
     }
 }
 
-fn setting(
+fn lower_assignment(
     written: &setting::PropertyAssignment,
     next: Option<&Vec<(EstateId, EstateId)>>,
     Lowered { ids, .. }: &Lowered,
@@ -240,7 +240,7 @@ fn setting(
     }
 }
 
-fn reach(cut: &Cut, ids: &super::Ids) -> Reach {
+fn lower_cut(cut: &Cut, ids: &super::Ids) -> Reach {
     let network = |network: usize| ids.networks[network];
     let side = |nodes: &[usize]| nodes.iter().map(|node| ids.nodes[*node]).collect();
     match cut {
@@ -253,7 +253,7 @@ fn reach(cut: &Cut, ids: &super::Ids) -> Reach {
     }
 }
 
-fn entry(estate: &Estate, key: &str, value_name: &str) -> EntryId {
+fn entry_id(estate: &Estate, key: &str, value_name: &str) -> EntryId {
     let same = |entry: &callboard_sim::model::registry::Entry| {
         entry.key.to_lowercase() == key.to_lowercase()
             && entry.value.to_lowercase() == value_name.to_lowercase()
@@ -265,7 +265,7 @@ fn data_id(estate: &Estate, text: &str) -> DataId {
     estate.data.find(|known| known == text).expect("every datum of the script is interned")
 }
 
-fn checkpoint(estate: &Estate, resource: ResourceId, key: &str) -> CheckpointId {
+fn checkpoint_id(estate: &Estate, resource: ResourceId, key: &str) -> CheckpointId {
     let same = |checkpoint: &callboard_sim::model::registry::Checkpoint| {
         checkpoint.resource == resource
             && is_at_or_below(&checkpoint.key, key)
@@ -274,7 +274,7 @@ fn checkpoint(estate: &Estate, resource: ResourceId, key: &str) -> CheckpointId 
     estate.checkpoints.find(same).expect("every checkpoint of the script is interned")
 }
 
-fn file(estate: &Estate, ids: &super::Ids, at: FileLocation, path: &str) -> FileId {
+fn file_id(estate: &Estate, ids: &super::Ids, at: FileLocation, path: &str) -> FileId {
     let volume = match at {
         FileLocation::Local(node) => Volume::Local(ids.nodes[node]),
         FileLocation::Disk(disk) => Volume::Disk(ids.resources[disk]),

@@ -10,33 +10,33 @@ use crate::document::values::Quantity;
 use crate::syntax::field::Field;
 use crate::words::times::scaled;
 
-const BYTES: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
-const BITS_PER_SECOND: [(&str, u64); 4] =
+const SIZE_UNITS: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
+const SPEED_UNITS: [(&str, u64); 4] =
     [("bps", 1), ("Kbps", 1_000), ("Mbps", 1_000_000), ("Gbps", 1_000_000_000)];
 
 /// Assumed defaults, because none are published: 5 MB over 1 Gbps, in ten round trips of 1 ms.
-const PACKAGE_SIZE: u64 = 5 << 20;
-const LINK_SPEED: u64 = 1_000_000_000;
-const ROUND_TRIPS: u64 = 10;
-const ROUND_TRIP_TIME: u64 = 1;
+const DEFAULT_PACKAGE_SIZE: u64 = 5 << 20;
+const DEFAULT_LINK_SPEED: u64 = 1_000_000_000;
+const DEFAULT_ROUND_TRIPS: u64 = 10;
+const DEFAULT_ROUND_TRIP_TIME: u64 = 1;
 
 impl Lowering<'_, '_> {
     pub(super) fn transfer(&mut self) -> Transfer {
         let document = &self.survey.document.transfer;
-        let size = self.amount(&document.package_size, &BYTES, 1..=1 << 40);
-        let speed = self.amount(&document.link_speed, &BITS_PER_SECOND, 1_000..=10_000_000_000_000);
+        let size = self.read_amount(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
+        let speed = self.read_amount(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
         let trips = self.stated_count(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
         let trip = self.stated_duration(Key::RoundTripTime, &document.round_trip_time);
         Transfer {
-            package_size: Figure::or_assumed(size, PACKAGE_SIZE),
-            link_speed: Figure::or_assumed(speed, LINK_SPEED),
-            round_trips: Figure::or_assumed(trips, ROUND_TRIPS),
-            round_trip_time: Figure::or_assumed(trip.map(|trip| trip.0), ROUND_TRIP_TIME),
+            package_size: Figure::or_assumed(size, DEFAULT_PACKAGE_SIZE),
+            link_speed: Figure::or_assumed(speed, DEFAULT_LINK_SPEED),
+            round_trips: Figure::or_assumed(trips, DEFAULT_ROUND_TRIPS),
+            round_trip_time: Figure::or_assumed(trip.map(|trip| trip.0), DEFAULT_ROUND_TRIP_TIME),
         }
     }
 
     /// Parses a number, or a text with one of `units`, and reports it if it is invalid or out of range.
-    fn amount(
+    fn read_amount(
         &mut self,
         field: &Field<Quantity>,
         units: &[(&str, u64)],
@@ -45,7 +45,7 @@ impl Lowering<'_, '_> {
         let written = field.located()?;
         let amount = match written.value {
             Quantity::Number(number) => Some(*number),
-            Quantity::Text(text) => parse(text, units),
+            Quantity::Text(text) => parse_amount(text, units),
         };
         let fitting = amount.filter(|amount| range.contains(amount));
         if fitting.is_none() {
@@ -67,7 +67,7 @@ impl Lowering<'_, '_> {
     }
 }
 
-fn parse(text: &str, units: &[(&str, u64)]) -> Option<u64> {
+fn parse_amount(text: &str, units: &[(&str, u64)]) -> Option<u64> {
     let text = text.trim();
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
     let (number, unit) = text.split_at(digits);
@@ -82,11 +82,11 @@ mod tests {
 
     #[test]
     fn amounts_are_exact_or_refused() {
-        assert_eq!(parse("5MB", &BYTES), Some(5 * 1024 * 1024));
-        assert_eq!(parse(" 1.5 kb ", &BYTES), Some(1536));
-        assert_eq!(parse("2.5Gbps", &BITS_PER_SECOND), Some(2_500_000_000));
+        assert_eq!(parse_amount("5MB", &SIZE_UNITS), Some(5 * 1024 * 1024));
+        assert_eq!(parse_amount(" 1.5 kb ", &SIZE_UNITS), Some(1536));
+        assert_eq!(parse_amount("2.5Gbps", &SPEED_UNITS), Some(2_500_000_000));
         for wrong in ["", "5", "MB", "5 MiB", "0.3B", "1..5MB", "-1MB", "99999999999999999999GB"] {
-            assert_eq!(parse(wrong, &BYTES), None, "{wrong}");
+            assert_eq!(parse_amount(wrong, &SIZE_UNITS), None, "{wrong}");
         }
     }
 }

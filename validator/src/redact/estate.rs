@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use toml_parser::lexer::TokenKind;
 
-use super::keys::Content;
-use super::pieces::{Kind, is_given};
+use super::keys::Strategy;
+use super::pieces::{NameKind, is_standard_name};
 use super::stand_ins::StandIns;
 use super::{format_words, line_breaks};
 use crate::document::keys::{Key, TableKind, header_in};
@@ -15,7 +15,7 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::{lists, resource_types};
 
 /// A scalar value in an estate, with the table and key that it belongs to.
-pub(super) struct Value<'a> {
+pub(super) struct Scalar<'a> {
     table: &'a str,
     key: &'a str,
     is_in_list: bool,
@@ -24,9 +24,9 @@ pub(super) struct Value<'a> {
     pub(super) tree: &'a Tree,
 }
 
-impl Value<'_> {
-    pub(super) fn content(&self) -> Content {
-        self.known_key().map_or(Content::Setting, Content::of)
+impl Scalar<'_> {
+    pub(super) fn content(&self) -> Strategy {
+        self.known_key().map_or(Strategy::Setting, Strategy::of)
     }
 
     /// Looks up the value's key, falling back to other tables so that a misplaced key is still redacted
@@ -56,17 +56,17 @@ impl Value<'_> {
 
 /// Collects all scalar values of an estate. Names are sorted before the paths that contain them, so that `N1`
 /// becomes `node-1` and not `path-1`.
-pub(super) fn values(estate: &Tree) -> Vec<Value<'_>> {
+pub(super) fn values(estate: &Tree) -> Vec<Scalar<'_>> {
     let mut values = Vec::new();
-    collect(Value { table: "", key: "", is_in_list: false, is_known: true, tree: estate }, &mut values);
+    collect(Scalar { table: "", key: "", is_in_list: false, is_known: true, tree: estate }, &mut values);
     values.sort_by_key(|value| match value.content() {
-        Content::Pieces(kind) => (kind, value.key != "name"),
-        _ => (Kind::Other, true),
+        Strategy::Pieces(kind) => (kind, value.key != "name"),
+        _ => (NameKind::Other, true),
     });
     values
 }
 
-fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
+fn collect<'a>(at: Scalar<'a>, values: &mut Vec<Scalar<'a>>) {
     match &at.tree.node {
         Node::Table(entries) => {
             let is_by_resource_type = at.table == "timings" && matches!(at.key, "online" | "offline");
@@ -74,13 +74,13 @@ fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
                 let key = if is_by_resource_type { at.key } else { &key.value };
                 let is_known = at.is_known && format_words::is_key(key);
                 collect(
-                    Value { table: header_in(at.table, at.key), key, is_in_list: false, is_known, tree },
+                    Scalar { table: header_in(at.table, at.key), key, is_in_list: false, is_known, tree },
                     values,
                 );
             }
         }
         Node::Array(items) => {
-            items.iter().for_each(|tree| collect(Value { is_in_list: true, tree, ..at }, values));
+            items.iter().for_each(|tree| collect(Scalar { is_in_list: true, tree, ..at }, values));
         }
         _ => values.push(at),
     }
@@ -89,11 +89,11 @@ fn collect<'a>(at: Value<'a>, values: &mut Vec<Value<'a>>) {
 /// Returns the redacted TOML text. `file_names` maps the path of each referenced file to its new name.
 pub(super) fn redact(
     text: &str,
-    values: &[Value<'_>],
+    values: &[Scalar<'_>],
     file_names: &HashMap<&str, String>,
     stand_ins: &mut StandIns,
 ) -> String {
-    let mut rewriter = Rewriter { file_names, stand_ins };
+    let mut rewriter = TomlRewriter { file_names, stand_ins };
     let mut by_start = HashMap::new();
     for value in values {
         let span = value.tree.place.span();
@@ -101,18 +101,18 @@ pub(super) fn redact(
     }
 
     let source = toml_parser::Source::new(text);
-    let (mut copy, mut owed_lines, mut done) = (String::new(), String::new(), 0);
+    let (mut copy, mut pending_line_breaks, mut done) = (String::new(), String::new(), 0);
     for token in source.lex() {
         let span = token.span().start()..token.span().end();
         if let Some((end, redacted)) = by_start.get(&span.start) {
             copy.push_str(redacted);
-            owed_lines.push_str(&line_breaks(&text[span.start..*end]));
+            pending_line_breaks.push_str(&line_breaks(&text[span.start..*end]));
             done = *end;
         }
         match token.kind() {
             _ if span.start < done => {}
             TokenKind::Comment => copy.truncate(copy.trim_end_matches([' ', '\t']).len()),
-            TokenKind::Newline => copy.push_str(&(std::mem::take(&mut owed_lines) + &text[span])),
+            TokenKind::Newline => copy.push_str(&(std::mem::take(&mut pending_line_breaks) + &text[span])),
             kind if kind == TokenKind::Atom || kind.encoding().is_some() => {
                 let mut key = String::new();
                 source.get(token).expect("the token is from this text").decode_key(&mut key, &mut ());
@@ -124,12 +124,12 @@ pub(super) fn redact(
     copy
 }
 
-struct Rewriter<'a> {
+struct TomlRewriter<'a> {
     file_names: &'a HashMap<&'a str, String>,
     stand_ins: &'a mut StandIns,
 }
 
-impl Rewriter<'_> {
+impl TomlRewriter<'_> {
     /// Redacts a key. Unknown keys are treated as resource types, the only user-defined keys (in
     /// `[timings]`).
     fn key(&mut self, key: &str) -> String {
@@ -137,15 +137,15 @@ impl Rewriter<'_> {
         let redacted = if format_words::is_key(start)
             || start.is_ascii() && resource_types::display_name(start).is_some()
         {
-            start.to_owned() + &self.stand_ins.text(rest, Kind::Type)
+            start.to_owned() + &self.stand_ins.text(rest, NameKind::Type)
         } else {
-            self.stand_ins.text(key, Kind::Type)
+            self.stand_ins.text(key, NameKind::Type)
         };
         toml_edit::Key::new(redacted).to_string()
     }
 
-    fn value(&mut self, value: &Value<'_>, plain: &Node) -> String {
-        let keeps_number = |number: &str| value.is_known && format_words::is_setting(value.key, number);
+    fn value(&mut self, value: &Scalar<'_>, plain: &Node) -> String {
+        let keeps_number = |number: &str| value.is_known && format_words::is_safe_value(value.key, number);
         match plain {
             Node::String(text) => quoted(&self.text(value, text)),
             Node::Array(items) => {
@@ -160,32 +160,34 @@ impl Rewriter<'_> {
         }
     }
 
-    fn text(&mut self, value: &Value<'_>, text: &str) -> String {
+    fn text(&mut self, value: &Scalar<'_>, text: &str) -> String {
         const SSIS_PROGRAM: &str = "MsDtsSrvr";
         let stand_ins = &mut *self.stand_ins;
         match value.content() {
             _ if !value.is_known => stand_ins.secret(text),
-            Content::Pieces(kind) => stand_ins.text(text, kind),
-            Content::Dependencies if !value.is_in_list => dependencies(text, stand_ins),
-            Content::Reference | Content::Dependencies => stand_ins.reference(text),
-            Content::Volume if text.trim().len() == 1 => text.to_owned(),
-            Content::Volume => stand_ins.text(text, Kind::Path),
-            Content::RegistryKey => stand_ins.registry_key(text),
-            Content::Prose => stand_ins.prose(text),
+            Strategy::Pieces(kind) => stand_ins.text(text, kind),
+            Strategy::Dependencies if !value.is_in_list => redact_dependencies(text, stand_ins),
+            Strategy::Reference | Strategy::Dependencies => stand_ins.reference(text),
+            Strategy::Volume if text.trim().len() == 1 => text.to_owned(),
+            Strategy::Volume => stand_ins.text(text, NameKind::Path),
+            Strategy::RegistryKey => stand_ins.registry_key(text),
+            Strategy::Prose => stand_ins.prose(text),
             // The program name is kept, because rules recognize SSIS by it.
-            Content::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {
+            Strategy::CommandLine if text.to_lowercase().contains(&SSIS_PROGRAM.to_lowercase()) => {
                 format!("{SSIS_PROGRAM}.exe")
             }
-            Content::CommandLine => stand_ins.secret(text),
-            Content::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
-            Content::ServiceClass if is_given(&format!("{text}/"), Kind::Endpoint) => text.to_owned(),
-            Content::ServiceClass => stand_ins.text(text, Kind::Endpoint),
-            Content::Mask if is_mask(text) => text.to_owned(),
-            Content::Mask => stand_ins.reference(text),
-            Content::Setting if format_words::is_setting(value.key, text) => text.to_owned(),
-            Content::Setting => match text.split_once('@') {
-                Some((state, node)) if format_words::is_setting(value.key, state) => {
-                    format!("{state}@{}", stand_ins.text(node, Kind::Node))
+            Strategy::CommandLine => stand_ins.secret(text),
+            Strategy::File { .. } => self.file_names.get(text).cloned().unwrap_or_default(),
+            Strategy::ServiceClass if is_standard_name(&format!("{text}/"), NameKind::Endpoint) => {
+                text.to_owned()
+            }
+            Strategy::ServiceClass => stand_ins.text(text, NameKind::Endpoint),
+            Strategy::Mask if is_mask(text) => text.to_owned(),
+            Strategy::Mask => stand_ins.reference(text),
+            Strategy::Setting if format_words::is_safe_value(value.key, text) => text.to_owned(),
+            Strategy::Setting => match text.split_once('@') {
+                Some((state, node)) if format_words::is_safe_value(value.key, state) => {
+                    format!("{state}@{}", stand_ins.text(node, NameKind::Node))
                 }
                 _ => stand_ins.reference(text),
             },
@@ -194,10 +196,11 @@ impl Rewriter<'_> {
 }
 
 /// Redacts a dependency expression such as `([a] or [b]) and [c]`, or a comma-separated list of names.
-fn dependencies(text: &str, stand_ins: &mut StandIns) -> String {
+fn redact_dependencies(text: &str, stand_ins: &mut StandIns) -> String {
     let names = lists::names(text, |name| stand_ins.known(name).is_some());
     // Brackets may also be part of a name, or stand around a whole list.
-    let is_resource = |name: &&str| stand_ins.known(name).is_some() || is_given(name, Kind::Other);
+    let is_resource =
+        |name: &&str| stand_ins.known(name).is_some() || is_standard_name(name, NameKind::Other);
     if !text.contains('[') || text.contains(',') && names.iter().all(is_resource) {
         return names.into_iter().map(|name| stand_ins.reference(name)).collect::<Vec<_>>().join(", ");
     }
@@ -209,7 +212,7 @@ fn dependencies(text: &str, stand_ins: &mut StandIns) -> String {
         if words.all(|word| ["", "and", "or"].iter().any(|known| known.eq_ignore_ascii_case(word))) {
             redacted.push_str(operator);
         } else {
-            redacted.push_str(&stand_ins.text(operator, Kind::Other));
+            redacted.push_str(&stand_ins.text(operator, NameKind::Other));
         }
         if let Some(name) = name {
             let (name, close) = name.split_at(name.trim_end_matches(']').len());

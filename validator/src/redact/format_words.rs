@@ -19,7 +19,7 @@ use crate::words::{keywords, releases, times};
 
 /// Further allowed keywords, which the schema's descriptions do not mention in quotes.
 #[rustfmt::skip]
-const FURTHER_WORDS: [&str; 14] = [
+const EXTRA_KEYWORDS: [&str; 14] = [
     "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
     "ReFS", "FAT", "FAT32", "exFAT", "RAW", "CSVFS_NTFS", "CSVFS_ReFS",
 ];
@@ -27,16 +27,16 @@ const FURTHER_WORDS: [&str; 14] = [
 const UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps", "Mbps", "Gbps"];
 
 #[derive(Default)]
-struct Format {
+struct Allowlist {
     keys: HashSet<String>,
     keys_of_numbers: HashSet<String>,
     /// The allowed keywords, normalized with [`keywords::letters`].
     words: HashSet<String>,
 }
 
-static FORMAT: LazyLock<Format> = LazyLock::new(|| {
-    let mut format = Format::default();
-    format.read(schemars::schema_for!(EstateDocument).as_value());
+static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
+    let mut allowlist = Allowlist::default();
+    allowlist.read(schemars::schema_for!(EstateDocument).as_value());
     let mut words = keywords::RIGHTS.concat();
     for key in Key::ALL {
         match key.row().form {
@@ -47,21 +47,21 @@ static FORMAT: LazyLock<Format> = LazyLock::new(|| {
     }
     // A number is kept only under a key that takes one.
     words.retain(|word| word.contains(char::is_alphabetic));
-    words.extend(FURTHER_WORDS);
+    words.extend(EXTRA_KEYWORDS);
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
     for assumption in KNOBS {
-        format.keys.insert(assumption.name.to_owned());
-        format.keys_of_numbers.insert(assumption.name.to_owned());
+        allowlist.keys.insert(assumption.name.to_owned());
+        allowlist.keys_of_numbers.insert(assumption.name.to_owned());
         if let AllowedValues::Words(allowed) = assumption.domain {
             words.extend(allowed);
         }
     }
-    format.words.extend(words.into_iter().map(letters));
-    format
+    allowlist.words.extend(words.into_iter().map(letters));
+    allowlist
 });
 
-impl Format {
+impl Allowlist {
     fn read(&mut self, schema: &Value) {
         for (key, property) in schema["properties"].as_object().into_iter().flatten() {
             self.keys.insert(key.clone());
@@ -90,11 +90,11 @@ fn letters(word: &str) -> String {
 
 /// Whether some table has this key, also in Microsoft's spelling.
 pub(super) fn is_key(key: &str) -> bool {
-    FORMAT.keys.contains(&keywords::key(key))
+    ALLOWLIST.keys.contains(&keywords::key(key))
 }
 
 /// Whether a normalized value is a keyword, number or date that is safe to keep, and not a user-chosen name.
-pub(super) fn is_setting(key: &str, text: &str) -> bool {
+pub(super) fn is_safe_value(key: &str, text: &str) -> bool {
     let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
     match Key::in_any_table(key) {
         Some(Key::WindowsServer) => releases::windows(text).is_some_and(|release| release.name() == text),
@@ -107,8 +107,8 @@ pub(super) fn is_setting(key: &str, text: &str) -> bool {
         // This key takes a NodeID or a node name, and a name could look like a keyword.
         Some(Key::DefaultOwner) => text.parse::<u32>().is_ok(),
         None if key == "unknown" => is_key(text),
-        _ if FORMAT.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
-        _ => text.is_ascii() && FORMAT.words.contains(&letters(text)) || is_date(text),
+        _ if ALLOWLIST.keys_of_numbers.contains(&keywords::key(key)) && is_quantity(text) => true,
+        _ => text.is_ascii() && ALLOWLIST.words.contains(&letters(text)) || is_date(text),
     }
 }
 

@@ -14,7 +14,8 @@ const FIRST_V6: Ipv6Addr = Ipv6Addr::new(0x2001, 0xdb8, 0xffff, 0, 0, 0, 0, 0);
 
 /// The link-local and multicast ranges. Their addresses are replaced within the range, because rules treat
 /// them specially.
-const SPECIAL: [(Ipv4Addr, u32); 2] = [(Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
+const SPECIAL_RANGES: [(Ipv4Addr, u32); 2] =
+    [(Ipv4Addr::new(169, 254, 0, 0), 16), (Ipv4Addr::new(224, 0, 0, 0), 4)];
 const USUAL_PREFIX_LENGTH: u32 = 24;
 
 /// Allocates replacement IP addresses. Addresses in the same cluster network, or else the same /24 or /64,
@@ -31,7 +32,7 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    pub(super) fn avoid_those_in(&mut self, text: &str) {
+    pub(super) fn reserve_subnets_in(&mut self, text: &str) {
         let runs = text.split(|c: char| !c.is_ascii_hexdigit() && !".:".contains(c));
         self.taken.extend(runs.filter_map(|run| run.parse().ok()).map(subnet_of));
     }
@@ -45,7 +46,7 @@ impl Addresses {
         let original = network.map_or_else(|| subnet_of(address), |network| network.first.into());
         let length = network.map_or(USUAL_PREFIX_LENGTH, |network| network.prefix_length);
         let (subnet, hosts) = self.subnets.entry((original, length)).or_insert_with(|| {
-            if network.is_some_and(|network| SPECIAL.contains(&(network.first, length))) {
+            if network.is_some_and(|network| SPECIAL_RANGES.contains(&(network.first, length))) {
                 return (original, 0);
             }
             let size = 1 << USUAL_PREFIX_LENGTH.saturating_sub(length);
@@ -79,7 +80,7 @@ impl Addresses {
     /// The widest known subnet around an address.
     fn network_of(&self, address: Ipv4Addr) -> Subnet {
         const WIDEST_NETWORK: u32 = 8;
-        let special = SPECIAL.iter().map(|(first, length)| Subnet::around(*first, *length));
+        let special = SPECIAL_RANGES.iter().map(|(first, length)| Subnet::around(*first, *length));
         let stated = (WIDEST_NETWORK..=32).map(|length| Subnet::around(address, length));
         special
             .filter(|range| range.contains(address))

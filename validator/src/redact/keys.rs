@@ -1,13 +1,13 @@
 //! Chooses the redaction strategy for each estate key.
 
-use super::pieces::Kind;
+use super::pieces::NameKind;
 use crate::document::keys::{Form, Key, Meaning};
 
 /// The kind of value that a key holds, which decides how it is redacted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Content {
+pub(super) enum Strategy {
     /// Text that is redacted part by part, because parts such as a host or domain also occur elsewhere.
-    Pieces(Kind),
+    Pieces(NameKind),
     /// The name of an object in the estate, which is replaced as a whole.
     Reference,
     /// A dependency expression, or one name of a list.
@@ -24,45 +24,45 @@ pub(super) enum Content {
     File { ending: &'static str },
     /// The class of an SPN, which stays if it is one of Windows.
     ServiceClass,
-    /// A subnet mask, which tells a size and nothing of an address.
+    /// A subnet mask, which is kept because it reveals no address.
     Mask,
     /// A number or keyword, which is kept. Any other text is replaced like a name.
     Setting,
 }
 
-impl Content {
-    pub(super) fn of(key: Key) -> Content {
+impl Strategy {
+    pub(super) fn of(key: Key) -> Strategy {
         let form = key.row().form;
-        let Some(meaning) = form.meaning() else { return Content::Setting };
+        let Some(meaning) = form.meaning() else { return Strategy::Setting };
         match meaning {
-            _ if form == Form::Dependencies => Content::Dependencies,
-            Meaning::Prose => Content::Prose,
-            Meaning::Secret => Content::CommandLine,
-            Meaning::RegistryFile => Content::File { ending: ".reg" },
-            Meaning::ConfigurationFile => Content::File { ending: ".ini.xml" },
-            Meaning::RegistryKey => Content::RegistryKey,
-            Meaning::Volume => Content::Volume,
-            Meaning::ServiceClass => Content::ServiceClass,
-            Meaning::SubnetMask => Content::Mask,
-            Meaning::Node => Content::Pieces(Kind::Node),
-            Meaning::Host | Meaning::NetworkName | Meaning::IpAddress => Content::Pieces(Kind::Host),
-            Meaning::Endpoint => Content::Pieces(Kind::Endpoint),
-            Meaning::Account | Meaning::Accounts => Content::Pieces(Kind::Account),
-            Meaning::Path => Content::Pieces(Kind::Path),
-            Meaning::ResourceType => Content::Pieces(Kind::Type),
-            Meaning::Domain => Content::Pieces(Kind::Domain),
-            Meaning::Site => Content::Pieces(Kind::Site),
-            Meaning::Instance => Content::Pieces(Kind::Instance),
-            Meaning::Package => Content::Pieces(Kind::Package),
+            _ if form == Form::Dependencies => Strategy::Dependencies,
+            Meaning::Prose => Strategy::Prose,
+            Meaning::Secret => Strategy::CommandLine,
+            Meaning::RegistryFile => Strategy::File { ending: ".reg" },
+            Meaning::ConfigurationFile => Strategy::File { ending: ".ini.xml" },
+            Meaning::RegistryKey => Strategy::RegistryKey,
+            Meaning::Volume => Strategy::Volume,
+            Meaning::ServiceClass => Strategy::ServiceClass,
+            Meaning::SubnetMask => Strategy::Mask,
+            Meaning::Node => Strategy::Pieces(NameKind::Node),
+            Meaning::Host | Meaning::NetworkName | Meaning::IpAddress => Strategy::Pieces(NameKind::Host),
+            Meaning::Endpoint => Strategy::Pieces(NameKind::Endpoint),
+            Meaning::Account | Meaning::Accounts => Strategy::Pieces(NameKind::Account),
+            Meaning::Path => Strategy::Pieces(NameKind::Path),
+            Meaning::ResourceType => Strategy::Pieces(NameKind::Type),
+            Meaning::Domain => Strategy::Pieces(NameKind::Domain),
+            Meaning::Site => Strategy::Pieces(NameKind::Site),
+            Meaning::Instance => Strategy::Pieces(NameKind::Instance),
+            Meaning::Package => Strategy::Pieces(NameKind::Package),
             Meaning::Role | Meaning::Resource | Meaning::Network | Meaning::Name | Meaning::Service => {
-                Content::Reference
+                Strategy::Reference
             }
             Meaning::AccountFlag
             | Meaning::Right
             | Meaning::WindowsRelease
             | Meaning::SqlRelease
             | Meaning::Verb
-            | Meaning::Other => Content::Setting,
+            | Meaning::Other => Strategy::Setting,
         }
     }
 }

@@ -31,7 +31,7 @@ use crate::source::{Source, SourceId};
 use crate::survey::paths::file_name;
 use crate::syntax::tree::Tree;
 use crate::words::names;
-use keys::Content;
+use keys::Strategy;
 use stand_ins::StandIns;
 
 /// The file name of the estate in a redacted copy.
@@ -58,7 +58,7 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let attached: Vec<(&str, &str, Option<SourceId>)> = values
         .iter()
         .filter_map(|value| {
-            let Content::File { ending } = value.content() else { return None };
+            let Strategy::File { ending } = value.content() else { return None };
             let path = names::path(value.tree.text()?);
             Some((path, ending, reader.text(&resolve(name, path), Some(value.tree.place))))
         })

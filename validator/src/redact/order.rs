@@ -6,17 +6,17 @@
 
 use std::collections::BTreeMap;
 
-use super::pieces::{Kind, Piece, SEPARATORS, is_given, pieces};
+use super::pieces::{NameKind, Piece, SEPARATORS, is_standard_name, pieces};
 use super::stand_ins::StandIns;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
 use crate::words::resource_types::ResourceType;
 
 /// A name to replace, and the word for its kind, such as "disk".
-type Chosen<'a> = (&'a str, &'static str);
+type UserChosen<'a> = (&'a str, &'static str);
 
 /// All names, sorted by their lowercase form. The value is `None` for a name that is kept.
-type Sorted<'a> = BTreeMap<String, Option<Chosen<'a>>>;
+type SortedNames<'a> = BTreeMap<String, Option<UserChosen<'a>>>;
 
 /// Assigns a pseudonym to each name whose sort order affects a simulation.
 pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
@@ -26,7 +26,7 @@ pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
     let (mut lower, mut rank) = ("", 0);
     for run in sorted.split_inclusive(|(_, chosen)| chosen.is_none()) {
         let upper = run.last().filter(|(_, chosen)| chosen.is_none()).map(|(name, _)| name.as_str());
-        let start = start_between(lower, upper);
+        let start = prefix_between(lower, upper);
         for (name, word) in run.iter().filter_map(|(_, chosen)| *chosen) {
             rank += 1;
             let mut candidates =
@@ -38,7 +38,7 @@ pub(super) fn assign(estate: &Tree, stand_ins: &mut StandIns) {
     }
 }
 
-fn sorted_names(estate: &Tree) -> Sorted<'_> {
+fn sorted_names(estate: &Tree) -> SortedNames<'_> {
     let mut names: Vec<(Option<&Tree>, &str)> = Vec::new();
     for (key, word) in
         [("group", "role"), ("network", "network"), ("client", "client"), ("service", "service")]
@@ -46,25 +46,30 @@ fn sorted_names(estate: &Tree) -> Sorted<'_> {
         names.extend(tables(estate, key).iter().map(|thing| (thing.get("name"), word)));
     }
     for resource in tables(estate, "resource") {
-        names.extend([(resource.get("name"), word_for(resource)), (resource.get("service-name"), "service")]);
+        names.extend([
+            (resource.get("name"), stand_in_word_for(resource)),
+            (resource.get("service-name"), "service"),
+        ]);
     }
     for node in tables(estate, "node") {
         names.extend(tables(node, "service").iter().map(|service| (service.get("name"), "service")));
     }
 
-    let mut sorted = Sorted::new();
+    let mut sorted = SortedNames::new();
     for (name, word) in names {
         let Some(name) = name.and_then(Tree::text).map(str::trim).filter(|name| !name.is_empty()) else {
             continue;
         };
-        let (name, word) = match named_by_setup(name) {
+        let (name, word) = match split_setup_name(name) {
             Some((start, own)) => {
                 sorted.insert(folded(start), None);
                 (own, "name")
             }
             None => (name, word),
         };
-        sorted.entry(folded(name)).or_insert((!is_given(name, Kind::Other)).then_some((name, word)));
+        sorted
+            .entry(folded(name))
+            .or_insert((!is_standard_name(name, NameKind::Other)).then_some((name, word)));
     }
     sorted
 }
@@ -76,7 +81,7 @@ fn tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
     }
 }
 
-fn word_for(resource: &Tree) -> &'static str {
+fn stand_in_word_for(resource: &Tree) -> &'static str {
     match ResourceType::named(resource.get("type").and_then(Tree::text).unwrap_or_default()) {
         ResourceType::PhysicalDisk => "disk",
         ResourceType::IpAddress => "address",
@@ -89,17 +94,18 @@ fn word_for(resource: &Tree) -> &'static str {
 
 /// Splits a name that SQL Server Setup generates, such as `SQL Server (SALES)` or `MSSQL$SALES`, into its
 /// fixed prefix and the user's part.
-fn named_by_setup(name: &str) -> Option<(&str, &str)> {
+fn split_setup_name(name: &str) -> Option<(&str, &str)> {
     let (start, rest) = name.split_at(name.find(['(', '$'])? + 1);
     let own = if start.ends_with('(') { rest.strip_suffix(')')? } else { rest };
-    let is_one_piece = matches!(pieces(own, Kind::Other)[..], [Piece::Chosen(..) | Piece::Given(_)]);
-    (is_one_piece && own.contains(char::is_alphanumeric) && is_given(start, Kind::Other))
+    let is_one_piece =
+        matches!(pieces(own, NameKind::Other)[..], [Piece::UserChosen(..) | Piece::Standard(_)]);
+    (is_one_piece && own.contains(char::is_alphanumeric) && is_standard_name(start, NameKind::Other))
         .then_some((start, own))
 }
 
 /// Finds the shortest prefix that sorts between two kept names, whatever digits follow it. It reveals nothing
 /// about replaced names.
-fn start_between(lower: &str, upper: Option<&str>) -> String {
+fn prefix_between(lower: &str, upper: Option<&str>) -> String {
     let stem = lower.split(SEPARATORS).next().unwrap_or_default();
     let fits = |start: &String| {
         *lower < *format!("{start}0") && upper.is_none_or(|upper| *format!("{start}:") < *upper)

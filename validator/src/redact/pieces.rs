@@ -14,7 +14,7 @@ pub(super) const SEPARATORS: [char; 17] =
 
 /// The kind of name that a text holds, which decides how it is split and what its pseudonyms are called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum NameKind {
     Node,
     Host,
     Domain,
@@ -33,14 +33,14 @@ pub(super) enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Piece<'a> {
     /// Punctuation or a standard Windows name, which is kept.
-    Given(&'a str),
+    Standard(&'a str),
     /// A user-chosen name, with the word that its pseudonym starts with.
-    Chosen(&'a str, &'static str),
+    UserChosen(&'a str, &'static str),
     Address(&'a str, IpAddr),
 }
 
 /// Splits a text into parts to keep and parts to replace.
-pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
+pub(super) fn pieces(text: &str, kind: NameKind) -> Vec<Piece<'_>> {
     let mut pieces = Vec::new();
     let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
@@ -48,19 +48,22 @@ pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
         let piece = if let Some(address) = address(rest) {
             address
         } else if SEPARATORS.contains(&first) || first.is_whitespace() {
-            Piece::Given(&rest[..first.len_utf8()])
+            Piece::Standard(&rest[..first.len_utf8()])
         } else {
             let name = rest[..rest.find(SEPARATORS).unwrap_or(rest.len())].trim_end();
             let after = &rest[name.len()..];
-            let is_prefix_length = matches!(pieces[..], [.., Piece::Address(..), Piece::Given("/")])
+            let is_prefix_length = matches!(pieces[..], [.., Piece::Address(..), Piece::Standard("/")])
                 && name.parse::<u8>().is_ok();
-            if is_prefix_length || windows_names::contains(name) || kind.gives(before, name, after) {
-                Piece::Given(name)
+            if is_prefix_length
+                || windows_names::contains(name)
+                || kind.is_standard_in_context(before, name, after)
+            {
+                Piece::Standard(name)
             } else {
-                Piece::Chosen(name, kind.word(before, after))
+                Piece::UserChosen(name, kind.word(before, after))
             }
         };
-        let (Piece::Given(taken) | Piece::Chosen(taken, _) | Piece::Address(taken, _)) = piece;
+        let (Piece::Standard(taken) | Piece::UserChosen(taken, _) | Piece::Address(taken, _)) = piece;
         at += taken.len();
         pieces.push(piece);
     }
@@ -68,25 +71,25 @@ pub(super) fn pieces(text: &str, kind: Kind) -> Vec<Piece<'_>> {
 }
 
 /// Whether a text consists only of standard Windows names and punctuation.
-pub(super) fn is_given(text: &str, kind: Kind) -> bool {
+pub(super) fn is_standard_name(text: &str, kind: NameKind) -> bool {
     text.contains(char::is_alphanumeric)
-        && pieces(text, kind).iter().all(|piece| matches!(piece, Piece::Given(_)))
+        && pieces(text, kind).iter().all(|piece| matches!(piece, Piece::Standard(_)))
 }
 
 /// Parses an IP address at the start of a text. Masks and loopback addresses identify nobody, so they are
 /// kept.
 fn address(text: &str) -> Option<Piece<'_>> {
-    const LONGEST: usize = 45;
+    const MAX_ADDRESS_LEN: usize = 45;
     let is_part = |byte: &u8| byte.is_ascii_hexdigit() || b".:".contains(byte);
-    let run = &text[..text.bytes().take(LONGEST).take_while(is_part).count()];
+    let run = &text[..text.bytes().take(MAX_ADDRESS_LEN).take_while(is_part).count()];
     let without_port = run.split(':').next()?;
     let (written, address) =
         [run, without_port].into_iter().find_map(|one| Some((one, one.parse::<IpAddr>().ok()?)))?;
     if text[written.len()..].starts_with(|c: char| !c.is_whitespace() && !SEPARATORS.contains(&c)) {
         return None;
     }
-    let is_nobodys = address.is_loopback() || address.is_unspecified() || written.starts_with("255.");
-    Some(if is_nobodys { Piece::Given(written) } else { Piece::Address(written, address) })
+    let is_anonymous = address.is_loopback() || address.is_unspecified() || written.starts_with("255.");
+    Some(if is_anonymous { Piece::Standard(written) } else { Piece::Address(written, address) })
 }
 
 /// Whether a text is the start of `MSOLAPSvc.3` or `MSOLAPDisco.3`.
@@ -94,51 +97,51 @@ fn is_among_classes_with_version(start: &str) -> bool {
     ["MSOLAPSvc.", "MSOLAPDisco."].iter().any(|class| class.eq_ignore_ascii_case(start))
 }
 
-impl Kind {
+impl NameKind {
     /// Whether a word is a standard Windows name in this context. Context matters, because a computer may be
     /// called `WWW` or `S`.
-    fn gives(self, before: &str, name: &str, after: &str) -> bool {
+    fn is_standard_in_context(self, before: &str, name: &str, after: &str) -> bool {
         let is_among = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(name));
         match (self, after.chars().next()) {
-            (Kind::Path, Some(':' | '$')) => {
+            (NameKind::Path, Some(':' | '$')) => {
                 matches!(name.as_bytes(), [drive] if drive.is_ascii_alphabetic())
             }
             // The folder and registry key of an instance have the form `MSSQL15.SALES`.
-            (Kind::Path, Some('.')) if before != r"\\" => {
+            (NameKind::Path, Some('.')) if before != r"\\" => {
                 names::after(name, "MSSQL").is_some_and(|release| release.parse::<u8>().is_ok())
             }
-            (Kind::Endpoint, Some('/')) if name == "3" => is_among_classes_with_version(before),
-            (Kind::Endpoint, Some('/')) => {
+            (NameKind::Endpoint, Some('/')) if name == "3" => is_among_classes_with_version(before),
+            (NameKind::Endpoint, Some('/')) => {
                 before.is_empty() && (is_among(&["HOST", "ldap"]) || is_among(&ALIASES_OF_HOST))
             }
-            (Kind::Endpoint, Some(':')) => {
+            (NameKind::Endpoint, Some(':')) => {
                 before.trim().is_empty() && is_among(&["tcp", "np", "lpc", "admin"])
             }
-            (Kind::Endpoint, _) => before.trim_end().ends_with([':', ',']) && name.parse::<u16>().is_ok(),
-            (Kind::Account, Some('=')) => is_among(&["CN", "OU", "DC"]),
-            (Kind::Type, _) => windows_names::is_mistyped_type(name),
+            (NameKind::Endpoint, _) => before.trim_end().ends_with([':', ',']) && name.parse::<u16>().is_ok(),
+            (NameKind::Account, Some('=')) => is_among(&["CN", "OU", "DC"]),
+            (NameKind::Type, _) => windows_names::is_mistyped_type(name),
             // The display name of the SSIS service ends with its version, such as 13.0.
-            (Kind::Other, None) => name == "0" && before.ends_with('.'),
+            (NameKind::Other, None) => name == "0" && before.ends_with('.'),
             _ => false,
         }
     }
 
     fn word(self, before: &str, after: &str) -> &'static str {
         match self {
-            Kind::Account if after.starts_with('\\') || before.ends_with('@') => "domain",
-            Kind::Node | Kind::Host | Kind::Endpoint if before.ends_with('.') => "domain",
-            Kind::Endpoint if before.ends_with('\\') => "instance",
-            Kind::Path if before == r"\\" => "host",
-            Kind::Node => "node",
-            Kind::Host | Kind::Endpoint => "host",
-            Kind::Domain => "domain",
-            Kind::Site => "site",
-            Kind::Instance => "instance",
-            Kind::Package => "package",
-            Kind::Type => "type",
-            Kind::Account => "account",
-            Kind::Path => "path",
-            Kind::Other => "name",
+            NameKind::Account if after.starts_with('\\') || before.ends_with('@') => "domain",
+            NameKind::Node | NameKind::Host | NameKind::Endpoint if before.ends_with('.') => "domain",
+            NameKind::Endpoint if before.ends_with('\\') => "instance",
+            NameKind::Path if before == r"\\" => "host",
+            NameKind::Node => "node",
+            NameKind::Host | NameKind::Endpoint => "host",
+            NameKind::Domain => "domain",
+            NameKind::Site => "site",
+            NameKind::Instance => "instance",
+            NameKind::Package => "package",
+            NameKind::Type => "type",
+            NameKind::Account => "account",
+            NameKind::Path => "path",
+            NameKind::Other => "name",
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of a pseudonym. It is far above real ones, and bounds the work for a hand-edited list.
-const LONGEST_STAND_IN: usize = 80;
+const MAX_STAND_IN_LEN: usize = 80;
 
 /// The mapping from the pseudonyms of a redacted copy to the original names. It must not be shared.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,7 +34,7 @@ impl PrivateList {
     /// the text's format.
     pub fn restore(&self, text: &str, escape: &dyn Fn(&str) -> String) -> String {
         let usable =
-            self.replacements.iter().filter(|one| (1..=LONGEST_STAND_IN).contains(&one.stand_in.len()));
+            self.replacements.iter().filter(|one| (1..=MAX_STAND_IN_LEN).contains(&one.stand_in.len()));
         let originals: HashMap<String, String> =
             usable.map(|one| (one.stand_in.to_ascii_lowercase(), escape(&one.original))).collect();
         let lengths: BTreeSet<usize> = originals.keys().map(String::len).collect();

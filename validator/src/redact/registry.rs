@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::line_breaks;
-use super::pieces::{Kind, is_given};
+use super::pieces::{NameKind, is_standard_name};
 use super::stand_ins::StandIns;
 use crate::artefact::registry_export::{self, ExportedData, HeaderVersion, VERSION_4, VERSION_5};
 use crate::source::SourceId;
@@ -11,19 +11,19 @@ use crate::survey::keys;
 
 pub(super) fn redact(id: SourceId, text: &str, stand_ins: &mut StandIns) -> String {
     let (export, _) = registry_export::read(id, text);
-    let mut copy = Rewriter { original: text, done: 0, text: String::new() };
+    let mut copy = ExportRewriter { original: text, done: 0, text: String::new() };
     for key in &export.keys {
         let path = key.path.place.span();
         copy.replace(path.clone(), &stand_ins.registry_key(&text[path]));
         for value in &key.values {
             if let Some(name) = &value.name {
-                copy.replace(name.place.span(), &stand_ins.text(&text[name.place.span()], Kind::Path));
+                copy.replace(name.place.span(), &stand_ins.text(&text[name.place.span()], NameKind::Path));
             }
             // Rules read the path of the configuration file, also in a wrong place. Other texts are only compared.
             let is_path = keys::looks_like_ssis_key(&key.path.value)
-                && value.name.as_ref().is_none_or(|name| is_given(&name.value, Kind::Path));
+                && value.name.as_ref().is_none_or(|name| is_standard_name(&name.value, NameKind::Path));
             let span = value.data.place.span();
-            let mut data = Data { version: export.version, is_path, stand_ins };
+            let mut data = DataRedactor { version: export.version, is_path, stand_ins };
             copy.replace(span.clone(), &data.redacted(&value.data.value, &text[span]));
         }
     }
@@ -31,13 +31,13 @@ pub(super) fn redact(id: SourceId, text: &str, stand_ins: &mut StandIns) -> Stri
     copy.text
 }
 
-struct Rewriter<'a> {
+struct ExportRewriter<'a> {
     original: &'a str,
     done: usize,
     text: String,
 }
 
-impl Rewriter<'_> {
+impl ExportRewriter<'_> {
     /// Writes `redacted` in place of `span`. Of the text before it, punctuation is kept, comments are
     /// dropped, and unparsed lines are masked.
     fn replace(&mut self, span: Range<usize>, redacted: &str) {
@@ -61,13 +61,13 @@ impl Rewriter<'_> {
 }
 
 /// Redacts the data of a registry value.
-struct Data<'a> {
+struct DataRedactor<'a> {
     version: HeaderVersion,
     is_path: bool,
     stand_ins: &'a mut StandIns,
 }
 
-impl Data<'_> {
+impl DataRedactor<'_> {
     fn redacted(&mut self, data: &ExportedData, written: &str) -> String {
         match data {
             // The original escaping is kept, because a backslash that is not doubled is a finding.
@@ -86,8 +86,8 @@ impl Data<'_> {
     }
 
     fn string(&mut self, text: &str) -> String {
-        if self.is_path || text.contains(":\\") && is_given(text, Kind::Path) {
-            self.stand_ins.text(text, Kind::Path)
+        if self.is_path || text.contains(":\\") && is_standard_name(text, NameKind::Path) {
+            self.stand_ins.text(text, NameKind::Path)
         } else {
             // Rules compare data without regard to case.
             self.stand_ins.secret(&text.to_ascii_lowercase())

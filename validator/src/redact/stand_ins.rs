@@ -4,7 +4,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::identifiers::{self, Addresses};
-use super::pieces::{Kind, Piece, pieces};
+use super::pieces::{NameKind, Piece, pieces};
 use super::private_list::{PrivateList, Replacement};
 use crate::source::Sources;
 use crate::syntax::tree::{Node, Tree};
@@ -15,9 +15,9 @@ use crate::words::subnets::Subnet;
 #[derive(Default)]
 pub(super) struct StandIns {
     /// Maps each lowercase name to its pseudonym.
-    of_names: HashMap<String, String>,
-    of_prose: HashMap<String, String>,
-    of_secrets: HashMap<Vec<u8>, usize>,
+    by_name: HashMap<String, String>,
+    by_free_text: HashMap<String, String>,
+    secret_numbers: HashMap<Vec<u8>, usize>,
     addresses: Addresses,
     /// Words in the original files that look like pseudonyms. Using one as a pseudonym would leak it.
     taken: HashSet<String>,
@@ -31,7 +31,7 @@ impl StandIns {
         for source in originals.iter() {
             let words = source.text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
             stand_ins.taken.extend(words.filter(|word| word.contains('-')).map(folded));
-            stand_ins.addresses.avoid_those_in(&source.text);
+            stand_ins.addresses.reserve_subnets_in(&source.text);
         }
         stand_ins
     }
@@ -47,12 +47,12 @@ impl StandIns {
     }
 
     /// Replaces each user-chosen name and address in a text.
-    pub(super) fn text(&mut self, text: &str, kind: Kind) -> String {
+    pub(super) fn text(&mut self, text: &str, kind: NameKind) -> String {
         let mut redacted = String::new();
         for piece in pieces(text, kind) {
             match piece {
-                Piece::Given(given) => redacted.push_str(given),
-                Piece::Chosen(name, word) => redacted.push_str(&self.name(name, word)),
+                Piece::Standard(given) => redacted.push_str(given),
+                Piece::UserChosen(name, word) => redacted.push_str(&self.name(name, word)),
                 Piece::Address(written, address) => {
                     redacted.push_str(&self.known(written).unwrap_or_else(|| {
                         let stand_in = self.addresses.stand_in(address).to_string();
@@ -73,13 +73,13 @@ impl StandIns {
             .into_iter()
             .find_map(|kind| Some((kind, after(text.trim(), kind)?)));
         let (prefix, name) = exact.unwrap_or(("", text));
-        prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, Kind::Other))
+        prefix.to_owned() + &self.known(name).unwrap_or_else(|| self.text(name, NameKind::Other))
     }
 
     /// Redacts a registry key. A component that is a known name, such as a service's, is replaced as a whole.
     pub(super) fn registry_key(&mut self, key: &str) -> String {
         let parts =
-            key.split('\\').map(|part| self.known(part).unwrap_or_else(|| self.text(part, Kind::Path)));
+            key.split('\\').map(|part| self.known(part).unwrap_or_else(|| self.text(part, NameKind::Path)));
         parts.collect::<Vec<_>>().join("\\")
     }
 
@@ -96,10 +96,10 @@ impl StandIns {
         if text.trim().is_empty() {
             return String::new();
         }
-        self.of_prose.get(text).cloned().unwrap_or_else(|| {
+        self.by_free_text.get(text).cloned().unwrap_or_else(|| {
             let stand_in = self.unused("text");
             self.note(&stand_in, text);
-            self.of_prose.insert(text.to_owned(), stand_in.clone());
+            self.by_free_text.insert(text.to_owned(), stand_in.clone());
             stand_in
         })
     }
@@ -107,8 +107,8 @@ impl StandIns {
     /// Returns a number for data that may be a password or key. Equal data get the same number, and are not
     /// recorded in the private list.
     pub(super) fn secret_number(&mut self, data: &[u8]) -> usize {
-        let next = self.of_secrets.len() + 1;
-        *self.of_secrets.entry(data.to_vec()).or_insert(next)
+        let next = self.secret_numbers.len() + 1;
+        *self.secret_numbers.entry(data.to_vec()).or_insert(next)
     }
 
     pub(super) fn secret(&mut self, text: &str) -> String {
@@ -120,7 +120,7 @@ impl StandIns {
     }
 
     pub(super) fn known(&self, name: &str) -> Option<String> {
-        self.of_names.get(&folded(name)).cloned()
+        self.by_name.get(&folded(name)).cloned()
     }
 
     pub(super) fn is_taken(&self, stand_in: &str) -> bool {
@@ -142,7 +142,7 @@ impl StandIns {
 
     pub(super) fn assign(&mut self, name: &str, stand_in: String) -> String {
         self.note(&stand_in, name);
-        self.of_names.insert(folded(name), stand_in.clone());
+        self.by_name.insert(folded(name), stand_in.clone());
         stand_in
     }
 

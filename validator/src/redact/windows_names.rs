@@ -11,7 +11,7 @@ use crate::words::names::folded;
 use crate::words::resource_types::{OTHER_NAMES, ResourceType};
 
 #[rustfmt::skip]
-const OF_THE_CLUSTER: &[&str] = &[
+const CLUSTER_NAMES: &[&str] = &[
     "Cluster Group", "Clustergruppe", "Groupe du cluster", "Available Storage", "Cluster Name", "Cluster IP Address",
     "Storage Qos Resource", "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
     "Generic Script", "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
@@ -38,13 +38,13 @@ const ACCOUNTS: &[&str] = &[
 ];
 
 #[rustfmt::skip]
-const IN_PATHS: &[&str] = &[
+const PATH_NAMES: &[&str] = &[
     "Program Files", "x86", "ProgramFiles", "ProgramW6432", "ProgramData", "SystemDrive", "SystemRoot", "Windows", "System32",
     "ClusterStorage", "DTS", "Binn", "Packages", "MsDtsSrvr", "ini", "xml", "exe", "txt", "dtsx", "?",
 ];
 
 #[rustfmt::skip]
-const IN_THE_REGISTRY: &[&str] = &[
+const REGISTRY_NAMES: &[&str] = &[
     "HKEY_LOCAL_MACHINE", "HKEY_CURRENT_USER", "HKEY_USERS", "HKEY_CLASSES_ROOT", "HKLM", "HKCU", "HKU", "HKCR", "HKCC",
     "Computer", "Registry", "Wow6432Node", "CurrentControlSet", "CurrentVersion", "Services", "Parameters", "Setup", "DTSPath",
     "Default", "ServiceConfig", "ServiceConfigurationFile", "MSSQL10_50", "Providers", "SuperSocketNetLib", "LoginMode",
@@ -53,7 +53,7 @@ const IN_THE_REGISTRY: &[&str] = &[
 ];
 
 /// Prefixes of names that Windows numbers automatically, such as `Cluster Disk 3`.
-const NUMBERED: [&str; 7] = [
+const NUMBERED_PREFIXES: [&str; 7] = [
     "cluster disk ",
     "cluster network ",
     "cluster pool ",
@@ -67,7 +67,7 @@ const NUMBERED: [&str; 7] = [
 const OFTEN_MISTYPED: [&str; 3] = ["ServiceConfigFile", "Microsoft SQL Server", "MsDtsSrvr"];
 
 static NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
-    let mut names = [OF_THE_CLUSTER, SERVICES, ACCOUNTS, IN_PATHS, IN_THE_REGISTRY].concat();
+    let mut names = [CLUSTER_NAMES, SERVICES, ACCOUNTS, PATH_NAMES, REGISTRY_NAMES].concat();
     names.extend(OTHER_NAMES.concat());
     names.extend(ResourceType::NAMED.map(|(_, name)| name));
     names.extend(LITERALS.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]));
@@ -81,19 +81,19 @@ pub(super) fn contains(piece: &str) -> bool {
     let piece = folded(piece);
     let is_count = |digits: &str| digits.len() <= 3 && digits.parse::<u16>().is_ok();
     NAMES.contains(&piece)
-        || NUMBERED.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
+        || NUMBERED_PREFIXES.iter().any(|start| piece.strip_prefix(start).is_some_and(is_count))
         || ["s-1-5-32-", "s-1-5-", "s-1-3-"].iter().any(|sid| piece.strip_prefix(sid).is_some_and(is_count))
-        || OFTEN_MISTYPED.iter().any(|name| is_slip_for(&piece, name))
-        || LITERALS.iter().any(|row| is_slip_for(&piece, row.service_name))
+        || OFTEN_MISTYPED.iter().any(|name| is_typo_of(&piece, name))
+        || LITERALS.iter().any(|row| is_typo_of(&piece, row.service_name))
 }
 
 /// Whether a text is a known resource type with at most one typo.
 pub(super) fn is_mistyped_type(piece: &str) -> bool {
-    ResourceType::NAMED.iter().any(|(_, name)| is_slip_for(piece, name))
+    ResourceType::NAMED.iter().any(|(_, name)| is_typo_of(piece, name))
 }
 
 /// Whether `written` differs from `known` by at most one typo, which is too little to reveal a name.
-pub(super) fn is_slip_for(written: &str, known: &str) -> bool {
+pub(super) fn is_typo_of(written: &str, known: &str) -> bool {
     let is_same = |(a, b): &(&u8, &u8)| a.eq_ignore_ascii_case(b);
     let (written, known) = (written.as_bytes(), known.as_bytes());
     let start = written.iter().zip(known).take_while(is_same).count();

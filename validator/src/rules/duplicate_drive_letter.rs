@@ -37,7 +37,7 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
             .map(|node| (*node, *first_on.entry(*node).or_insert(position)))
             .filter(|(_, first)| *first != position)
             .collect();
-        let is_together = |first: usize| are_together(survey, clash.resources[first], disk);
+        let is_together = |first: usize| are_on_same_node(survey, clash.resources[first], disk);
         let Some(&(node, first)) = earlier.iter().find(|(_, first)| is_together(*first)).or(earlier.first())
         else {
             continue;
@@ -72,7 +72,7 @@ fn check_volume(survey: &Survey, clash: &Clash, findings: &mut Findings<'_>) {
 }
 
 /// Whether two disks are in one role, or in roles with the same stated owner.
-fn are_together(survey: &Survey, disk: usize, other: usize) -> bool {
+fn are_on_same_node(survey: &Survey, disk: usize, other: usize) -> bool {
     let owner = |one: usize| survey.groups[survey.resources[one].group?].owner;
     survey.shares_group(disk, other) || owner(disk).is_some() && owner(disk) == owner(other)
 }

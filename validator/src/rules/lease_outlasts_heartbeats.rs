@@ -20,7 +20,7 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-const DELAY: u64 = 1_000;
+const DEFAULT_HEARTBEAT_DELAY_MS: u64 = 1_000;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(windows) = survey.windows else { return };
@@ -51,5 +51,5 @@ fn heartbeat_timeout(survey: &Survey, windows: WindowsVersion) -> u64 {
     let threshold = cluster.same_subnet_threshold.value().copied().map(u64::from);
     threshold
         .unwrap_or(survey.heartbeat_defaults(windows).same_subnet_threshold())
-        .saturating_mul(delay.map_or(DELAY, |delay| delay.0))
+        .saturating_mul(delay.map_or(DEFAULT_HEARTBEAT_DELAY_MS, |delay| delay.0))
 }

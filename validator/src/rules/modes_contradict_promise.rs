@@ -23,10 +23,10 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for promise in &survey.document.promise {
-        let Some(resource) = promised_group(survey, &promise.value) else { continue };
+        let Some(resource) = promised_availability_group(survey, &promise.value) else { continue };
         let Some(faults) = promise.value.after.text().and_then(After::named) else { continue };
         let losses = faults.most.unwrap_or(1);
-        let Some((fact, help)) = contradiction(survey, resource, losses) else { continue };
+        let Some((fact, help)) = reason_promise_fails(survey, resource, losses) else { continue };
         let name = &survey.resources[resource].name.value;
         let message =
             format!("`{name}` is promised to be online after {}, but {fact}", faults.word.replace('-', " "));
@@ -35,7 +35,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// The availability group with replicas that a promise expects to be online.
-fn promised_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
+fn promised_availability_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
     let state = promise.is.text()?.trim();
     let of_resource = || survey.resources[survey.resource(promise.resource.text()?)?].group;
     let role = promise.group.text().and_then(|name| survey.group(name)).or_else(of_resource)?;
@@ -44,7 +44,7 @@ fn promised_group(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
         .filter(|_| ["Online", "as-intended"].iter().any(|word| after(state, word).is_some()))
 }
 
-fn contradiction(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
+fn reason_promise_fails(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
     let primary =
         survey.primary_of(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
     let partners = survey.automatic_partners(resource).len();

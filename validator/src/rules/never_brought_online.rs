@@ -41,7 +41,7 @@ fn check(rehearsed: &Rehearsed<'_>, findings: &mut Findings<'_>) {
             }
             _ => format!("`{}` is {} at the end, because no step brings it online", name.value, state.name()),
         };
-        let finding = findings.report(&name.value, place(rehearsed, ssis), message);
+        let finding = findings.report(&name.value, finding_location(rehearsed, ssis), message);
         finding.help(match state {
             ResourceState::Failed => "fix the cause of the failure, then bring the resource online",
             _ => "bring the cluster resource online as the last step; do not use `net start`",
@@ -70,7 +70,7 @@ fn starts_offline(survey: &Survey, ssis: usize) -> bool {
     stated.is_some_and(|state| same_name(state, "Offline"))
 }
 
-fn place(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
+fn finding_location(rehearsed: &Rehearsed<'_>, ssis: usize) -> Place {
     let survey = rehearsed.survey;
     let last = rehearsed.script.lines.last().map(|line| line.place);
     let stated = survey.document.resource[ssis].value.state.place();

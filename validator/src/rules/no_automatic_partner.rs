@@ -29,16 +29,18 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(primary) = survey.primary_of(resource).filter(is_stand_alone) else { continue };
         let name = &survey.resources[resource].name.value;
         let partners = survey.automatic_partners(resource);
-        let obstacles: Vec<String> =
-            partners.iter().filter_map(|partner| obstacle(survey, partner)).collect();
+        let reasons: Vec<String> =
+            partners.iter().filter_map(|partner| reason_not_ready(survey, partner)).collect();
         let (reason, help) = if !primary.modes.is_automatic() {
             (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), SET_MODES_HELP)
         } else if partners.is_empty() {
             ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_MODES_HELP)
-        } else if obstacles.len() == partners.len() {
-            (obstacles.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
+        } else if reasons.len() == partners.len() {
+            (reasons.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
         } else {
-            if partners.iter().all(|partner| partner.state_is_unknown || obstacle(survey, partner).is_some())
+            if partners
+                .iter()
+                .all(|partner| partner.state_is_unknown || reason_not_ready(survey, partner).is_some())
             {
                 findings.not_checked(name, SkipReason::Unknown, "`synchronization-state` was not read");
             }
@@ -52,7 +54,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// The reason why an automatic partner cannot take over now.
-fn obstacle(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
+fn reason_not_ready(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
     let is = |state| survey.replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));
     let why = match partner.state {
         _ if is("Down") => "is on a node that is Down",

@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
 };
 
 /// The name of the package folder in Microsoft's procedure (`seed:080`).
-const NAME: &str = "Packages";
+const DOCUMENTED_FOLDER_NAME: &str = "Packages";
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
@@ -40,7 +40,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 fn is_called_packages(store: &StoreFolder<'_>) -> bool {
-    store.folder.is_some() && store.name().eq_ignore_ascii_case(NAME)
+    store.folder.is_some() && store.name().eq_ignore_ascii_case(DOCUMENTED_FOLDER_NAME)
 }
 
 fn check_store(
@@ -54,7 +54,7 @@ fn check_store(
     match store.folder {
         Some(folder) if !some_right => {
             let message = format!(
-                "the package folder `{}` is not named `{NAME}`, as in Microsoft's procedure",
+                "the package folder `{}` is not named `{DOCUMENTED_FOLDER_NAME}`, as in Microsoft's procedure",
                 store.path
             );
             let strict = survey.profile_for(ssis) == Some(SEED_STRICT);
@@ -71,12 +71,12 @@ fn check_store(
             let message = format!("the package folder `{}` does not exist on `{}`", store.path, disk.value);
             let place: Place = store.place;
             let finding = findings.report(store.path, place, message);
-            finding.help(help(survey, store)).also(disk.place, "the disk");
+            finding.help(missing_folder_help(survey, store)).also(disk.place, "the disk");
         }
     }
 }
 
-fn help(survey: &Survey, store: &StoreFolder<'_>) -> String {
+fn missing_folder_help(survey: &Survey, store: &StoreFolder<'_>) -> String {
     let there: Vec<&str> = survey.folders_on(store.disk).map(|folder| folder.path.value.as_str()).collect();
     match there.is_empty() {
         true => format!("create `{}` on the shared disk", store.path),

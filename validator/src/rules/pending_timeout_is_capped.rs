@@ -21,8 +21,8 @@ pub(super) static RULE: Rule = Rule {
     checks: &[Check::Estate(check)],
 };
 
-const PENDING_TIMEOUT: u64 = 180_000;
-const DEADLOCK_TIMEOUT: u64 = 300_000;
+const DEFAULT_PENDING_TIMEOUT_MS: u64 = 180_000;
+const DEFAULT_DEADLOCK_TIMEOUT_MS: u64 = 300_000;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (resource, document) in survey.document.resource.iter().enumerate() {
@@ -30,9 +30,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let type_place = document.kind.text().and_then(|kind| place_of_type(survey, kind));
         let place = document.pending_timeout.place().or(document.deadlock_timeout.place()).or(type_place);
         let Some(place) = place else { continue };
-        let pending = milliseconds(&document.pending_timeout).unwrap_or(PENDING_TIMEOUT);
+        let pending = milliseconds(&document.pending_timeout).unwrap_or(DEFAULT_PENDING_TIMEOUT_MS);
         let of_type = document.kind.text().and_then(|kind| deadlock_timeout_of_type(survey, kind));
-        let deadlock = milliseconds(&document.deadlock_timeout).or(of_type).unwrap_or(DEADLOCK_TIMEOUT);
+        let deadlock =
+            milliseconds(&document.deadlock_timeout).or(of_type).unwrap_or(DEFAULT_DEADLOCK_TIMEOUT_MS);
         if pending <= deadlock {
             continue;
         }

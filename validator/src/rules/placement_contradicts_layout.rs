@@ -20,14 +20,15 @@ pub(super) static RULE: Rule = Rule {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let resources = survey.ssis_resources();
-    let fits = |stated: Placement| resources.iter().any(|resource| layout(survey, *resource) == stated);
+    let fits =
+        |stated: Placement| resources.iter().any(|resource| actual_placement(survey, *resource) == stated);
     for resource in resources.iter().copied() {
         let name = &survey.resources[resource].name;
         if survey.of_kind(ResourceType::SqlServer).next().is_none() {
             findings.not_checked(&name.value, SkipReason::NotApplicable, "the estate has no SQL Server");
             continue;
         }
-        let layout = layout(survey, resource);
+        let layout = actual_placement(survey, resource);
         match survey.document.ssis.placement.located() {
             Some(written) if Placement::named(written.value).is_some_and(|stated| !fits(stated)) => {
                 report(survey, resource, written.value, layout, findings);
@@ -53,7 +54,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Returns whether an SSIS resource actually shares its role with a SQL Server.
-fn layout(survey: &Survey, ssis: usize) -> Placement {
+fn actual_placement(survey: &Survey, ssis: usize) -> Placement {
     match survey.of_kind(ResourceType::SqlServer).any(|sql| survey.shares_group(sql, ssis)) {
         true => Placement::SameGroup,
         false => Placement::DifferentGroup,

@@ -25,8 +25,8 @@ pub(super) static RULE: Rule = Rule {
 
 /// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even
 /// without values.
-const PROVIDER: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
-const SERVICES: &str = r"SYSTEM\CurrentControlSet\Services\";
+const CRYPTO_PROVIDER_KEY: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
+const SERVICES_KEY: &str = r"SYSTEM\CurrentControlSet\Services\";
 
 /// The service or SQL Server instance that reads a registry setting. Names are in lower case.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -46,7 +46,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let has_provider: Vec<Option<bool>> = survey
         .nodes
         .iter()
-        .map(|node| node.registry.has_key(PROVIDER).filter(|_| node.registry_known))
+        .map(|node| node.registry.has_key(CRYPTO_PROVIDER_KEY).filter(|_| node.registry_known))
         .collect();
     if settings.is_empty() && !has_provider.contains(&Some(true)) {
         return;
@@ -62,13 +62,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         };
         for read_by in readers(survey, resource, &settings) {
             let of_key = (read_by == ReadBy::EveryInstance)
-                .then(|| missing_provider(survey, hosts, &has_provider))
+                .then(|| missing_crypto_provider(survey, hosts, &has_provider))
                 .flatten();
             let of_values = settings
                 .get(&read_by)
                 .into_iter()
                 .flatten()
-                .filter_map(|(_, values)| other_value(survey, hosts, values));
+                .filter_map(|(_, values)| differing_value(survey, hosts, values));
             let differences: Vec<Difference<'_>> =
                 of_key.map_or_else(|| of_values.collect(), |one| vec![one]);
             for Difference { key, place, text } in
@@ -95,7 +95,7 @@ struct Difference<'a> {
     text: String,
 }
 
-fn missing_provider(
+fn missing_crypto_provider(
     survey: &Survey,
     hosts: &[usize],
     has_provider: &[Option<bool>],
@@ -107,10 +107,10 @@ fn missing_provider(
         "the registry key of the encryption provider is on `{}` but not on `{}`",
         with.value, without.value
     );
-    Some(Difference { key: PROVIDER, place: without.place, text })
+    Some(Difference { key: CRYPTO_PROVIDER_KEY, place: without.place, text })
 }
 
-fn other_value<'a>(
+fn differing_value<'a>(
     survey: &Survey,
     hosts: &[usize],
     values: &BTreeMap<usize, &'a RegistryValue>,
@@ -215,12 +215,12 @@ fn below_sql_server(key: &str) -> Option<(&str, &str)> {
 }
 
 fn read_by(value: &RegistryValue, instances: &BTreeMap<String, String>) -> Option<ReadBy> {
-    if let Some(rest) = after(&value.key, SERVICES) {
+    if let Some(rest) = after(&value.key, SERVICES_KEY) {
         let (service, below) = rest.split_once('\\')?;
         return is_at_or_below(below, "Parameters").then(|| ReadBy::Service(folded(service)));
     }
     let Some((key, below)) = below_sql_server(&value.key) else {
-        return is_at_or_below(&value.key, PROVIDER).then_some(ReadBy::EveryInstance);
+        return is_at_or_below(&value.key, CRYPTO_PROVIDER_KEY).then_some(ReadBy::EveryInstance);
     };
     let is_setting =
         ["MSSQLServer", "Providers", "SQLServerAgent"].iter().any(|key| is_at_or_below(below, key));

@@ -62,7 +62,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 };
                 let finding = findings.report(&name.value, found.value.place, message);
                 finding.help(format!("set the entry to {} on every node", describe_path(right)));
-                suggest(finding, &values, right);
+                suggest_path(finding, &values, right);
             }
             Some(_) => {
                 for found in values.iter().filter(|found| !is_default_or_blank(&found.value.data)) {
@@ -70,7 +70,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                         if let Some(right) = right {
                             finding.help(format!("set the entry to `{right}`"));
                         }
-                        suggest(finding, &values, right);
+                        suggest_path(finding, &values, right);
                     }
                 }
             }
@@ -89,7 +89,7 @@ fn describe_path(right: Option<&str>) -> String {
 }
 
 /// Adds edits that set the correct path on every node that has another.
-fn suggest(finding: &mut Finding, values: &[ConfigurationValue<'_>], right: Option<&str>) {
+fn suggest_path(finding: &mut Finding, values: &[ConfigurationValue<'_>], right: Option<&str>) {
     for (found, right) in values.iter().zip(std::iter::repeat(right)) {
         let differs = |right: &&str| canonical(right) != canonical(&found.value.data);
         finding.suggest(right.filter(differs).map(|right| Edit::registry_data(found.value.place, right)));
@@ -122,7 +122,7 @@ fn check_path<'f>(
         (message, "start the path with the drive letter of the shared disk".to_owned())
     } else if is_folder || path.ends_with(['\\', '/']) || !file_name(path).contains('.') {
         (format!("the ServiceConfigFile entry on `{node}` names a folder, not a file: `{path}`"), with_name)
-    } else if is_missing(survey, kind, path, found.node) {
+    } else if is_file_missing(survey, kind, path, found.node) {
         let message = format!(
             "the ServiceConfigFile entry on `{node}` names the missing file `{path}`, so SSIS uses its defaults (event 272)"
         );
@@ -140,7 +140,7 @@ fn check_path<'f>(
 }
 
 /// Whether a file is certainly missing. That is known only if the estate lists the files of its volume.
-fn is_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool {
+fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> bool {
     let at = match kind {
         PathKind::Disk(disk) => FileLocation::Disk(disk),
         PathKind::Local => FileLocation::Local(node),

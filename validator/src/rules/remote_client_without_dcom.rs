@@ -31,7 +31,7 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
     let remote: Vec<&ClientFacts> = (0..survey.clients.len())
         .filter(is_known)
         .map(|client| &survey.clients[client])
-        .filter(|client| client.node != Some(node) && reaches(survey, client, resource, node))
+        .filter(|client| client.node != Some(node) && can_reach_node(survey, client, resource, node))
         .collect();
     if remote.is_empty() {
         return;
@@ -67,7 +67,7 @@ fn check_node(survey: &Survey, resource: usize, node: usize, findings: &mut Find
 }
 
 /// Whether the server name that a client connects to can lead to the SSIS service on this node.
-fn reaches(survey: &Survey, client: &ClientFacts, resource: usize, node: usize) -> bool {
+fn can_reach_node(survey: &Survey, client: &ClientFacts, resource: usize, node: usize) -> bool {
     let Some(typed) = &client.connects_to else { return true };
     let (typed, _) = split_server_name(&typed.value);
     let group = survey.resources[resource].group;

@@ -21,18 +21,20 @@ pub(super) static RULE: Rule = Rule {
 };
 
 /// The default RestartPeriod in ms, if the estate names no Windows release.
-const RESTART_PERIOD: u64 = 900_000;
-const RETRY_PERIOD: u64 = 3_600_000;
+const DEFAULT_RESTART_PERIOD_MS: u64 = 900_000;
+const DEFAULT_RETRY_PERIOD_MS: u64 = 3_600_000;
 /// The RetryPeriodOnFailure value that disables retries.
-const NEVER: u64 = u32::MAX as u64;
+const NEVER_RETRY: u64 = u32::MAX as u64;
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
-    let restart_period = survey.windows.map_or(RESTART_PERIOD, |windows| windows.restart_period().0);
+    let restart_period =
+        survey.windows.map_or(DEFAULT_RESTART_PERIOD_MS, |windows| windows.restart_period().0);
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let (retry, restart) = (&document.value.retry_period_on_failure, &document.value.restart_period);
         let Some(place) = retry.place().or(restart.place()) else { continue };
-        let (retry, restart) = (milliseconds(retry, RETRY_PERIOD), milliseconds(restart, restart_period));
-        if retry > 0 && (retry >= restart || retry == NEVER) {
+        let (retry, restart) =
+            (milliseconds(retry, DEFAULT_RETRY_PERIOD_MS), milliseconds(restart, restart_period));
+        if retry > 0 && (retry >= restart || retry == NEVER_RETRY) {
             continue;
         }
         let name = &survey.resources[resource].name.value;

@@ -25,15 +25,15 @@ pub(super) static RULE: Rule = Rule {
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(windows) = survey.windows else { return };
     let cluster = &survey.document.cluster;
-    compare(
+    check_not_higher(
         survey,
-        ("SameSubnetDelay", delay(&cluster.same_subnet_delay)),
-        ("CrossSubnetDelay", "cross-subnet-delay", delay(&cluster.cross_subnet_delay)),
+        ("SameSubnetDelay", heartbeat_delay_ms(&cluster.same_subnet_delay)),
+        ("CrossSubnetDelay", "cross-subnet-delay", heartbeat_delay_ms(&cluster.cross_subnet_delay)),
         cluster.same_subnet_delay.place().or(cluster.cross_subnet_delay.place()),
         findings,
     );
-    let (same, cross) = thresholds(survey, windows);
-    compare(
+    let (same, cross) = heartbeat_thresholds(survey, windows);
+    check_not_higher(
         survey,
         ("SameSubnetThreshold", same),
         ("CrossSubnetThreshold", "cross-subnet-threshold", cross),
@@ -42,11 +42,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     );
 }
 
-fn delay(field: &Field<Quantity>) -> u64 {
+fn heartbeat_delay_ms(field: &Field<Quantity>) -> u64 {
     field.value().and_then(|value| value.time(Unit::Milliseconds)).map_or(1_000, |time| time.0)
 }
 
-fn thresholds(survey: &Survey, windows: WindowsVersion) -> (u64, u64) {
+fn heartbeat_thresholds(survey: &Survey, windows: WindowsVersion) -> (u64, u64) {
     let cluster = &survey.document.cluster;
     let stated = |field: &Field<u32>| field.value().copied().map(u64::from);
     (
@@ -57,7 +57,7 @@ fn thresholds(survey: &Survey, windows: WindowsVersion) -> (u64, u64) {
     )
 }
 
-fn compare(
+fn check_not_higher(
     survey: &Survey,
     (same, same_value): (&str, u64),
     (cross, key, cross_value): (&str, &'static str, u64),

@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:031", "seed:070", "seed:083", "tension:T2", "ssis:S-15", "ssis:D-15"],
     page: include_str!("server_name_is_not_virtual.md"),
     harm: Harm::Scenario("scenarios/ssis/configuration-file/s15a-server-name-is-dot.toml"),
-    checks: &[Check::Estate(check), Check::Alone(check_alone), Check::NeedsEstateForConfiguration],
+    checks: &[Check::Estate(check), Check::Alone(check_without_estate), Check::NeedsEstateForConfiguration],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -56,11 +56,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 
 /// Notes a local `ServerName` such as `.` in a file without an estate. It can be correct, so this is only
 /// information.
-fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
-    const HERE: [&str; 3] = [".", "(local)", "localhost"];
+fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
+    const LOCAL_HOST_NAMES: [&str; 3] = [".", "(local)", "localhost"];
     for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
         let (host, _) = split_server_name(&name.value);
-        if HERE.iter().any(|here| same_name(here, &host)) {
+        if LOCAL_HOST_NAMES.iter().any(|here| same_name(here, &host)) {
             let message = format!("`ServerName` `{}` means the computer that reads the file", name.value);
             findings.report(&file.name, name.place, message).severity(Severity::Info).help(
                 "for a failover cluster instance, write its network name; for a local instance, change nothing",

@@ -25,7 +25,7 @@ pub(super) static RULE: Rule = Rule {
 
 /// A SQL Server that clients reach under a host name.
 struct Server {
-    /// Its name in a message, with its kind.
+    /// The server's name in a message, with its kind.
     description: String,
     /// The instance, if other instances may share the host name.
     instance: Option<String>,

@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     sources: &["seed:031", "seed:071", "ssis:S-16", "ssis:F-06"],
     page: include_str!("store_path_is_not_shared.md"),
     harm: Harm::Scenario("scenarios/ssis/package-folder/s14-relative-store-path.toml"),
-    checks: &[Check::Estate(check), Check::Alone(check_alone), Check::NeedsEstateForConfiguration],
+    checks: &[Check::Estate(check), Check::Alone(check_without_estate), Check::NeedsEstateForConfiguration],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
@@ -51,7 +51,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Notes a relative `StorePath` in a file without an estate. It can be correct, so this is only information.
-fn check_alone(file: &ConfigurationFile, findings: &mut Findings<'_>) {
+fn check_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
     for path in file.folders(FolderKind::FileSystem).filter_map(|folder| folder.location.as_ref()) {
         if kind(&path.value, &Volumes::default()) == PathKind::Relative {
             let message =
@@ -123,7 +123,7 @@ fn path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem>
             let disk = &survey.resources[disk].name.value;
             error(format!("`StorePath` `{path}` is on `{disk}`, which is in another role"), advice)
         }
-        PathKind::Disk(disk) => missed_folder(survey, ssis, disk, path),
+        PathKind::Disk(disk) => wrong_folder_problem(survey, ssis, disk, path),
     }
 }
 
@@ -150,7 +150,7 @@ fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
 
 /// Detects a `StorePath` that misses an existing folder `Packages`. If there is no such folder, SSIS013
 /// reports that instead.
-fn missed_folder(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Option<PathProblem> {
+fn wrong_folder_problem(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Option<PathProblem> {
     let is_or_holds = |folder: &str| {
         let (folder, path) = (canonical(folder), canonical(path));
         path.strip_prefix(&folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))

@@ -26,7 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     if !survey.document.cluster.cluster_enforced_anti_affinity.value().is_some_and(|flag| flag.0) {
         return;
     }
-    for (class, members) in classes(survey).into_iter().chain(different_node_rules(survey)) {
+    for (class, members) in anti_affinity_classes(survey).into_iter().chain(different_node_rules(survey)) {
         let groups: Vec<usize> = members.iter().map(|(group, _)| *group).collect();
         let mut hosts: Vec<usize> =
             groups.iter().flat_map(|group| survey.hosts_of(*group)).copied().collect();
@@ -53,20 +53,21 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
 type Members = Vec<(usize, Place)>;
 
 /// Returns the non-empty roles of each anti-affinity class.
-fn classes(survey: &Survey) -> BTreeMap<String, Members> {
-    let mut classes: BTreeMap<String, (String, Members)> = BTreeMap::new();
+fn anti_affinity_classes(survey: &Survey) -> BTreeMap<String, Members> {
+    let mut anti_affinity_classes: BTreeMap<String, (String, Members)> = BTreeMap::new();
     for (group, document) in survey.document.group.iter().enumerate() {
         for class in document.value.anti_affinity_class_names.value().into_iter().flatten() {
             let name = class.value.trim();
-            let (_, members) =
-                classes.entry(name.to_lowercase()).or_insert_with(|| (name.to_owned(), Vec::new()));
+            let (_, members) = anti_affinity_classes
+                .entry(name.to_lowercase())
+                .or_insert_with(|| (name.to_owned(), Vec::new()));
             let is_new = members.iter().all(|(member, _)| *member != group);
             if is_new && !survey.groups[group].members.is_empty() {
                 members.push((group, class.place));
             }
         }
     }
-    classes.into_values().collect()
+    anti_affinity_classes.into_values().collect()
 }
 
 /// Returns the non-empty roles of each enabled `DifferentNode` affinity rule (`wsfc:W-PLC-11`).

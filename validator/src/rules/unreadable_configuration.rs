@@ -1,7 +1,7 @@
 //! SSIS021: the configuration file must be valid XML with the elements that SSIS reads.
 
 use crate::artefact::configuration_file::ConfigurationFile;
-use crate::artefact::{ESCAPED_BRACKETS, ProblemClass};
+use crate::artefact::{ESCAPED_BRACKETS_HELP, ProblemClass};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
@@ -29,7 +29,7 @@ fn check(file: &ConfigurationFile, findings: &mut Findings<'_>) {
         };
         let finding = findings.report(&file.name, problem.place, &problem.message);
         finding.severity(severity).grade(grade).help.clone_from(&problem.help);
-        if problem.help.as_deref() == Some(ESCAPED_BRACKETS) {
+        if problem.help.as_deref() == Some(ESCAPED_BRACKETS_HELP) {
             finding.suggest(Edit::Unescape(file.source));
         }
     }

@@ -6,7 +6,7 @@ mod stated;
 use std::collections::BTreeSet;
 
 use crate::source::files::Files;
-use stated::Thing;
+use stated::SettingsTable;
 
 /// A setting that two estates state differently.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
     changed
 }
 
-fn compare(object: &str, a: &Thing, b: &Thing, changed: &mut Vec<ChangedSetting>) {
+fn compare(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
     for key in a.settings.keys().chain(b.settings.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.settings.get(key), b.settings.get(key));
         if a.map(|value| &value.meaning) != b.map(|value| &value.meaning) {
@@ -39,7 +39,7 @@ fn compare(object: &str, a: &Thing, b: &Thing, changed: &mut Vec<ChangedSetting>
             changed.push(ChangedSetting { object: object.to_owned(), key: Some(key.clone()), a, b });
         }
     }
-    let empty = Thing::default();
+    let empty = SettingsTable::default();
     for identity in a.parts.keys().chain(b.parts.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.parts.get(identity), b.parts.get(identity));
         let part = a.or(b).expect("the identity is from one of them");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::meaning::Value;
+use super::meaning::ComparableValue;
 use crate::document::keys::{Form, Key, Meaning, TableKind, header_in};
 use crate::document::spelling::normalize;
 use crate::reader::Reader;
@@ -22,51 +22,51 @@ const IDENTIFYING_KEYS: [&str; 18] = [
 
 /// A TOML table of an estate, with its normalized settings and its subtables.
 #[derive(Default)]
-pub(super) struct Thing {
+pub(super) struct SettingsTable {
     /// The kind and name of the object, for display.
     pub(super) label: String,
     /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
     /// empty instead of absent.
     pub(super) is_listed: bool,
-    pub(super) settings: BTreeMap<String, Value>,
+    pub(super) settings: BTreeMap<String, ComparableValue>,
     /// The subtables, by normalized kind and name plus a number that separates duplicates.
-    pub(super) parts: BTreeMap<(String, usize), Thing>,
+    pub(super) parts: BTreeMap<(String, usize), SettingsTable>,
 }
 
-pub(super) fn read(files: &dyn Files, estate: &str) -> Thing {
+pub(super) fn read(files: &dyn Files, estate: &str) -> SettingsTable {
     let mut reader = Reader::new(files);
-    let Some(mut tree) = reader.toml(estate, None) else { return Thing::default() };
+    let Some(mut tree) = reader.toml(estate, None) else { return SettingsTable::default() };
     normalize("", &mut tree, &mut Vec::new());
     // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
-    Reading { estate, reader, of_files: BTreeMap::new() }.thing("", String::new(), &tree)
+    SettingsReader { estate, reader, file_cache: BTreeMap::new() }.read_table("", String::new(), &tree)
 }
 
-struct Reading<'a> {
+struct SettingsReader<'a> {
     estate: &'a str,
     reader: Reader<'a>,
     /// A cache of the settings in each referenced file, because many nodes may share one large export.
-    of_files: BTreeMap<String, Vec<(String, Value)>>,
+    file_cache: BTreeMap<String, Vec<(String, ComparableValue)>>,
 }
 
-impl Reading<'_> {
-    fn thing(&mut self, header: &str, label: String, table: &Tree) -> Thing {
-        let mut thing = Thing { label, ..Thing::default() };
-        let Node::Table(entries) = &table.node else { return thing };
+impl SettingsReader<'_> {
+    fn read_table(&mut self, header: &str, label: String, table: &Tree) -> SettingsTable {
+        let mut object = SettingsTable { label, ..SettingsTable::default() };
+        let Node::Table(entries) = &table.node else { return object };
         for (key, value) in entries {
             let (key, known) = (key.value.as_str(), key_of(header, &key.value));
             let form = known.map(|key| key.row().form);
             match &value.node {
-                Node::Table(_) if !is_spread(value) => {
-                    thing.parts.insert((key.to_owned(), 0), self.thing(key, key.to_owned(), value));
+                Node::Table(_) if !is_distribution(value) => {
+                    object.parts.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
-                    self.add_list(key, header_in(header, key), tables, &mut thing);
+                    self.add_list(key, header_in(header, key), tables, &mut object);
                 }
                 // Unread keys get a placeholder, because they would otherwise look like defaults.
                 Node::Array(unread) if key == "unknown" => {
                     for key in unread.iter().filter_map(Tree::text) {
-                        thing.settings.entry(keywords::key(key)).or_insert_with(Value::unknown);
+                        object.settings.entry(keywords::key(key)).or_insert_with(ComparableValue::unknown);
                     }
                 }
                 // A referenced file is compared by its content, not by its path.
@@ -77,42 +77,46 @@ impl Reading<'_> {
                     ) =>
                 {
                     let read = if form == Some(Form::Text(Meaning::RegistryFile)) {
-                        of_registry
+                        registry_settings
                     } else {
-                        of_configuration
+                        configuration_settings
                     };
-                    let known = self.of_files.entry(resolve(self.estate, path));
-                    thing.settings.extend(
+                    let known = self.file_cache.entry(resolve(self.estate, path));
+                    object.settings.extend(
                         known.or_insert_with_key(|name| read(&mut self.reader, name, value.place)).clone(),
                     );
                 }
                 _ => {
-                    thing
-                        .settings
-                        .insert(known.map_or(key, |known| known.name()).to_owned(), Value::of(known, value));
+                    object.settings.insert(
+                        known.map_or(key, |known| known.name()).to_owned(),
+                        ComparableValue::of(known, value),
+                    );
                 }
             }
         }
-        thing
+        object
     }
 
-    fn add_list(&mut self, key: &str, header: &str, tables: &[Tree], owner: &mut Thing) {
+    fn add_list(&mut self, key: &str, header: &str, tables: &[Tree], owner: &mut SettingsTable) {
         let kind = if key == "group" { "role" } else { key };
-        let mut namesakes: BTreeMap<String, usize> = BTreeMap::new();
+        let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
         for table in tables {
             let keys = if table.get("name").is_some() { &["name"][..] } else { &IDENTIFYING_KEYS };
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
             // `from` identifies a call, but is only a setting of a file.
             let keys = keys.iter().filter(|name| **name != "from" || key == "call");
-            for value in keys.filter_map(|name| Some(Value::of(key_of(header, name), table.get(name)?))) {
+            for value in
+                keys.filter_map(|name| Some(ComparableValue::of(key_of(header, name), table.get(name)?)))
+            {
                 label = format!("{label} {}", value.written);
                 identity = format!("{identity} {}", value.meaning);
             }
-            let count = namesakes.entry(identity.clone()).or_default();
+            let count = name_counts.entry(identity.clone()).or_default();
             *count += 1;
-            owner
-                .parts
-                .insert((identity, *count), Thing { is_listed: true, ..self.thing(header, label, table) });
+            owner.parts.insert(
+                (identity, *count),
+                SettingsTable { is_listed: true, ..self.read_table(header, label, table) },
+            );
         }
     }
 }
@@ -122,13 +126,13 @@ fn key_of(header: &str, name: &str) -> Option<Key> {
     TableKind::of_header(header)?.key(name).or_else(|| Key::in_any_table(name))
 }
 
-fn is_spread(table: &Tree) -> bool {
+fn is_distribution(table: &Tree) -> bool {
     ["fixed", "uniform", "exponential"].iter().any(|key| table.get(key).is_some())
 }
 
 /// Extracts the SSIS configuration paths from a registry export. Other values are skipped, because they may
 /// be secrets.
-fn of_registry(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, Value)> {
+fn registry_settings(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, ComparableValue)> {
     let values = reader.registry_values(name, Some(place)).unwrap_or_default();
     // The path can be a named value or a key's default value. The latter comes last to take precedence, as it
     // does for SSIS.
@@ -143,15 +147,19 @@ fn of_registry(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String
                 .replace(r"microsoft sql server\", "");
             (
                 format!("registry key {key}"),
-                Value { written: value.data.clone(), meaning: paths::canonical(&value.data) },
+                ComparableValue { written: value.data.clone(), meaning: paths::canonical(&value.data) },
             )
         })
         .collect()
 }
 
-fn of_configuration(reader: &mut Reader<'_>, name: &str, place: Place) -> Vec<(String, Value)> {
+fn configuration_settings(
+    reader: &mut Reader<'_>,
+    name: &str,
+    place: Place,
+) -> Vec<(String, ComparableValue)> {
     let setting = |key: &str, text: &str| {
-        (key.to_owned(), Value { written: text.to_owned(), meaning: paths::canonical(text) })
+        (key.to_owned(), ComparableValue { written: text.to_owned(), meaning: paths::canonical(text) })
     };
     let Some(configuration) = reader.configuration(name, Some(place)).and_then(|file| file.configuration)
     else {

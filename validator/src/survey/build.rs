@@ -67,7 +67,7 @@ impl Survey {
         survey.resolve_resources(&document, reader);
         survey.resolve_files(&document, reader);
         survey.resolve_checkpoints(&document, reader);
-        let positions = survey.take_callers(&mut document);
+        let positions = survey.extract_callers(&mut document);
         survey.resolve_clients(&document, &positions);
         survey.document = document;
         survey.resolve_ssis_resources(reader);

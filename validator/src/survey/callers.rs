@@ -22,7 +22,7 @@ impl Survey {
 
     /// Collects the clients that make calls, and removes those from `document` that do not use SSIS as well. Returns
     /// the former positions of the remaining ones.
-    pub(super) fn take_callers(&mut self, document: &mut EstateDocument) -> Vec<usize> {
+    pub(super) fn extract_callers(&mut self, document: &mut EstateDocument) -> Vec<usize> {
         let name = |field: &Field<String>| field.text().map(folded);
         let calling: HashSet<String> =
             document.call.iter().filter_map(|call| name(&call.value.from)).collect();

@@ -85,7 +85,7 @@ fn parse_name_list(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<V
 
 /// Parses an expression such as `([a] or [b]) and [c]`. An empty text means no dependencies.
 pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
-    let mut tokens = tokens(text)?.into_iter().peekable();
+    let mut tokens = tokenize(text)?.into_iter().peekable();
     let mut parts = Vec::new();
     if tokens.peek().is_none() {
         return Ok(parts);
@@ -102,25 +102,25 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Vec<String>>, String> {
                 }
                 parts.push(alternatives);
             }
-            Some(Token::Open) => parts.push(parenthesised(&mut tokens)?),
-            other => return Err(unexpected(other, "a name in square brackets or `(`")),
+            Some(Token::Open) => parts.push(parse_or_list(&mut tokens)?),
+            other => return Err(unexpected_token_message(other, "a name in square brackets or `(`")),
         }
         match tokens.next() {
             None => return Ok(parts),
             Some(Token::And) => {}
-            other => return Err(unexpected(other, "`and`")),
+            other => return Err(unexpected_token_message(other, "`and`")),
         }
     }
 }
 
-fn parenthesised(tokens: &mut impl Iterator<Item = Token>) -> Result<Vec<String>, String> {
+fn parse_or_list(tokens: &mut impl Iterator<Item = Token>) -> Result<Vec<String>, String> {
     let mut alternatives = vec![expect_name(tokens.next())?];
     loop {
         match tokens.next() {
             Some(Token::Close) => return Ok(alternatives),
             Some(Token::Or) => alternatives.push(expect_name(tokens.next())?),
             Some(Token::And) => return Err("an `or` list may not contain an `and`".to_owned()),
-            other => return Err(unexpected(other, "`or` or `)`")),
+            other => return Err(unexpected_token_message(other, "`or` or `)`")),
         }
     }
 }
@@ -128,11 +128,11 @@ fn parenthesised(tokens: &mut impl Iterator<Item = Token>) -> Result<Vec<String>
 fn expect_name(token: Option<Token>) -> Result<String, String> {
     match token {
         Some(Token::Name(name)) => Ok(name),
-        other => Err(unexpected(other, "a name in square brackets")),
+        other => Err(unexpected_token_message(other, "a name in square brackets")),
     }
 }
 
-fn unexpected(token: Option<Token>, expected: &str) -> String {
+fn unexpected_token_message(token: Option<Token>, expected: &str) -> String {
     let found = match token {
         None => "the end".to_owned(),
         Some(Token::Name(name)) => format!("`[{name}]`"),
@@ -144,7 +144,7 @@ fn unexpected(token: Option<Token>, expected: &str) -> String {
     format!("expected {expected}, found {found}")
 }
 
-fn tokens(text: &str) -> Result<Vec<Token>, String> {
+fn tokenize(text: &str) -> Result<Vec<Token>, String> {
     let mut tokens = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {

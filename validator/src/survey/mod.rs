@@ -19,7 +19,7 @@ pub mod paths;
 pub mod placement;
 mod providers;
 pub mod registry;
-pub mod replicas;
+pub(crate) mod replicas;
 pub mod rights;
 pub mod script;
 pub mod server_names;
@@ -119,7 +119,7 @@ pub struct Survey {
     /// The clients that make calls, in the order of the file.
     pub(crate) callers: Vec<Located<ClientDocument>>,
     /// Replicas, by the resource of their availability group and then in the order of the file.
-    pub replicas: Vec<replicas::ReplicaFacts>,
+    pub(crate) replicas: Vec<replicas::ReplicaFacts>,
     /// Duplicate and missing names. Any of these prevents a simulation.
     pub name_problems: Vec<NameProblem>,
     /// The source location for findings about the file as a whole.
@@ -295,30 +295,30 @@ pub struct ResourceFacts {
 #[doc(hidden)]
 pub use ResourceType as Kind;
 
-/// A client.
+/// A user on a client computer, with defaults filled in.
 #[derive(Debug, Clone)]
 pub struct ClientFacts {
-    /// Its name.
+    /// The name by which scripts and promises refer to the client.
     pub name: Located<String>,
-    /// The client computer.
+    /// The name of the computer that the user works on.
     pub computer: String,
-    /// That computer, when it is a node.
+    /// The index of that computer among the nodes, if it is a cluster node.
     pub node: Option<usize>,
-    /// The user.
+    /// The account name of the user.
     pub user: String,
-    /// The user and the user's groups.
+    /// The account names of the user and the user's groups.
     pub principals: Vec<String>,
     /// The server name typed in Management Studio, when stated.
     pub connects_to: Option<Located<String>>,
-    /// Its position among all `[[client]]` tables of the file.
+    /// The client's position among all `[[client]]` tables of the file.
     pub position: usize,
 }
 
 impl ClientFacts {
-    /// Whether a name in an access list stands for the client's user or one of the user's groups.
+    /// Whether an access list entry matches the client's user or one of the user's groups.
     pub fn is_meant_by(&self, name: &str) -> bool {
         accounts::includes(name, &self.user)
-            || self.principals.iter().any(|group| accounts::names(name, group))
+            || self.principals.iter().any(|group| accounts::names_account(name, group))
     }
 }
 

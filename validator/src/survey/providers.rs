@@ -3,7 +3,7 @@
 use super::{ResourceType, Survey};
 
 /// Each required dependency as (dependent type, required type, display name of the required type).
-const REQUIRED: [(ResourceType, ResourceType, &str); 3] = [
+const REQUIRED_DEPENDENCIES: [(ResourceType, ResourceType, &str); 3] = [
     (ResourceType::NetworkName, ResourceType::IpAddress, "IP Address"),
     (ResourceType::DistributedTransactionCoordinator, ResourceType::NetworkName, "Network Name"),
     (ResourceType::DistributedTransactionCoordinator, ResourceType::PhysicalDisk, "Physical Disk"),
@@ -23,7 +23,7 @@ impl Survey {
                 })
             })
         };
-        REQUIRED
+        REQUIRED_DEPENDENCIES
             .into_iter()
             .filter(move |(kind, required, _)| *kind == facts.kind && !has(*required))
             .map(|(.., name)| name)

@@ -20,30 +20,30 @@ const STATE_KEY: &str = "synchronization-state";
 
 /// A replica of an availability group, with its instance resolved.
 #[derive(Debug, Clone)]
-pub struct ReplicaFacts {
+pub(crate) struct ReplicaFacts {
     /// The index of the replica in `document.replica`.
-    pub position: usize,
+    pub(crate) position: usize,
     /// The resource index of the availability group.
-    pub availability_group: usize,
+    pub(crate) availability_group: usize,
     /// The name of the replica, as in SQL Server's `replica_server_name`.
-    pub name: Located<String>,
+    pub(crate) name: Located<String>,
     /// The SQL Server instance that hosts the replica.
-    pub instance: InstanceRef,
+    pub(crate) instance: InstanceRef,
     /// The availability mode and the failover mode.
-    pub modes: ReplicaModes,
+    pub(crate) modes: ReplicaModes,
     /// The initial synchronization state, as stated or derived from the availability mode.
-    pub state: SynchronizationState,
+    pub(crate) state: SynchronizationState,
     /// Whether the synchronization state was not read from the real cluster.
-    pub state_is_unknown: bool,
+    pub(crate) state_is_unknown: bool,
     /// The service account, as stated on the replica or on its instance.
-    pub account: Option<Located<String>>,
+    pub(crate) account: Option<Located<String>>,
     /// The permissions that `NT AUTHORITY\SYSTEM` lacks; `None` when they are not stated.
-    pub missing_permissions: Option<Vec<SystemPermission>>,
+    pub(crate) missing_permissions: Option<Vec<SystemPermission>>,
 }
 
 /// The SQL Server instance that hosts a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum InstanceRef {
+pub(crate) enum InstanceRef {
     /// A stand-alone instance, as (node index, service index).
     StandAlone(usize, usize),
     /// A failover cluster instance, as the index of its `SQL Server` resource.
@@ -72,24 +72,24 @@ fn service_name(instance: &str) -> String {
 
 impl Survey {
     /// The replicas of an availability group, in the order in which they were added.
-    pub fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
+    pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);
         self.replicas[first..].iter().take_while(move |replica| replica.availability_group == resource)
     }
 
     /// The availability group of a role, if the estate states its replicas.
-    pub fn availability_group_in(&self, group: usize) -> Option<usize> {
+    pub(crate) fn availability_group_in(&self, group: usize) -> Option<usize> {
         self.resources_in(group).find(|resource| self.replicas_of(*resource).next().is_some())
     }
 
     /// Finds an availability group with replicas by the name of its role, or of any resource in that role.
-    pub fn availability_group_named(&self, name: &str) -> Option<usize> {
+    pub(crate) fn availability_group_named(&self, name: &str) -> Option<usize> {
         let of_resource = self.resource(name).and_then(|resource| self.resources[resource].group);
         self.availability_group_in(self.group(name).or(of_resource)?)
     }
 
     /// The nodes on which the instance of a replica can run.
-    pub fn replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
+    pub(crate) fn replica_nodes<'a>(&'a self, replica: &'a ReplicaFacts) -> &'a [usize] {
         match &replica.instance {
             InstanceRef::StandAlone(node, _) => std::slice::from_ref(node),
             InstanceRef::Clustered(sql) => {
@@ -99,7 +99,7 @@ impl Survey {
     }
 
     /// The node on which the instance of a replica is when a scenario starts.
-    pub fn replica_node(&self, replica: &ReplicaFacts) -> Option<usize> {
+    pub(crate) fn replica_node(&self, replica: &ReplicaFacts) -> Option<usize> {
         let stated = match replica.instance {
             InstanceRef::StandAlone(..) => None,
             InstanceRef::Clustered(sql) => {
@@ -110,13 +110,13 @@ impl Survey {
     }
 
     /// Returns the replica of an availability group that can run on a node, preferring a stand-alone one.
-    pub fn replica_on(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
+    pub(crate) fn replica_on(&self, resource: usize, node: usize) -> Option<&ReplicaFacts> {
         let there = self.replicas_of(resource).filter(|replica| self.replica_nodes(replica).contains(&node));
         there.min_by_key(|replica| matches!(replica.instance, InstanceRef::Clustered(_)))
     }
 
     /// The primary replica when a scenario starts: the one on the owner node of the role, or else the first.
-    pub fn primary_of(&self, resource: usize) -> Option<&ReplicaFacts> {
+    pub(crate) fn primary_of(&self, resource: usize) -> Option<&ReplicaFacts> {
         let owner = self.resources[resource].group.and_then(|group| self.groups[group].owner);
         owner.and_then(|owner| self.replica_on(resource, owner)).or_else(|| self.replicas_of(resource).next())
     }

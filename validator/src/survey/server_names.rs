@@ -20,14 +20,14 @@ pub enum Host {
 impl Survey {
     /// Classifies a short host name or IP address.
     pub fn host(&self, host: &str) -> Host {
-        const LOCAL: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
+        const LOCAL_HOST_NAMES: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
         let cluster = self.document.cluster.name.text();
         let has_address = |resource: &usize| {
             let address = self.document.resource[*resource].value.address.text();
             address.is_some_and(|address| same_name(address, host))
         };
         match (self.node(host), self.of_kind(ResourceType::IpAddress).find(has_address)) {
-            _ if LOCAL.iter().any(|name| same_name(name, host)) => Host::Here,
+            _ if LOCAL_HOST_NAMES.iter().any(|name| same_name(name, host)) => Host::Here,
             (Some(node), _) => Host::Node(node),
             _ if cluster.is_some_and(|name| same_name(name, host)) => Host::Cluster,
             (None, Some(address)) => Host::Address(address),

@@ -291,16 +291,20 @@ impl Survey {
     /// Finds registry values on a node that could be mistaken for the one at `key`, such as in the 32-bit
     /// registry or of another release. Each comes with a label.
     pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
-        const OF_32_BIT: &str = "only in the 32-bit registry, which the 64-bit service does not read";
-        const OF_ANOTHER_RELEASE: &str = "the entry of another release";
-        const NAMED: &str = "a value with that name, but the entry must be the key's default value";
+        const IN_32_BIT_REGISTRY_LABEL: &str =
+            "only in the 32-bit registry, which the 64-bit service does not read";
+        const OTHER_RELEASE_LABEL: &str = "the entry of another release";
+        const NAMED_VALUE_LABEL: &str =
+            "a value with that name, but the entry must be the key's default value";
         let of_32_bit = key.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let label = |value: &RegistryValue| {
             let is_other = |row: &Literals| value.key.eq_ignore_ascii_case(row.configuration_key);
             match () {
-                () if value.key.eq_ignore_ascii_case(&of_32_bit) => Some(OF_32_BIT),
-                () if value.key.eq_ignore_ascii_case(key) => (!value.name.is_empty()).then_some(NAMED),
-                () => LITERALS.iter().any(is_other).then_some(OF_ANOTHER_RELEASE),
+                () if value.key.eq_ignore_ascii_case(&of_32_bit) => Some(IN_32_BIT_REGISTRY_LABEL),
+                () if value.key.eq_ignore_ascii_case(key) => {
+                    (!value.name.is_empty()).then_some(NAMED_VALUE_LABEL)
+                }
+                () => LITERALS.iter().any(is_other).then_some(OTHER_RELEASE_LABEL),
             }
         };
         self.nodes[node].registry.iter().filter_map(|value| Some((value, label(value)?))).collect()

@@ -198,7 +198,7 @@ impl<'a> TreeDeserializer<'a> {
 
 /// Rewords a serde error in TOML terms, as "expected X, found Y".
 fn reword_serde_error(message: &str) -> String {
-    const WORDS: [(&str, &str); 12] = [
+    const SERDE_TO_TOML_TERMS: [(&str, &str); 12] = [
         ("a tuple of size 2", "an array of two values"),
         ("i64", "a whole number"),
         ("a sequence", "an array"),
@@ -212,7 +212,7 @@ fn reword_serde_error(message: &str) -> String {
         ("string ", "the text "),
         ("boolean ", "the boolean "),
     ];
-    let in_toml = |words: &str| match WORDS.iter().find(|(serde, _)| words.starts_with(serde)) {
+    let in_toml = |words: &str| match SERDE_TO_TOML_TERMS.iter().find(|(serde, _)| words.starts_with(serde)) {
         Some((serde, toml)) => format!("{toml}{}", &words[serde.len()..]),
         None => words.to_owned(),
     };
@@ -453,9 +453,9 @@ mod tests {
         part: Vec<Located<Example>>,
     }
 
-    type Shown = (&'static str, String, Option<String>);
+    type ErrorSummary = (&'static str, String, Option<String>);
 
-    fn read(text: &str) -> (Example, Vec<Shown>) {
+    fn read(text: &str) -> (Example, Vec<ErrorSummary>) {
         let mut sources = Sources::default();
         let source = sources.add("x.toml", text);
         let (tree, _) = parse(source, text);

@@ -134,7 +134,7 @@ impl<'t> ChunkParser<'t, '_> {
         self.values.place(self.begin + span.start..self.begin + span.end)
     }
 
-    fn enter(&mut self, header: Header, end: usize) -> Option<()> {
+    fn open_table(&mut self, header: Header, end: usize) -> Option<()> {
         let place = self.place(header.start..end);
         let mut path = header.path;
         let key = path.pop().filter(|_| path.len() < MAX_DEPTH as usize)?;
@@ -172,7 +172,7 @@ impl<'t> ChunkParser<'t, '_> {
         Some(())
     }
 
-    fn take_key(&mut self, key: Located<String>) -> Option<()> {
+    fn push_key(&mut self, key: Located<String>) -> Option<()> {
         let pending = match (&mut self.header, self.open.last_mut()) {
             (Some(header), _) => {
                 header.path.push(key);
@@ -185,7 +185,7 @@ impl<'t> ChunkParser<'t, '_> {
         pending.replace(key).is_none().then_some(())
     }
 
-    fn take_value(&mut self, value: Tree) -> Option<()> {
+    fn push_value(&mut self, value: Tree) -> Option<()> {
         match self.open.last_mut() {
             Some(OpenValue::Array { items, .. }) => items.push(value),
             Some(OpenValue::Inline { key, entries, .. }) => {
@@ -210,7 +210,7 @@ impl<'t> ChunkParser<'t, '_> {
             OpenValue::Inline { start, entries, .. } => (start, Node::Table(entries.list)),
         };
         let place = self.place(start..end);
-        self.take_value(Tree { place, node })
+        self.push_value(Tree { place, node })
     }
 
     fn read_scalar(
@@ -223,7 +223,7 @@ impl<'t> ChunkParser<'t, '_> {
         let place = self.place(span.start()..span.end());
         if let Some(text) = plain_string(raw.as_str(), encoding) {
             let node = Node::String(self.values.text(text.to_owned(), place));
-            return self.take_value(Tree { place, node });
+            return self.push_value(Tree { place, node });
         }
         let mut text = Cow::Borrowed("");
         let kind = raw.decode_scalar(&mut text, error);
@@ -234,7 +234,7 @@ impl<'t> ChunkParser<'t, '_> {
             ScalarKind::Integer(radix) => self.values.integer(&text, radix.value(), place),
             ScalarKind::DateTime => return None,
         };
-        self.take_value(Tree { place, node })
+        self.push_value(Tree { place, node })
     }
 
     fn read_key(&mut self, span: Span, encoding: Option<Encoding>, error: &mut dyn ErrorSink) -> Option<()> {
@@ -245,7 +245,7 @@ impl<'t> ChunkParser<'t, '_> {
             _ => raw.decode_key(&mut text, error),
         }
         let place = self.place(span.start()..span.end());
-        self.take_key(Located::new(text.into_owned(), place))
+        self.push_key(Located::new(text.into_owned(), place))
     }
 
     fn begin_header(&mut self, is_array_of_tables: bool, span: Span) {
@@ -254,7 +254,7 @@ impl<'t> ChunkParser<'t, '_> {
 
     fn end_header(&mut self, span: Span) {
         let header = self.header.take();
-        let entered = header.and_then(|header| self.enter(header, span.end()));
+        let entered = header.and_then(|header| self.open_table(header, span.end()));
         self.fall_back_unless(entered);
     }
 

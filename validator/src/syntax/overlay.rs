@@ -9,8 +9,8 @@ use crate::words::accounts;
 use crate::words::names::folded;
 
 /// Keys that have a special meaning in overrides.
-const REMOVE: &str = "remove";
-const UNSET: &str = "unset";
+const REMOVE_KEY: &str = "remove";
+const UNSET_KEY: &str = "unset";
 
 /// Merges `change` into `base`. In an entry, `remove = true` deletes the entry and `unset = ["key"]` deletes
 /// keys. Returns errors, such as the removal of an entry that does not exist.
@@ -38,7 +38,7 @@ fn merge_table(into: &mut Table, from: Table, complaints: &mut Complaints) {
     for (key, value) in from {
         match known.get(&key.value) {
             Some(position) => merge_value(&mut into[*position].1, value, complaints),
-            None if key.value == UNSET => {
+            None if key.value == UNSET_KEY => {
                 unset(into, &value, complaints);
                 known = positions(into);
             }
@@ -68,7 +68,7 @@ fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complai
     }
     for entry in from {
         let of_name = identity(&entry).and_then(|identity| named.get_mut(&identity));
-        let removed = matches!(entry.get(REMOVE), Some(Tree { node: Node::Boolean(true), .. }));
+        let removed = matches!(entry.get(REMOVE_KEY), Some(Tree { node: Node::Boolean(true), .. }));
         match of_name.and_then(|of_name| if removed { of_name.pop_front() } else { of_name.front().copied() })
         {
             Some(position) if removed => entries[position] = None,
@@ -113,7 +113,7 @@ fn unset(table: &mut Table, keys: &Tree, complaints: &mut Complaints) {
 /// Removes `unset` from a new entry, which has no existing keys to delete.
 fn without_unset(mut tree: Tree) -> Tree {
     if let Node::Table(table) = &mut tree.node {
-        table.retain(|(name, _)| name.value != UNSET);
+        table.retain(|(name, _)| name.value != UNSET_KEY);
     }
     tree
 }

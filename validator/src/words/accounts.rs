@@ -129,7 +129,7 @@ pub fn same_account(a: &str, b: &str) -> bool {
 }
 
 /// Whether a normalized access list entry names exactly this account or group.
-pub(crate) fn names(entry: &str, account: &str) -> bool {
+pub(crate) fn names_account(entry: &str, account: &str) -> bool {
     let (entry, account) = (Account::of(entry), Account::of(account));
     same_name(entry.name, account.name) && entry.may_share_domain_with(account)
 }
@@ -146,7 +146,7 @@ pub fn includes(entry: &str, account: &str) -> bool {
                 one_of(member.domain, &AUTHORITIES).is_some() || same_name(member.domain, "NT SERVICE");
             !is_local && !member.name.ends_with('$') && group.may_share_domain_with(member)
         }
-        None => names(entry, account),
+        None => names_account(entry, account),
     }
 }
 

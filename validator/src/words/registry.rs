@@ -20,7 +20,7 @@ pub fn key(written: &str) -> String {
 
 /// Normalizes the name of a registry value: `@`, `(Default)` and its translations become the empty name.
 pub fn value_name(written: &str) -> &str {
-    const DEFAULT: [&str; 7] =
+    const DEFAULT_VALUE_NAMES: [&str; 7] =
         ["@", "(Default)", "(Standard)", "(par défaut)", "(Predeterminado)", "(Predefinito)", "(Standaard)"];
-    if DEFAULT.iter().any(|name| same_name(name, written)) { "" } else { written }
+    if DEFAULT_VALUE_NAMES.iter().any(|name| same_name(name, written)) { "" } else { written }
 }

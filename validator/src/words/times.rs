@@ -18,7 +18,7 @@ const DAY: u64 = 86_400_000;
 pub fn parse_time(text: &str) -> Option<Millis> {
     let text = text.trim();
     if text.contains(':') {
-        return time_span(text).map(Millis);
+        return parse_time_span(text).map(Millis);
     }
     let mut rest = super::names::after(text, "PT").unwrap_or(text);
     let mut total: u64 = 0;
@@ -39,7 +39,7 @@ pub fn parse_time(text: &str) -> Option<Millis> {
 
 /// Parses a .NET TimeSpan to milliseconds. It must have three parts, because `15:00` could be minutes or
 /// hours.
-fn time_span(text: &str) -> Option<u64> {
+fn parse_time_span(text: &str) -> Option<u64> {
     let [hours, minutes, seconds] = text.split(':').collect::<Vec<_>>()[..] else { return None };
     let (days, hours) = hours.split_once('.').unwrap_or(("0", hours));
     scaled(days, DAY)?

@@ -19,10 +19,14 @@ const HEX_HELP: &str = "bytes are two hexadecimal digits each, with a comma betw
 
 impl ExportParser<'_> {
     /// Parses the data in the trimmed span `right`. `named` is the span of the name and the `=`, for errors.
-    pub(super) fn data(&mut self, named: Range<usize>, right: Range<usize>) -> Option<Located<ExportedData>> {
+    pub(super) fn parse_data(
+        &mut self,
+        named: Range<usize>,
+        right: Range<usize>,
+    ) -> Option<Located<ExportedData>> {
         if self.text[right.clone()].starts_with('"') {
             let right = self.extend_multiline_string(right);
-            let string = self.string(right.clone())?;
+            let string = self.parse_string(right.clone())?;
             self.expect_end_of_line(string.place.span().end..right.end)?;
             return Some(string.map(ExportedData::Sz));
         }
@@ -30,16 +34,20 @@ impl ExportParser<'_> {
         let content = &self.text[word.clone()];
         if content.is_empty() {
             let message = format_args!("`{}` has no data", Excerpt(&self.text[named.clone()]));
-            self.malformed(named, message, DATA_HELP);
+            self.report_malformed(named, message, DATA_HELP);
             None
         } else if content == "-" {
             Some(Located::new(ExportedData::Deleted, self.problems.place(word)))
         } else if let Some(digits) = after(content, "dword:") {
-            self.dword(digits.trim(), word)
-        } else if let Some((kind, digits)) = hex_kind(content) {
-            self.hex(kind, word.end - digits.len()..word.end, word.start)
+            self.parse_dword(digits.trim(), word)
+        } else if let Some((kind, digits)) = split_hex_prefix(content) {
+            self.parse_hex(kind, word.end - digits.len()..word.end, word.start)
         } else {
-            self.malformed(word, format_args!("`{}` is not registry data", Excerpt(content)), DATA_HELP);
+            self.report_malformed(
+                word,
+                format_args!("`{}` is not registry data", Excerpt(content)),
+                DATA_HELP,
+            );
             None
         }
     }
@@ -50,33 +58,38 @@ impl ExportParser<'_> {
             return Some(());
         }
         let message = format_args!("unexpected `{}` after the string", Excerpt(&self.text[rest.clone()]));
-        self.malformed(rest, message, "a quote in a string is written `\\\"`");
+        self.report_malformed(rest, message, "a quote in a string is written `\\\"`");
         None
     }
 
-    fn dword(&mut self, digits: &str, word: Range<usize>) -> Option<Located<ExportedData>> {
-        let Some(number) = hexadecimal(digits) else {
+    fn parse_dword(&mut self, digits: &str, word: Range<usize>) -> Option<Located<ExportedData>> {
+        let Some(number) = parse_hex_u32(digits) else {
             let message = format_args!("`{}` is not a dword", Excerpt(digits));
-            self.malformed(word, message, "a dword has one to eight hexadecimal digits");
+            self.report_malformed(word, message, "a dword has one to eight hexadecimal digits");
             return None;
         };
         Some(Located::new(ExportedData::Dword(number), self.problems.place(word)))
     }
 
     /// Reads bytes from `segment` and the lines that continue it; the data as a whole starts at `start`.
-    fn hex(&mut self, kind: u32, mut segment: Range<usize>, start: usize) -> Option<Located<ExportedData>> {
+    fn parse_hex(
+        &mut self,
+        kind: u32,
+        mut segment: Range<usize>,
+        start: usize,
+    ) -> Option<Located<ExportedData>> {
         let mut bytes = HexBytes { bytes: Vec::new(), byte_may_follow: true, is_valid: true };
         loop {
             let continued = self.text[segment.clone()].ends_with('\\');
             let digits = segment.start..segment.end - usize::from(continued);
-            self.hex_segment(digits, &mut bytes);
+            self.parse_hex_segment(digits, &mut bytes);
             if !continued {
                 break;
             }
-            let Some(next) = self.continuation() else {
+            let Some(next) = self.next_continuation_line() else {
                 let backslash = segment.end - 1..segment.end;
                 let message = format_args!("the `\\` is not followed by more bytes");
-                self.malformed(backslash, message, "put the rest of the bytes on the next line");
+                self.report_malformed(backslash, message, "put the rest of the bytes on the next line");
                 return None;
             };
             segment = next;
@@ -88,7 +101,7 @@ impl ExportParser<'_> {
         Some(Located::new(data, self.problems.place(start..segment.end)))
     }
 
-    fn hex_segment(&mut self, segment: Range<usize>, bytes: &mut HexBytes) {
+    fn parse_hex_segment(&mut self, segment: Range<usize>, bytes: &mut HexBytes) {
         let mut from = segment.start;
         for (index, token) in self.text[segment].split(',').enumerate() {
             let span = trimmed(self.text, from..from + token.len());
@@ -96,7 +109,7 @@ impl ExportParser<'_> {
                 let comma = from - 1;
                 if bytes.byte_may_follow {
                     bytes.is_valid = false;
-                    self.malformed(
+                    self.report_malformed(
                         comma..comma + 1,
                         format_args!("a byte is missing before the `,`"),
                         HEX_HELP,
@@ -110,16 +123,16 @@ impl ExportParser<'_> {
             }
             let token = &self.text[span.clone()];
             let byte =
-                hexadecimal(token).filter(|_| token.len() <= 2).and_then(|byte| u8::try_from(byte).ok());
+                parse_hex_u32(token).filter(|_| token.len() <= 2).and_then(|byte| u8::try_from(byte).ok());
             match byte {
                 Some(byte) if bytes.byte_may_follow => bytes.bytes.push(byte),
                 Some(_) => {
                     bytes.is_valid = false;
-                    self.malformed(span, format_args!("a `,` is missing before `{token}`"), HEX_HELP);
+                    self.report_malformed(span, format_args!("a `,` is missing before `{token}`"), HEX_HELP);
                 }
                 None => {
                     bytes.is_valid = false;
-                    self.malformed(span, format_args!("`{}` is not a byte", Excerpt(token)), HEX_HELP);
+                    self.report_malformed(span, format_args!("`{}` is not a byte", Excerpt(token)), HEX_HELP);
                 }
             }
             bytes.byte_may_follow = false;
@@ -127,7 +140,7 @@ impl ExportParser<'_> {
     }
 
     /// Consumes the next line that continues a hex value, skipping comments. Stops at a new key or value.
-    fn continuation(&mut self) -> Option<Range<usize>> {
+    fn next_continuation_line(&mut self) -> Option<Range<usize>> {
         let mut before = self.lines.next;
         while let Some(line) = self.lines.next() {
             let line = trimmed(self.text, line);
@@ -148,12 +161,12 @@ impl ExportParser<'_> {
 
     fn decode_bytes(&mut self, kind: u32, bytes: Vec<u8>, span: Range<usize>) -> Option<ExportedData> {
         match kind {
-            REG_SZ | REG_EXPAND_SZ => self.characters(&bytes, span).map(|mut text| {
+            REG_SZ | REG_EXPAND_SZ => self.decode_string(&bytes, span).map(|mut text| {
                 // A string ends at its first NUL, whatever else the buffer held.
                 text.truncate(text.find('\0').unwrap_or(text.len()));
                 if kind == REG_SZ { ExportedData::Sz(text) } else { ExportedData::ExpandSz(text) }
             }),
-            REG_MULTI_SZ => self.characters(&bytes, span).map(|list| {
+            REG_MULTI_SZ => self.decode_string(&bytes, span).map(|list| {
                 let strings = list.split('\0').map(str::to_owned);
                 ExportedData::MultiSz(if list.is_empty() { Vec::new() } else { strings.collect() })
             }),
@@ -166,7 +179,7 @@ impl ExportParser<'_> {
     }
 
     /// Decodes the bytes of a string value, and removes trailing NULs.
-    fn characters(&mut self, bytes: &[u8], span: Range<usize>) -> Option<String> {
+    fn decode_string(&mut self, bytes: &[u8], span: Range<usize>) -> Option<String> {
         let text = match self.export.version {
             // The file does not name its code page, so Windows-1252 is assumed, as for the file's own text.
             HeaderVersion::Regedit4 => {
@@ -176,7 +189,11 @@ impl ExportParser<'_> {
                 let units = bytes.chunks_exact(2);
                 if !units.remainder().is_empty() {
                     let message = format_args!("{} bytes are not UTF-16 text", bytes.len());
-                    self.malformed(span, message, "UTF-16 has two bytes for each character; one is missing");
+                    self.report_malformed(
+                        span,
+                        message,
+                        "UTF-16 has two bytes for each character; one is missing",
+                    );
                     return None;
                 }
                 char::decode_utf16(units.map(|pair| u16::from_le_bytes([pair[0], pair[1]])))
@@ -202,17 +219,17 @@ struct HexBytes {
 }
 
 /// Splits `hex:...` or `hex(n):...` into the registry type and the digits.
-fn hex_kind(content: &str) -> Option<(u32, &str)> {
+fn split_hex_prefix(content: &str) -> Option<(u32, &str)> {
     let rest = after(content, "hex")?;
     if let Some(digits) = rest.strip_prefix(':') {
         return Some((REG_BINARY, digits));
     }
     let (kind, digits) = rest.strip_prefix('(')?.split_once("):")?;
-    Some((hexadecimal(kind)?, digits))
+    Some((parse_hex_u32(kind)?, digits))
 }
 
 /// Parses one to eight hexadecimal digits. Unlike `from_str_radix`, it rejects a sign.
-fn hexadecimal(digits: &str) -> Option<u32> {
+fn parse_hex_u32(digits: &str) -> Option<u32> {
     let plain = (1..=8).contains(&digits.len()) && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
     plain.then(|| u32::from_str_radix(digits, 16).ok()).flatten()
 }

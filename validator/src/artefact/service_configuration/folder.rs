@@ -4,13 +4,13 @@ use std::ops::Range;
 
 use super::FolderKind;
 use super::nearest::nearest;
-use super::parser::{ConfigurationParser, ElementContext, ValueTarget, plain_name};
+use super::parser::{ConfigurationParser, ElementContext, ValueTarget, unqualified_name};
 use crate::artefact::ProblemClass;
 use crate::artefact::problems::{Excerpt, Problems};
 use crate::artefact::xml::{Attribute, Element, SCHEMA_INSTANCE};
 use crate::source::Located;
 
-const NAME: &str = "Name";
+const NAME_ELEMENT: &str = "Name";
 
 /// A `Folder` element that is still being parsed.
 pub(super) struct OpenFolder {
@@ -63,7 +63,7 @@ impl OpenFolder {
             problems.report(class, self.at.clone(), message, format_args!("add `<{element}>`"));
         };
         if !self.name_seen {
-            missing(NAME, ProblemClass::Suspicious);
+            missing(NAME_ELEMENT, ProblemClass::Suspicious);
         }
         if let Some(kind) = self.kind.filter(|_| !self.location_seen) {
             missing(kind.location_element(), ProblemClass::Incomplete);
@@ -75,7 +75,7 @@ impl OpenFolder {
     fn report_misspelt(&mut self, misspelt: &MisspelledElement, problems: &mut Problems) {
         let MisspelledElement { at, name, near } = misspelt;
         let is_location = self.kind.is_some_and(|kind| kind.location_element() == *near);
-        let lacks = if is_location { !self.location_seen } else { *near == NAME && !self.name_seen };
+        let lacks = if is_location { !self.location_seen } else { *near == NAME_ELEMENT && !self.name_seen };
         let class = if is_location && lacks { ProblemClass::Incomplete } else { ProblemClass::Suspicious };
         let help = format_args!("did you mean `<{near}>`?");
         if lacks {
@@ -89,13 +89,13 @@ impl OpenFolder {
             problems.report(class, at.clone(), message, help);
         }
         // This message already covers the missing element, so do not report it again.
-        self.name_seen |= *near == NAME;
+        self.name_seen |= *near == NAME_ELEMENT;
         self.location_seen |= is_location;
     }
 }
 
 impl ConfigurationParser {
-    pub(super) fn folder_kind(&mut self, element: &Element<'_>) -> Option<FolderKind> {
+    pub(super) fn parse_folder_kind(&mut self, element: &Element<'_>) -> Option<FolderKind> {
         let is_type =
             |attribute: &&Attribute<'_>| attribute.namespace == SCHEMA_INSTANCE && attribute.local == "type";
         let Some(written) = element.attributes.iter().find(is_type) else {
@@ -122,24 +122,28 @@ impl ConfigurationParser {
         kind
     }
 
-    pub(super) fn folder_field(&mut self, element: &Element<'_>) -> ElementContext {
+    pub(super) fn start_folder_child(&mut self, element: &Element<'_>) -> ElementContext {
         let Some(folder) = &mut self.folder else { return ElementContext::Skipped };
         let locations = folder.locations();
-        let seen = match plain_name(element) {
-            Some(NAME) => std::mem::replace(&mut folder.name_seen, true),
+        let seen = match unqualified_name(element) {
+            Some(NAME_ELEMENT) => std::mem::replace(&mut folder.name_seen, true),
             Some(name) if locations.contains(&name) => std::mem::replace(&mut folder.location_seen, true),
             name => {
                 let other = FolderKind::ALL.into_iter().find(|kind| name == Some(kind.location_element()));
                 if let (Some(_), Some(kind)) = (other, folder.kind) {
                     return self.report_wrong_location_element(element, kind);
                 }
-                return self.report_unknown(element, &[&[NAME], locations.as_slice()].concat());
+                return self.report_unknown(element, &[&[NAME_ELEMENT], locations.as_slice()].concat());
             }
         };
         if seen {
             return self.report_repeated(element);
         }
-        ElementContext::Value(if element.local == NAME { ValueTarget::Name } else { ValueTarget::Location })
+        ElementContext::Value(if element.local == NAME_ELEMENT {
+            ValueTarget::Name
+        } else {
+            ValueTarget::Location
+        })
     }
 
     /// Reports a location element that belongs to the other kind of folder.
@@ -154,7 +158,7 @@ impl ConfigurationParser {
         ElementContext::Skipped
     }
 
-    pub(super) fn folder_name(&mut self, name: String, span: Range<usize>) {
+    pub(super) fn set_folder_name(&mut self, name: String, span: Range<usize>) {
         if let Some(bad) = name.chars().find(|character| is_invalid_in_file_name(*character)) {
             let bad = bad.to_string();
             let message = format_args!("the folder name contains `{}`", Excerpt(&bad));

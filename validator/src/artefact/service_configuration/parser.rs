@@ -7,14 +7,14 @@ use super::folder::{MisspelledElement, OpenFolder};
 use super::nearest::nearest;
 use super::{Folder, FolderKind, ServiceConfiguration};
 use crate::artefact::problems::{Excerpt, MAX_PROBLEMS, Problems};
-use crate::artefact::xml::{ESCAPED_BRACKETS, Element, Event, Namespace, WHITESPACE, XmlError};
+use crate::artefact::xml::{ESCAPED_BRACKETS_HELP, Element, Event, Namespace, WHITESPACE, XmlError};
 use crate::artefact::{Problem, ProblemClass};
 use crate::source::{Located, SourceId};
 
-const ROOT: &str = "DtsServiceConfiguration";
-const SHUTDOWN: &str = "StopExecutingPackagesOnShutdown";
-const FOLDERS: &str = "TopLevelFolders";
-const FOLDER: &str = "Folder";
+const ROOT_ELEMENT: &str = "DtsServiceConfiguration";
+const SHUTDOWN_ELEMENT: &str = "StopExecutingPackagesOnShutdown";
+const FOLDERS_ELEMENT: &str = "TopLevelFolders";
+const FOLDER_ELEMENT: &str = "Folder";
 
 /// The state of the parser for an SSIS configuration file.
 pub(super) struct ConfigurationParser {
@@ -75,16 +75,16 @@ impl ConfigurationParser {
         match event {
             Event::Start(element) => {
                 self.stray_reported = false;
-                let context = self.start(&element);
+                let context = self.start_element(&element);
                 if let ElementContext::Value(_) = context {
                     self.value = OpenValue { tag: element.at, text: String::new() };
                 }
                 self.open.push(context);
             }
-            Event::Text(content, at) => self.text(&content, at),
+            Event::Text(content, at) => self.handle_text(&content, at),
             Event::End(at) => {
                 self.stray_reported = false;
-                self.end(&at);
+                self.end_element(&at);
             }
         }
     }
@@ -95,21 +95,21 @@ impl ConfigurationParser {
     }
 
     pub(super) fn finish(self) -> (Option<ServiceConfiguration>, Vec<Problem>) {
-        let configuration = self.configuration.filter(|_| !self.problems.refused());
+        let configuration = self.configuration.filter(|_| !self.problems.has_fatal_problem());
         (configuration, self.problems.into_found())
     }
 
-    fn start(&mut self, element: &Element<'_>) -> ElementContext {
+    fn start_element(&mut self, element: &Element<'_>) -> ElementContext {
         match self.open.last() {
-            None => self.root(element),
-            Some(ElementContext::Configuration) => self.setting(element),
-            Some(ElementContext::Folders) if plain_name(element) == Some(FOLDER) => {
-                let kind = self.folder_kind(element);
+            None => self.start_root(element),
+            Some(ElementContext::Configuration) => self.start_setting(element),
+            Some(ElementContext::Folders) if unqualified_name(element) == Some(FOLDER_ELEMENT) => {
+                let kind = self.parse_folder_kind(element);
                 self.folder = Some(OpenFolder::new(element.at.clone(), kind));
                 ElementContext::Folder
             }
-            Some(ElementContext::Folders) => self.report_unknown(element, &[FOLDER]),
-            Some(ElementContext::Folder) => self.folder_field(element),
+            Some(ElementContext::Folders) => self.report_unknown(element, &[FOLDER_ELEMENT]),
+            Some(ElementContext::Folder) => self.start_folder_child(element),
             Some(ElementContext::Value(_)) => {
                 let message = format_args!("unexpected `<{}>` inside a value", Excerpt(element.name));
                 self.report_invalid(&element.at, message, format_args!("write the value as plain text"));
@@ -119,7 +119,7 @@ impl ConfigurationParser {
         }
     }
 
-    fn text(&mut self, content: &str, at: Range<usize>) {
+    fn handle_text(&mut self, content: &str, at: Range<usize>) {
         match self.open.last() {
             Some(ElementContext::Value(_)) => self.value.text.push_str(content),
             Some(ElementContext::Configuration | ElementContext::Folders | ElementContext::Folder) => {
@@ -129,9 +129,9 @@ impl ConfigurationParser {
         }
     }
 
-    fn end(&mut self, at: &Range<usize>) {
+    fn end_element(&mut self, at: &Range<usize>) {
         match self.open.pop() {
-            Some(ElementContext::Value(field)) => self.value_end(field, at),
+            Some(ElementContext::Value(field)) => self.end_value(field, at),
             Some(ElementContext::Folder) => {
                 if let (Some(folder), Some(configuration)) = (self.folder.take(), &mut self.configuration)
                     && let Some((kind, folder)) = folder.close(&mut self.problems)
@@ -146,8 +146,8 @@ impl ConfigurationParser {
         }
     }
 
-    fn root(&mut self, element: &Element<'_>) -> ElementContext {
-        if plain_name(element) == Some(ROOT) {
+    fn start_root(&mut self, element: &Element<'_>) -> ElementContext {
+        if unqualified_name(element) == Some(ROOT_ELEMENT) {
             self.configuration = Some(ServiceConfiguration {
                 root: self.problems.place(element.at.clone()),
                 stop_executing_packages_on_shutdown: None,
@@ -160,29 +160,29 @@ impl ConfigurationParser {
             self.report_invalid(
                 &element.at,
                 message,
-                format_args!("it must be `<{ROOT}>`, in exactly this case"),
+                format_args!("it must be `<{ROOT_ELEMENT}>`, in exactly this case"),
             );
         } else {
             let message = format_args!("{message} in a namespace");
             self.report_invalid(
                 &element.at,
                 message,
-                format_args!("it must be `<{ROOT}>` without prefix and `xmlns=`"),
+                format_args!("it must be `<{ROOT_ELEMENT}>` without prefix and `xmlns=`"),
             );
         }
         ElementContext::Skipped
     }
 
-    fn setting(&mut self, element: &Element<'_>) -> ElementContext {
-        match plain_name(element) {
-            Some(SHUTDOWN) if self.shutdown_seen => self.report_repeated(element),
-            Some(SHUTDOWN) => {
+    fn start_setting(&mut self, element: &Element<'_>) -> ElementContext {
+        match unqualified_name(element) {
+            Some(SHUTDOWN_ELEMENT) if self.shutdown_seen => self.report_repeated(element),
+            Some(SHUTDOWN_ELEMENT) => {
                 self.shutdown_seen = true;
                 ElementContext::Value(ValueTarget::Shutdown)
             }
-            Some(FOLDERS) => {
+            Some(FOLDERS_ELEMENT) => {
                 if self.folders_seen {
-                    let message = format_args!("a second `<{FOLDERS}>`");
+                    let message = format_args!("a second `<{FOLDERS_ELEMENT}>`");
                     let help = format_args!(
                         "put all folders in one; Microsoft does not document which of the two the service uses"
                     );
@@ -191,19 +191,19 @@ impl ConfigurationParser {
                 self.folders_seen = true;
                 ElementContext::Folders
             }
-            _ => self.report_unknown(element, &[SHUTDOWN, FOLDERS]),
+            _ => self.report_unknown(element, &[SHUTDOWN_ELEMENT, FOLDERS_ELEMENT]),
         }
     }
 
-    fn value_end(&mut self, field: ValueTarget, end: &Range<usize>) {
+    fn end_value(&mut self, field: ValueTarget, end: &Range<usize>) {
         let OpenValue { tag, text } = std::mem::take(&mut self.value);
         // An empty element has no content to point at, so its tags are the location.
         let span = if tag.end < end.start { tag.end..end.start } else { tag.start..end.end };
         // The .NET serializer drops text that is only whitespace.
         let text = if text.trim_matches(WHITESPACE).is_empty() { String::new() } else { text };
         match field {
-            ValueTarget::Shutdown => self.shutdown(&text, span),
-            ValueTarget::Name => self.folder_name(text, span),
+            ValueTarget::Shutdown => self.set_shutdown_flag(&text, span),
+            ValueTarget::Name => self.set_folder_name(text, span),
             ValueTarget::Location => {
                 self.check_one_line(&text, &span);
                 let location = Located::new(text, self.problems.place(span));
@@ -237,7 +237,7 @@ impl ConfigurationParser {
         }
     }
 
-    fn shutdown(&mut self, text: &str, span: Range<usize>) {
+    fn set_shutdown_flag(&mut self, text: &str, span: Range<usize>) {
         let value = match text.trim_matches(WHITESPACE) {
             "true" | "1" => true,
             "false" | "0" => false,
@@ -266,7 +266,7 @@ impl ConfigurationParser {
         let exact = content.len() == at.len();
         let span = if exact { at.start + lead..at.start + lead + trimmed.len() } else { at };
         if trimmed.ends_with('\\') {
-            self.report_suspicious(&span, message, format_args!("{ESCAPED_BRACKETS}"));
+            self.report_suspicious(&span, message, format_args!("{ESCAPED_BRACKETS_HELP}"));
         } else {
             self.report_suspicious(
                 &span,
@@ -334,6 +334,6 @@ impl ConfigurationParser {
 }
 
 /// Returns the name of an element, unless it is in a namespace.
-pub(super) fn plain_name<'a>(element: &Element<'a>) -> Option<&'a str> {
+pub(super) fn unqualified_name<'a>(element: &Element<'a>) -> Option<&'a str> {
     (element.namespace == Namespace::NONE).then_some(element.local)
 }

@@ -63,11 +63,11 @@ pub(super) fn reference(text: &str, at: Range<usize>) -> Result<char, XmlError> 
                 "only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known";
             Err(XmlError::new(at, message, help))
         }
-        _ => Err(stray_ampersand(at.start)),
+        _ => Err(stray_ampersand_error(at.start)),
     }
 }
 
-pub(super) fn stray_ampersand(at: usize) -> XmlError {
+pub(super) fn stray_ampersand_error(at: usize) -> XmlError {
     XmlError::new(at..at + 1, "`&` does not start a valid reference", "write the character itself as `&amp;`")
 }
 
@@ -76,7 +76,9 @@ pub(super) fn unescaped(raw: &str, start: usize) -> Result<Cow<'_, str>, XmlErro
     let mut value = Cow::Borrowed("");
     let mut from = 0;
     while let Some(ampersand) = raw[from..].find('&').map(|found| from + found) {
-        let Some(length) = raw[ampersand..].find(';') else { return Err(stray_ampersand(start + ampersand)) };
+        let Some(length) = raw[ampersand..].find(';') else {
+            return Err(stray_ampersand_error(start + ampersand));
+        };
         let end = ampersand + length + 1;
         let character = reference(&raw[ampersand..end], start + ampersand..start + end)?;
         let value = value.to_mut();

@@ -7,7 +7,7 @@ use quick_xml::errors::{Error, SyntaxError};
 use super::{Excerpt, XmlError, characters, tag};
 
 /// Checks the XML declaration at `at`.
-pub(super) fn declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> {
+pub(super) fn check_declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let inside = at.start + "<?xml".len()..at.end - "?>".len();
     let attributes = tag::attributes(text, inside)?;
     let known =
@@ -21,11 +21,11 @@ pub(super) fn declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> 
     }
 }
 
-pub(super) fn document_type(at: Range<usize>) -> XmlError {
+pub(super) fn doctype_error(at: Range<usize>) -> XmlError {
     XmlError::new(at, "a document type is not supported", "delete the `<!DOCTYPE`; the file does not need it")
 }
 
-pub(super) fn comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
+pub(super) fn check_comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
     let dashes = text["<!--".len()..text.len() - ">".len()].find("--").map(|dashes| dashes + "<!--".len());
     match dashes {
         Some(dashes) if dashes < text.len() - "-->".len() => {
@@ -36,7 +36,7 @@ pub(super) fn comment(text: &str, at: &Range<usize>) -> Result<(), XmlError> {
     }
 }
 
-pub(super) fn instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> {
+pub(super) fn check_instruction(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let target =
         text["<?".len()..text.len() - "?>".len()].split(characters::WHITESPACE).next().unwrap_or_default();
     if characters::is_name(target) && !target.contains(':') && !target.eq_ignore_ascii_case("xml") {
@@ -59,14 +59,14 @@ pub(super) fn explain_error(error: &Error, text: &str, start: usize) -> XmlError
         Error::Syntax(SyntaxError::UnclosedXmlDecl) => {
             ("the XML declaration is not closed", "end it with `?>`")
         }
-        Error::Syntax(SyntaxError::UnclosedDoctype) => return document_type(line),
-        Error::Syntax(SyntaxError::UnclosedTag) => return tag::unclosed(text, line),
+        Error::Syntax(SyntaxError::UnclosedDoctype) => return doctype_error(line),
+        Error::Syntax(SyntaxError::UnclosedTag) => return tag::unclosed_tag_error(text, line),
         Error::Syntax(
             SyntaxError::UnclosedSingleQuotedAttributeValue | SyntaxError::UnclosedDoubleQuotedAttributeValue,
         ) => ("an attribute value has no closing quote", "write the quote, and the `>` after it"),
-        _ if rest.starts_with('&') => return characters::stray_ampersand(start),
+        _ if rest.starts_with('&') => return characters::stray_ampersand_error(start),
         _ if rest.get(..9).is_some_and(|word| word.eq_ignore_ascii_case("<!DOCTYPE")) => {
-            return document_type(line);
+            return doctype_error(line);
         }
         _ => ("this is not valid XML markup", "write a `<` in text as `&lt;`"),
     };

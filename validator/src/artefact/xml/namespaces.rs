@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
-use super::tag::{RawAttribute, Tag, repeated};
+use super::tag::{RawAttribute, Tag, duplicate_attribute_error};
 use super::{Attribute, Element, Excerpt, XmlError};
 
 /// An interned XML namespace, so that a long URI is stored only once.
@@ -67,7 +67,7 @@ impl<'a> Namespaces<'a> {
                 }
             };
             if !seen.insert((namespace, local)) {
-                return Err(repeated(&attribute));
+                return Err(duplicate_attribute_error(&attribute));
             }
             attributes.push(Attribute { local, namespace, value: attribute.value, at: attribute.at });
         }

@@ -27,7 +27,7 @@ pub(super) fn parse(text: &str, at: Range<usize>, empty: bool) -> Result<Tag<'_>
     let content = &text[inside.clone()];
     let name = &content[..content.find(WHITESPACE).unwrap_or(content.len())];
     if name.contains('<') {
-        return Err(unclosed(text, at));
+        return Err(unclosed_tag_error(text, at));
     }
     if !characters::is_name(name) {
         let message = format!("`{}` is not the name of an element", Excerpt(name));
@@ -38,7 +38,7 @@ pub(super) fn parse(text: &str, at: Range<usize>, empty: bool) -> Result<Tag<'_>
 }
 
 /// Creates the error for a tag without a closing `>`.
-pub(super) fn unclosed(text: &str, at: Range<usize>) -> XmlError {
+pub(super) fn unclosed_tag_error(text: &str, at: Range<usize>) -> XmlError {
     let content = &text[at.start + 1..at.end];
     let name = &content[..content.find(['<', '>', ' ', '\t', '\r', '\n']).unwrap_or(content.len())];
     let message = format!("the tag `<{}` has no closing `>`", Excerpt(name));
@@ -55,7 +55,7 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
     let mut names = HashSet::new();
     let mut from = span.start;
     loop {
-        let start = skip_blanks(text, from..span.end);
+        let start = skip_whitespace(text, from..span.end);
         if start == span.end {
             return Ok(attributes);
         }
@@ -65,7 +65,7 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
             return Err(XmlError::new(attribute.at, message, "put a space between attributes"));
         }
         if !names.insert(attribute.name) {
-            return Err(repeated(&attribute));
+            return Err(duplicate_attribute_error(&attribute));
         }
         from = attribute.at.end;
         attributes.push(attribute);
@@ -73,7 +73,7 @@ pub(super) fn attributes(text: &str, span: Range<usize>) -> Result<Vec<RawAttrib
 }
 
 /// Creates the error for a duplicate attribute.
-pub(super) fn repeated(attribute: &RawAttribute<'_>) -> XmlError {
+pub(super) fn duplicate_attribute_error(attribute: &RawAttribute<'_>) -> XmlError {
     let message = format!("the attribute `{}` is given twice", Excerpt(attribute.name));
     XmlError::new(attribute.at.clone(), message, "delete one of them")
 }
@@ -98,11 +98,11 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
         let message = format!("the attribute `{}` has no value in quotes", Excerpt(name));
         XmlError::new(name_span.clone(), message, format!("write `{}=\"...\"`", Excerpt(name)))
     };
-    let equals = skip_blanks(text, name_span.end..span.end);
+    let equals = skip_whitespace(text, name_span.end..span.end);
     if !text[equals..span.end].starts_with('=') {
         return Err(valueless());
     }
-    let open = skip_blanks(text, equals + 1..span.end);
+    let open = skip_whitespace(text, equals + 1..span.end);
     let quote = text[open..span.end]
         .chars()
         .next()
@@ -118,6 +118,6 @@ fn attribute(text: &str, span: Range<usize>) -> Result<RawAttribute<'_>, XmlErro
     Ok(RawAttribute { name, value: characters::unescaped(raw, value.start)?, at: span.start..value.end + 1 })
 }
 
-fn skip_blanks(text: &str, span: Range<usize>) -> usize {
+fn skip_whitespace(text: &str, span: Range<usize>) -> usize {
     span.end - text[span].trim_start_matches(WHITESPACE).len()
 }

@@ -22,7 +22,7 @@ use crate::words::resource_types::ResourceType;
 /// The key under which a table lists the keys that were not read from the real cluster. It has no [`Row`].
 pub const UNKNOWN: &str = "unknown";
 
-/// The name by which [`TableKind::of_header`] knows the table `key` within the table `parent`. It is the key itself,
+/// The name by which `TableKind::of_header` knows the table `key` within the table `parent`. It is the key itself,
 /// except that `[[service]]` at the top of a file is not the same table as `[[node.service]]`.
 pub(crate) fn header_in<'a>(parent: &str, key: &'a str) -> &'a str {
     if parent.is_empty() && key == "service" { "called-service" } else { key }
@@ -87,7 +87,12 @@ mod tests {
     use crate::document::estate::EstateDocument;
 
     /// Recursively compares the fields of a document type with the rows of its table.
-    fn compare(schema: &Value, document: &Value, table: TableKind, seen: &mut BTreeSet<TableKind>) {
+    fn assert_fields_match_rows(
+        schema: &Value,
+        document: &Value,
+        table: TableKind,
+        seen: &mut BTreeSet<TableKind>,
+    ) {
         seen.insert(table);
         let fields = document["properties"].as_object().expect("a document has fields");
         for (name, field) in fields.iter().filter(|(name, _)| *name != "unknown") {
@@ -102,7 +107,7 @@ mod tests {
                 );
                 let reference = field["$ref"].as_str().or(field["items"]["$ref"].as_str());
                 let document = reference.and_then(|path| schema.pointer(path.trim_start_matches('#')));
-                compare(schema, document.expect("the field holds a document"), inner, seen);
+                assert_fields_match_rows(schema, document.expect("the field holds a document"), inner, seen);
             }
         }
         for key in table.keys() {
@@ -113,7 +118,7 @@ mod tests {
     #[test]
     fn each_field_of_an_estate_has_a_row_and_each_row_a_field() {
         let (schema, mut seen) = (schemars::schema_for!(EstateDocument), BTreeSet::new());
-        compare(schema.as_value(), schema.as_value(), TableKind::Estate, &mut seen);
+        assert_fields_match_rows(schema.as_value(), schema.as_value(), TableKind::Estate, &mut seen);
         assert_eq!(seen.into_iter().collect::<Vec<_>>(), TableKind::ALL);
     }
 

@@ -97,7 +97,7 @@ impl Row {
     }
 
     /// Whether this setting exists in a Windows Server release.
-    pub fn exists_in(&self, release: WindowsVersion) -> bool {
+    pub(crate) fn exists_in(&self, release: WindowsVersion) -> bool {
         self.since.is_none_or(|first| release >= first)
     }
 

@@ -44,7 +44,7 @@ macro_rules! keys {
             pub const ALL: &[TableKind] = &[$(TableKind::$table),*];
 
             /// Finds a table by the last part of its header. An empty header means the top level of the file.
-            pub fn of_header(header: &str) -> Option<TableKind> {
+            pub(crate) fn of_header(header: &str) -> Option<TableKind> {
                 match header {
                     $($($header)|+ => Some(TableKind::$table),)*
                     _ => None,
@@ -84,19 +84,20 @@ const SQL_STATES: &[&str] = &["clean", "warning", "error"];
 const SQL_STATE: Form = Word(&[&["clean"], &["warning"], &["error"]]);
 
 const PRIORITIES: Codes = &[(0, &["NoAutoStart"]), (1000, &["Low"]), (2000, &["Medium"]), (3000, &["High"])];
-const COLD_STARTS: Codes = &[(0, &["Always"]), (1, &["DoNotStart"]), (2, &["Allowed"])];
+const COLD_START_CODES: Codes = &[(0, &["Always"]), (1, &["DoNotStart"]), (2, &["Allowed"])];
 const RESILIENCY_LEVELS: Codes = &[(1, &["1", "IsolateOnSpecialHeartbeat"]), (2, &["2", "AlwaysIsolate"])];
 const ROLES_OF_NETWORKS: Codes = &[(0, NETWORK_ROLES[0]), (1, NETWORK_ROLES[1]), (3, NETWORK_ROLES[2])];
-const FAILBACKS: Codes = &[(0, FAILBACK_TYPES[0]), (1, FAILBACK_TYPES[1])];
-const RESTARTS: Codes = &[(0, RESTART_ACTIONS[0]), (1, RESTART_ACTIONS[1]), (2, RESTART_ACTIONS[2])];
+const FAILBACK_CODES: Codes = &[(0, FAILBACK_TYPES[0]), (1, FAILBACK_TYPES[1])];
+const RESTART_ACTION_CODES: Codes =
+    &[(0, RESTART_ACTIONS[0]), (1, RESTART_ACTIONS[1]), (2, RESTART_ACTIONS[2])];
 
 const DISK: &[ResourceType] = &[PhysicalDisk];
 const SQL: &[ResourceType] = &[SqlServer];
 const GROUP: &[ResourceType] = &[AvailabilityGroup];
 const SQL_OR_GROUP: &[ResourceType] = &[SqlServer, AvailabilityGroup];
 
-const NO_NEW_NAME: &str = "names cannot change during a simulation";
-const NO_NEW_FOLDER: &str = "folders cannot change during a simulation";
+const CANNOT_RENAME: &str = "names cannot change during a simulation";
+const CANNOT_CHANGE_FOLDERS: &str = "folders cannot change during a simulation";
 const ONLY_INITIAL_STATE: &str =
     "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`";
 const MAY_HOLD_PASSWORD: &str = "it may hold a password";
@@ -142,7 +143,7 @@ keys! {
     }
 
     Cluster ["cluster"] in L::Cluster {
-        ClusterName "name" => maintained(Text(M::Host)).read_by(L::Cluster).not_for_set(NO_NEW_NAME),
+        ClusterName "name" => maintained(Text(M::Host)).read_by(L::Cluster).not_for_set(CANNOT_RENAME),
         ClusterId "id" => maintained(WORD).windows("Id").not_for_set("the Id of a cluster cannot change"),
         SameSubnetDelay "same-subnet-delay" => common("SameSubnetDelay", Time(Milliseconds, 250, 2000)).default(1000),
         SameSubnetThreshold "same-subnet-threshold" => common("SameSubnetThreshold", Number(3, 120)).stands_for_listing()
@@ -200,7 +201,7 @@ keys! {
     }
 
     Node ["node"] in L::Nodes {
-        NodeName "name" => command(Text(Node)).read_by(L::Nodes).not_for_set(NO_NEW_NAME),
+        NodeName "name" => command(Text(Node)).read_by(L::Nodes).not_for_set(CANNOT_RENAME),
         NodeId "node-id" => maintained(PORT).windows("Id").default_is(Derived("its position in the file"))
             .not_for_set("a NodeID cannot change during a simulation"),
         NodeState "state" => command(Word(&[&["Up"], &["Paused"], &["Down"]])).kept_as_written(&["Up", "Paused", "Down"]).windows("State").default_is(word("Up"))
@@ -213,14 +214,14 @@ keys! {
         Services "service" => command(Table(T::Service)).read_by(L::Services)
             .not_for_set("services cannot be installed or removed during a simulation"),
         NodeFiles "file" => command(Table(T::File)).read_by(L::Ssis).not_for_set("use `file-edit`"),
-        NodeFolders "folder" => command(Table(T::Folder)).read_by(L::Ssis).not_for_set(NO_NEW_FOLDER),
+        NodeFolders "folder" => command(Table(T::Folder)).read_by(L::Ssis).not_for_set(CANNOT_CHANGE_FOLDERS),
         NodeCapacity "capacity" => annotation(Table(T::Units)),
         OpenKeys "open-keys" => annotation(Set(M::RegistryKey)),
     }
 
     Role ["group"] in L::Roles {
-        RoleName "name" => command(Text(Role)).read_by(L::Roles).not_for_set(NO_NEW_NAME),
-        RealName "real-name" => maintained(WORD).read_by(L::Roles).not_for_set(NO_NEW_NAME),
+        RoleName "name" => command(Text(Role)).read_by(L::Roles).not_for_set(CANNOT_RENAME),
+        RealName "real-name" => maintained(WORD).read_by(L::Roles).not_for_set(CANNOT_RENAME),
         OwnerNode "owner-node" => command(Text(Node)).windows("OwnerNode").default_is(Derived("the first node that is up"))
             .not_for_set("it sets only the initial owner; use `move`"),
         PreferredOwners "preferred-owners" => command(Sequence(Node)).windows("OwnerNodes").windows_alias("PreferredOwners")
@@ -231,10 +232,10 @@ keys! {
         FailoverThreshold "failover-threshold" => common("FailoverThreshold", COUNT).not_set("nodes - 1").omitted_default(NOT_SET),
         FailoverPeriod "failover-period" => common("FailoverPeriod", Time(Hours, 0, 1193)).default(6),
         Priority "priority" => common("Priority", Coded(PRIORITIES)).kept_as_written(&["NoAutoStart", "Low", "Medium", "High"]).default(2000).since(Ws2012),
-        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_STARTS)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).omitted_default(0).since(Ws2016),
+        ColdStartSetting "cold-start-setting" => common("ColdStartSetting", Coded(COLD_START_CODES)).kept_as_written(&["Always", "DoNotStart", "Allowed"]).omitted_default(0).since(Ws2016),
         FailbackWindowStart "failback-window-start" => common("FailbackWindowStart", Hour).not_set("no window").omitted_default(NOT_SET),
         FailbackWindowEnd "failback-window-end" => common("FailbackWindowEnd", Hour).not_set("no window").omitted_default(NOT_SET),
-        AutoFailbackType "auto-failback-type" => common("AutoFailbackType", Coded(FAILBACKS)).default(0),
+        AutoFailbackType "auto-failback-type" => common("AutoFailbackType", Coded(FAILBACK_CODES)).default(0),
         ResiliencyPeriod "resiliency-period" => common("ResiliencyPeriod", ANY_SECONDS).not_set("the cluster's").omitted_default(NOT_SET).since(Ws2016),
         AntiAffinityClassNames "anti-affinity-class-names" => common("AntiAffinityClassNames", Set(M::Name)).default_is(Empty).stands_for_listing(),
         RolePreferredSite "preferred-site" => common("PreferredSite", Text(M::Site)).default_is(Empty).since(Ws2016),
@@ -243,7 +244,7 @@ keys! {
     }
 
     Resource ["resource"] in L::Resources {
-        ResourceName "name" => command(Text(M::Resource)).read_by(L::Resources).not_for_set(NO_NEW_NAME),
+        ResourceName "name" => command(Text(M::Resource)).read_by(L::Resources).not_for_set(CANNOT_RENAME),
         Type "type" => command(Text(M::ResourceType)).windows("ResourceType").windows_alias("Type")
             .not_for_set("the type of a resource cannot change"),
         OwnerGroup "group" => command(Text(Role)).windows("OwnerGroup").not_for_set("a resource cannot change its role during a simulation"),
@@ -254,7 +255,7 @@ keys! {
         DependsOn "depends-on" => command(Dependencies).windows("DependencyExpression").read_by(L::Dependencies).default_is(Empty),
         ResourcePersistentState "persistent-state" => maintained(Flag).windows("PersistentState").omitted_at(NOT_SET)
             .default_is(Derived("0 if it is offline, else 1")),
-        RestartAction "restart-action" => common("RestartAction", Coded(RESTARTS)).stands_for_listing()
+        RestartAction "restart-action" => common("RestartAction", Coded(RESTART_ACTION_CODES)).stands_for_listing()
             .default_is(OfResource("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
         RestartThreshold "restart-threshold" => common("RestartThreshold", COUNT).default(1),
         RestartPeriod "restart-period" => common("RestartPeriod", ANY_MS)
@@ -280,7 +281,7 @@ keys! {
         SubnetMask "subnet-mask" => private(&[IpAddress], "SubnetMask", Text(M::SubnetMask)).default_is(Derived("that of its network")),
         ProbePort "probe-port" => private(&[IpAddress], "ProbePort", PORT).omitted_default(0),
         DnsName "dns-name" => private(&[NetworkName, DistributedNetworkName], "DnsName", Text(M::NetworkName)).default_is(Needed)
-            .stands_for_listing().not_for_set(NO_NEW_NAME),
+            .stands_for_listing().not_for_set(CANNOT_RENAME),
         HostRecordTtl "host-record-ttl" => private(&[NetworkName], "HostRecordTTL", COUNT).default(1200),
         RegisterAllProvidersIp "register-all-providers-ip" => private(&[NetworkName], "RegisterAllProvidersIP", Flag).default(0),
         HealthCheckTimeout "health-check-timeout" => private(SQL_OR_GROUP, "HealthCheckTimeout", Time(Milliseconds, 15_000, MAX)).effect(AtOnce)
@@ -291,9 +292,9 @@ keys! {
         MaintenanceMode "maintenance-mode" => manual(Number(0, 3)).windows("MaintenanceMode").effect(AtOnce).omitted_default(0),
         Locked "locked" => manual(Flag).effect(AtOnce).default(0),
         VirtualServerName "virtual-server-name" => manual(Text(M::NetworkName)).of(SQL).windows("VirtualServerName").read_by(L::Parameters)
-            .effect(NextStart).default_is(Derived("that of the network name it depends on")).not_for_set(NO_NEW_NAME),
+            .effect(NextStart).default_is(Derived("that of the network name it depends on")).not_for_set(CANNOT_RENAME),
         InstanceName "instance-name" => manual(Text(M::Instance)).of(SQL).windows("InstanceName").read_by(L::Parameters)
-            .default_is(word("MSSQLSERVER")).stands_for_listing().not_for_set(NO_NEW_NAME),
+            .default_is(word("MSSQLSERVER")).stands_for_listing().not_for_set(CANNOT_RENAME),
         // SQL Server's tools stop a clustered instance for a new account or password, on whichever node they run, and do not
         // start it again (github.com/dataplat/dbatools/issues/7885).
         SqlServiceAccount "service-account" => manual(Text(Account)).of(SQL).read_by(L::Services).effect(StopsResource)
@@ -306,7 +307,7 @@ keys! {
         RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => manual(Number(0, 8)).read_by(L::Replicas).of(GROUP).default(0),
         Databases "databases" => manual(Set(M::Name)).read_by(L::Replicas).of(GROUP),
         DiskFiles "file" => command(Table(T::File)).of(DISK).read_by(L::Ssis).not_for_set("use `file-edit`"),
-        DiskFolders "folder" => command(Table(T::Folder)).of(DISK).read_by(L::Ssis).not_for_set(NO_NEW_FOLDER),
+        DiskFolders "folder" => command(Table(T::Folder)).of(DISK).read_by(L::Ssis).not_for_set(CANNOT_CHANGE_FOLDERS),
         Load "load" => annotation(Table(T::Units)),
         OnlineTime "online-time" => annotation(Spread(Milliseconds)).default_is(Derived("its type's")),
         OfflineTime "offline-time" => annotation(Spread(Milliseconds)).default_is(Derived("its type's")),

@@ -37,22 +37,22 @@ fn with_line_endings_of(before: &str, after: &str) -> String {
 fn apply(document: &mut DocumentMut, edit: &EstateEdit) {
     match edit {
         EstateEdit::Set { table, key, value } => {
-            if let Some(table) = find(document, *table) {
-                set(table, key, item(value));
+            if let Some(table) = find_table(document, *table) {
+                set(table, key, to_toml_item(value));
             }
         }
         EstateEdit::Unset { table, key } => {
-            if let Some(table) = find(document, *table) {
+            if let Some(table) = find_table(document, *table) {
                 table.remove(key);
             }
         }
         EstateEdit::Depend { resource, on } => {
-            if let Some(table) = find(document, EstateTable::Listed("resource", *resource)) {
+            if let Some(table) = find_table(document, EstateTable::Listed("resource", *resource)) {
                 add_dependency(table, on);
             }
         }
         EstateEdit::Rename { resource, from, to } => {
-            if let Some(table) = find(document, EstateTable::Listed("resource", *resource)) {
+            if let Some(table) = find_table(document, EstateTable::Listed("resource", *resource)) {
                 rename(table, from, to);
             }
         }
@@ -68,7 +68,7 @@ fn set(table: &mut dyn TableLike, key: &str, mut new: Item) {
     table.insert(key, new);
 }
 
-fn item(new: &EstateValue) -> Item {
+fn to_toml_item(new: &EstateValue) -> Item {
     match new {
         EstateValue::Text(text) => value(text.as_str()),
         EstateValue::Number(number) => value(*number),
@@ -76,21 +76,21 @@ fn item(new: &EstateValue) -> Item {
     }
 }
 
-fn find(document: &mut DocumentMut, table: EstateTable) -> Option<&mut dyn TableLike> {
+fn find_table(document: &mut DocumentMut, table: EstateTable) -> Option<&mut dyn TableLike> {
     match table {
         EstateTable::Single(name) => {
             let item = document.entry(name).or_insert_with(toml_edit::table);
             item.as_table_like_mut()
         }
-        EstateTable::Listed(list, position) => nth(document.get_mut(list)?, position),
+        EstateTable::Listed(list, position) => nth_table(document.get_mut(list)?, position),
         EstateTable::Nested(outer, of, inner, position) => {
-            nth(nth(document.get_mut(outer)?, of)?.get_mut(inner)?, position)
+            nth_table(nth_table(document.get_mut(outer)?, of)?.get_mut(inner)?, position)
         }
     }
 }
 
 /// Returns a table from an array of tables, or from an array of inline tables.
-fn nth(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
+fn nth_table(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
     match list {
         Item::ArrayOfTables(tables) => tables.get_mut(position).map(|table| table as &mut dyn TableLike),
         Item::Value(toml_edit::Value::Array(items)) => {
@@ -175,28 +175,28 @@ mod tests {
 
     const ESTATE: &str = "# my cluster\nname = \"K\" # short\n\n[[resource]]\nname = \"A\"\ndepends-on = [\"B\"] # both\n\n[[resource]]\nname = \"B\"\ndepends-on = \"[x] or [y]\"\n";
 
-    fn after(edit: &EstateEdit) -> String {
+    fn text_after(edit: &EstateEdit) -> String {
         apply_edits(ESTATE, &[edit]).unwrap()
     }
 
     #[test]
     fn comments_and_formatting_are_preserved() {
         let edit = EstateEdit::Depend { resource: 0, on: "C".to_owned() };
-        assert_eq!(after(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
+        assert_eq!(text_after(&edit), ESTATE.replace("[\"B\"]", "[\"B\", \"C\"]"));
         let edit = EstateEdit::Set {
             table: EstateTable::Listed("resource", 0),
             key: DEPENDS_ON,
             value: EstateValue::List(vec!["D".to_owned()]),
         };
-        assert_eq!(after(&edit), ESTATE.replace("[\"B\"]", "[\"D\"]"));
+        assert_eq!(text_after(&edit), ESTATE.replace("[\"B\"]", "[\"D\"]"));
     }
 
     #[test]
     fn a_dependency_expression_stays_an_expression() {
         let edit = EstateEdit::Depend { resource: 1, on: "C".to_owned() };
-        assert!(after(&edit).contains("\"([x] or [y]) and [C]\""));
+        assert!(text_after(&edit).contains("\"([x] or [y]) and [C]\""));
         let edit = EstateEdit::Rename { resource: 1, from: "y".to_owned(), to: "z".to_owned() };
-        assert!(after(&edit).contains("\"[x] or [z]\""));
+        assert!(text_after(&edit).contains("\"[x] or [z]\""));
     }
 
     #[test]
@@ -222,6 +222,6 @@ mod tests {
     #[test]
     fn an_edit_of_a_missing_table_is_skipped() {
         let edit = EstateEdit::Unset { table: EstateTable::Listed("resource", 9), key: "name" };
-        assert_eq!(after(&edit), ESTATE);
+        assert_eq!(text_after(&edit), ESTATE);
     }
 }

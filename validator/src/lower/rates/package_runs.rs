@@ -42,9 +42,9 @@ const DURATION_LIMITS: ScheduleLimits = ScheduleLimits {
 };
 
 impl RatesLowering<'_, '_> {
-    pub(super) fn all_package_runs(&mut self, runs: &[Located<PackageRunDocument>]) -> Vec<PackageRuns> {
+    pub(super) fn lower_package_runs(&mut self, runs: &[Located<PackageRunDocument>]) -> Vec<PackageRuns> {
         let lowered: Vec<PackageRuns> =
-            runs.iter().take(MAX_PACKAGES).filter_map(|runs| self.package_runs(runs)).collect();
+            runs.iter().take(MAX_PACKAGES).filter_map(|runs| self.lower_package_run(runs)).collect();
         let at_once: u64 = lowered.iter().map(|runs| runs.lasts.nominal().0 / runs.every.nominal().0).sum();
         let (place, message) = match runs.get(MAX_PACKAGES) {
             Some(beyond) => (
@@ -64,10 +64,10 @@ impl RatesLowering<'_, '_> {
     }
 
     /// Lowers one recurring package. Its target is parsed like a script step, and its durations separately.
-    fn package_runs(&mut self, written: &Located<PackageRunDocument>) -> Option<PackageRuns> {
+    fn lower_package_run(&mut self, written: &Located<PackageRunDocument>) -> Option<PackageRuns> {
         let document = &written.value;
-        let every = self.schedule(&INTERVAL_LIMITS, written.place, &document.every);
-        let lasts = self.schedule(&DURATION_LIMITS, written.place, &document.lasts);
+        let every = self.parse_schedule(&INTERVAL_LIMITS, written.place, &document.every);
+        let lasts = self.parse_schedule(&DURATION_LIMITS, written.place, &document.lasts);
         let of_this_line = |value| Field::of(Located { value, place: written.place });
         let line = ScriptDocument {
             verb: of_this_line(Verb::PackageRun.info().name.to_owned()),
@@ -87,7 +87,7 @@ impl RatesLowering<'_, '_> {
         }
     }
 
-    fn schedule(&mut self, of: &ScheduleLimits, line: Place, field: &Field<Spread>) -> Option<Timing> {
+    fn parse_schedule(&mut self, of: &ScheduleLimits, line: Place, field: &Field<Spread>) -> Option<Timing> {
         let Some(written) = field.located() else {
             let message = format!("a recurring package needs `{}`", of.key);
             let help = "set how often it starts (`every`) and how long it runs (`lasts`)";

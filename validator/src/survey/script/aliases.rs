@@ -41,7 +41,7 @@ pub(crate) fn expand(
                 Some((verb, rest)) if same_word(verb, "patch") => {
                     // The order of a rolling upgrade depends on where the primaries are by then.
                     let state = if survey.replicas.is_empty() { None } else { state_after(&meant) };
-                    meant.extend(patch(rest, plain.at.clone(), survey, state));
+                    meant.extend(expand_patch(rest, plain.at.clone(), survey, state));
                 }
                 _ => meant.push(expand_one(&one, plain, survey)),
             }
@@ -86,7 +86,7 @@ fn expand_one(asked: &RequestedAction, plain: RequestedAction, survey: &Survey) 
 /// Expands `patch`: drains, restarts and resumes each named node in turn, or all nodes. Before Windows Server
 /// 2012 there is no drain, so the shutdown moves the roles. With replicas, it plans a rolling upgrade from
 /// `state`.
-fn patch(
+fn expand_patch(
     words: &[String],
     mut at: Option<String>,
     survey: &Survey,
@@ -111,8 +111,9 @@ fn patch(
         };
         steps.iter().map(words).collect()
     };
-    let upgrade = state
-        .and_then(|(estate, world)| super::upgrade::words(&nodes, survey, (&estate, &world), patch_node));
+    let upgrade = state.and_then(|(estate, world)| {
+        super::upgrade::upgrade_actions(&nodes, survey, (&estate, &world), patch_node)
+    });
     let all = upgrade.unwrap_or_else(|| match nodes.is_empty() {
         true => survey.nodes.iter().flat_map(|node| patch_node(&node.name.value)).collect(),
         false => nodes.iter().flat_map(|node| patch_node(node)).collect(),

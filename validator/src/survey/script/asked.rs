@@ -45,7 +45,7 @@ pub(crate) fn lines(
     asked
         .iter()
         .zip(&spans)
-        .map(|(one, spans)| ActionWords::new(one, spans, source).documents(reader))
+        .map(|(one, spans)| ActionWords::new(one, spans, source).to_script_steps(reader))
         .collect()
 }
 
@@ -132,7 +132,7 @@ impl<'a> ActionWords<'a> {
         let mut line = ActionWords { place: place(&whole), targets: Vec::new(), keys: Vec::new() };
         line.keys.extend(verb.map(|verb| (Located::new("do", verb.place), verb)));
         for word in words {
-            match argument(word) {
+            match split_argument(word) {
                 Some((key, value)) => line.keys.push((key, value)),
                 None => line.targets.push(word),
             }
@@ -144,7 +144,7 @@ impl<'a> ActionWords<'a> {
         line
     }
 
-    fn documents(&self, reader: &mut Reader<'_>) -> Vec<Located<ScriptDocument>> {
+    fn to_script_steps(&self, reader: &mut Reader<'_>) -> Vec<Located<ScriptDocument>> {
         if self.keys.first().is_none_or(|(key, _)| key.value != "do") {
             let help = "for example `node-power-off N1`";
             reader.report("SYN005", "verb", self.place, "the verb is missing").help(help);
@@ -156,8 +156,8 @@ impl<'a> ActionWords<'a> {
             return Vec::new();
         }
         match self.targets.as_slice() {
-            [] => vec![self.document(None, reader)],
-            targets => targets.iter().map(|target| self.document(Some(target), reader)).collect(),
+            [] => vec![self.to_script_step(None, reader)],
+            targets => targets.iter().map(|target| self.to_script_step(Some(target), reader)).collect(),
         }
     }
 
@@ -170,16 +170,21 @@ impl<'a> ActionWords<'a> {
         self.keys.iter().enumerate().find(is_known_before).map(|(_, (key, _))| *key)
     }
 
-    fn document(&self, target: Option<&Located<&str>>, reader: &mut Reader<'_>) -> Located<ScriptDocument> {
+    fn to_script_step(
+        &self,
+        target: Option<&Located<&str>>,
+        reader: &mut Reader<'_>,
+    ) -> Located<ScriptDocument> {
         let target = target.map(|target| (Located::new("target", target.place), *target));
-        let table: Table = target.iter().chain(&self.keys).map(|(key, value)| entry(*key, *value)).collect();
+        let table: Table =
+            target.iter().chain(&self.keys).map(|(key, value)| to_table_entry(*key, *value)).collect();
         let document = reader.document(Tree { place: self.place, node: Node::Table(table) });
         Located::new(document, self.place)
     }
 }
 
 /// Splits `key=value`, if the part before `=` has only lowercase letters and hyphens.
-fn argument(word: Located<&str>) -> Option<(Located<&str>, Located<&str>)> {
+fn split_argument(word: Located<&str>) -> Option<(Located<&str>, Located<&str>)> {
     let (key, value) = word.value.split_once('=')?;
     let is_key = !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
     let (start, middle) = (word.place.start as usize, word.place.start as usize + key.len());
@@ -188,7 +193,7 @@ fn argument(word: Located<&str>) -> Option<(Located<&str>, Located<&str>)> {
     is_key.then(|| (Located::new(key, place(start..middle)), Located::new(value, value_place)))
 }
 
-fn entry(key: Located<&str>, value: Located<&str>) -> (Located<String>, Tree) {
+fn to_table_entry(key: Located<&str>, value: Located<&str>) -> (Located<String>, Tree) {
     let text = || Tree { place: value.place, node: Node::String(value.value.to_owned()) };
     let read = match TOML_VALUED_KEYS.contains(&key.value) {
         true => parse_value(value.value, value.place).unwrap_or_else(text),

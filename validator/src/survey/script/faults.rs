@@ -23,7 +23,7 @@ impl LineReader<'_, '_> {
         }
     }
 
-    pub(super) fn fault_of_resource(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
+    pub(super) fn resource_fault(&mut self, verb: Verb, target: Located<&String>) -> Option<Step> {
         let resource = self.resource(target)?;
         let node = match self.line.value.node.located() {
             Some(node) => Some(self.node(node)?),

@@ -206,7 +206,7 @@ impl<'a> LineReader<'a, '_> {
                 return self.fault(hung);
             }
             Verb::DllHang | Verb::DiskCorrupt | Verb::IpConflict | Verb::DiskPathLoss => {
-                return self.fault_of_resource(verb, target?);
+                return self.resource_fault(verb, target?);
             }
             Verb::Online | Verb::Offline => return self.online_or_offline(verb, target?),
             Verb::Move => {

@@ -10,7 +10,7 @@ use crate::survey::Survey;
 
 /// Returns the command-line words of each upgrade step. `patch_node` gives the steps for one node. `None` if
 /// a name is not a node.
-pub(super) fn words(
+pub(super) fn upgrade_actions(
     names: &[&String],
     survey: &Survey,
     (estate, world): (&Estate, &World),

@@ -98,7 +98,7 @@ fn both_parsers_reject_the_same_texts() {
     }
 }
 
-const WORDS: &[&str] = &[
+const TOML_FRAGMENTS: &[&str] = &[
     "a",
     "b",
     "a.b",
@@ -145,7 +145,7 @@ const WORDS: &[&str] = &[
 #[test]
 fn the_two_parsers_agree_on_anything() {
     use proptest::prelude::*;
-    let word = proptest::sample::select(WORDS.to_vec());
+    let word = proptest::sample::select(TOML_FRAGMENTS.to_vec());
     proptest!(ProptestConfig { cases: 4000, failure_persistence: None, ..ProptestConfig::default() }, |(words in proptest::collection::vec(word, 0..14))| {
         let text = words.concat();
         let (fast_path, any) = parse_with_both(&text);
