@@ -132,7 +132,7 @@ fn noun(meaning: Meaning) -> &'static str {
         Meaning::WindowsRelease | Meaning::SqlRelease => "release",
         Meaning::Verb => "verb",
         Meaning::Secret => "text that is never shown",
-        Meaning::Prose | Meaning::Other => "text",
+        Meaning::Prose | Meaning::ServiceClass | Meaning::Other => "text",
     }
 }
 
