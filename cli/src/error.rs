@@ -127,6 +127,13 @@ pub enum Error {
         /// The name of the estate file.
         name: String,
     },
+    /// An argument of `explain` that is no known message, and looks like a file that is not there.
+    NoSuchLog {
+        /// The argument.
+        name: String,
+        /// The reason why it can't be read.
+        why: &'static str,
+    },
 }
 
 impl Error {
@@ -165,6 +172,7 @@ impl Error {
         match self {
             Error::NothingFound { .. }
             | Error::NothingKnown { .. }
+            | Error::NoSuchLog { .. }
             | Error::NothingInCommon { .. }
             | Error::NothingSelected => Exit::NothingMatched,
             _ => Exit::CouldNot,
@@ -191,6 +199,7 @@ impl fmt::Display for Error {
                 }
                 Ok(())
             }
+            Error::NoSuchLog { name, why } => write!(f, "cannot read `{}`: {why}", printable(name)),
             Error::NothingFound { name, what } => write!(f, "no {what} in `{}`", printable(name)),
             Error::NothingKnown { asked } => write!(
                 f,

@@ -13,9 +13,10 @@ use callboard_validator::files::Files;
 use callboard_validator::files::Origin;
 use callboard_validator::finding::Report;
 use callboard_validator::import::{ESTATE, Options, import};
+use callboard_validator::logs::{Cause, Logs};
 use callboard_validator::source::Place;
 
-use crate::workspace;
+use crate::{Overlay, workspace};
 
 /// What the bytes are taken for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,7 +35,7 @@ pub enum Target {
     ExportText,
     /// An export that is a tree: JSON, CLIXML, the registry.
     ExportTree,
-    /// `cluster.log`.
+    /// A log: `cluster.log` for `import`, and any log for `explain`.
     ExportLog,
 }
 
@@ -74,7 +75,10 @@ impl Target {
             Target::Reg => hold_file("estates/k2/n1.reg", bytes, &[K2_EXPORT, K2]),
             Target::ExportText => hold_export(&[b"PS> \n", bytes].concat()),
             Target::ExportTree => hold_export(bytes),
-            Target::ExportLog => hold_export(&[b"[=== Cluster Logs ===]\n", bytes].concat()),
+            Target::ExportLog => {
+                hold_export(&[b"[=== Cluster Logs ===]\n", bytes].concat());
+                hold_log(bytes);
+            }
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }
@@ -164,4 +168,28 @@ fn hold_export(bytes: &[u8]) {
     let again = import(&files, &names, &Options::default(), &|name| Ok(first.files.0.get(name).cloned()))
         .expect("it was imported before");
     assert_eq!(String::from_utf8_lossy(&again.files.0[ESTATE]), text);
+}
+
+/// For any bytes, each incident points at lines that exist and has no cause twice, and `explain` prints only text.
+fn hold_log(bytes: &[u8]) {
+    let mut logs = Logs::default();
+    let summary = logs.read(&mut &*bytes).expect("memory can be read");
+    for incident in logs.diagnose().incidents {
+        let mut records = incident.timeline.iter().chain([&incident.first]);
+        assert!(records.all(|record| (1..=summary.lines).contains(&record.line)), "{incident:?}");
+        assert!(
+            !incident.timeline.is_empty() && !incident.consequences.contains(&incident.cause),
+            "{incident:?}"
+        );
+        assert!(incident.cause != Cause::Unknown || !incident.is_certain, "{incident:?}");
+    }
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let files = Box::new(Overlay(BTreeMap::from([("-".to_owned(), bytes.to_vec())])));
+    let arguments = ["callboard", "explain", "-", "-v"].map(Into::into);
+    callboard::run(arguments, &mut Io { files, ..Io::captured(&mut out, &mut err) });
+    let text = String::from_utf8([out, err].concat()).expect("the program prints UTF-8");
+    assert!(
+        !text.contains(|c: char| c.is_control() && !"\n\t".contains(c)),
+        "the terminal is commanded: {text:?}"
+    );
 }

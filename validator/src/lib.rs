@@ -10,6 +10,7 @@
 //! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run` does.
 //! * [`check::stage`] also loads scenarios whose estate Windows would reject.
 //! * [`import::import`] builds an estate from the exports of a real cluster.
+//! * [`logs::Logs`] finds the incidents in cluster.log, SQL Server's error log and event log exports.
 //! * [`change::LiveCluster`] is a simulated cluster whose settings are read and written one by one.
 //! * [`keys::Key`] lists each key of an estate with its unit, range, default and name in Windows.
 //! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.
@@ -23,6 +24,7 @@ pub mod check;
 pub mod document;
 pub mod finding;
 pub mod import;
+pub mod logs;
 pub mod lower;
 pub mod reader;
 pub mod recorded;

@@ -13,6 +13,7 @@ pub(crate) mod findings;
 pub(crate) mod hops;
 mod impact;
 pub(crate) mod import;
+pub(crate) mod incident;
 mod membership;
 pub(crate) mod plan;
 pub(crate) mod redact;

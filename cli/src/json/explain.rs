@@ -5,6 +5,7 @@ use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::incident::LogsV1;
 use crate::reference::coverage::Source;
 use crate::reference::messages::{Code, Entry};
 
@@ -22,6 +23,9 @@ pub struct ExplainV1 {
     /// The source whose id was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<SourceV1>,
+    /// The incidents, if the input has log records.
+    #[serde(flatten)]
+    logs: Option<LogsV1>,
 }
 
 /// A statement that rules rest on.
@@ -126,7 +130,19 @@ impl ExplainV1 {
     /// A message was.
     pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
         let matches = entries.into_iter().map(of_entry).collect();
-        ExplainV1 { schema: "explain/1", query: query.to_owned(), rule: None, matches, source: None }
+        ExplainV1 {
+            schema: "explain/1",
+            query: query.to_owned(),
+            rule: None,
+            matches,
+            source: None,
+            logs: None,
+        }
+    }
+
+    /// Adds the incidents of a log.
+    pub(crate) fn with_logs(self, logs: Option<LogsV1>) -> ExplainV1 {
+        ExplainV1 { logs, ..self }
     }
 }
 

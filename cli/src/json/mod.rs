@@ -13,6 +13,7 @@ pub mod findings;
 pub mod graded;
 pub mod hops;
 pub(crate) mod import;
+pub(crate) mod incident;
 pub mod lesson;
 pub mod overlaps;
 pub mod placement;

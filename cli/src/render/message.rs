@@ -35,6 +35,15 @@ pub(crate) fn fitted(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -
     Ok(())
 }
 
+/// Shows the known messages of a log below its incidents: the best in full, the others by their titles.
+pub(crate) fn in_log(entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+    let Some((best, others)) = entries.split_first() else { return Ok(()) };
+    writeln!(layout.out, "\nKnown messages in these lines:\n\n{} · {}", best.id, best.title)?;
+    labeled("cause", [best.cause.to_owned()], layout)?;
+    labeled("fix", [best.fix.to_owned()], layout)?;
+    others.iter().try_for_each(|entry| writeln!(layout.out, "{} · {}", entry.id, entry.title))
+}
+
 fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
     writeln!(layout.out, "{} · {}\n", entry.id, entry.title)?;
     cause_and_fix(entry, layout)?;

@@ -8,6 +8,7 @@ pub mod diff;
 pub mod findings;
 pub mod hops;
 pub(crate) mod import;
+pub(crate) mod incident;
 pub(crate) mod layout;
 pub mod lesson;
 pub mod message;

@@ -34,8 +34,8 @@ const SIM: &[&str] = &[
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "import", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader", "recorded",
-    "finding", "document", "artefact", "syntax", "source", "words",
+    "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader",
+    "recorded", "finding", "document", "artefact", "syntax", "source", "words",
 ];
 
 #[test]

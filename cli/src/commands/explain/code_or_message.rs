@@ -1,17 +1,17 @@
-//! `explain CODE-OR-MESSAGE`.
+//! `explain CODE-OR-MESSAGE` and `explain FILE...`.
 
 use callboard_validator::files::SHIPPED;
 use callboard_validator::finding::Severity;
+use callboard_validator::logs::Cause;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
-use callboard_validator::source::text::decode;
 use callboard_validator::syntax::nearest::nearest;
 
+use super::input::{self, Input};
+use crate::answer;
 use crate::commands::Format;
-use crate::disk::STANDARD_INPUT;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
 use crate::json::explain::ExplainV1;
 use crate::json::write_json;
@@ -19,24 +19,31 @@ use crate::library;
 use crate::reference::coverage::Source;
 use crate::reference::messages::{entries, find::find};
 use crate::render;
+use crate::render::incident::LogView;
 use crate::render::layout::Layout;
 
-/// What is to be explained.
+/// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
-    /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05, wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
+    /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05, wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; one or more log files; `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
     words: Vec<String>,
     /// Print every message and code that is known, a line each
     #[arg(long, conflicts_with = "words")]
     list: bool,
+    /// For logs, show every incident and its whole timeline
+    #[arg(short, long)]
+    verbose: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }
 
-/// Finds the page or the messages and shows them.
+/// A longer log is not searched for single messages.
+const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
+
+/// Prints the page of a rule or source, the known messages in a text, or the incidents in logs.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.list {
         match args.format {
@@ -45,69 +52,84 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         return Ok(Exit::Ok);
     }
-    let query = query(&args.words, io)?;
-    if let Some(name) = query.trim().strip_prefix(SHIPPED) {
-        return match args.format {
-            Format::Text => print(name, io),
-            Format::Json => Err(Error::Usage {
-                what: "--format json",
-                help: "a shipped file is printed as it is".to_owned(),
-            }),
-        };
-    }
-    if let Some(rule) = rule_in(&query) {
-        match args.format {
-            Format::Json => write_json(&ExplainV1::rule(&query, rule), io.out)?,
-            Format::Text => render::page::render(rule, io.out)?,
-        }
+    let words = args.words.join(" ");
+    let is_reserved = words.starts_with(SHIPPED) || is_like_a_code(&words);
+    let input = match input::existing_files(&args.words).filter(|_| !is_reserved) {
+        Some(names) => Input::from_files(&names, io)?,
+        None => Input::from_text(words)?,
+    };
+    if !input.is_log() && print_page(&input.text, args.format, io)? {
         return Ok(Exit::Ok);
     }
-    if let Some(source) = Source::named(query.trim()) {
-        match args.format {
-            Format::Json => write_json(&ExplainV1::source(&query, &source), io.out)?,
-            Format::Text => render::source::render(&source, io.out)?,
-        }
-        return Ok(Exit::Ok);
-    }
-    if is_like_a_code(query.trim()) {
-        return Err(unknown(&query));
-    }
-    messages(query, args.format, io)
+    messages_and_incidents(input, args, io)
 }
 
-/// Prints a shipped file: the start of one of the user's own.
-fn print(name: &str, io: &mut Io<'_>) -> Result<Exit, Error> {
+/// Prints the shipped file, rule or source that a query names. Returns false if it names none.
+fn print_page(query: &str, format: Format, io: &mut Io<'_>) -> Result<bool, Error> {
+    if let Some(name) = query.trim().strip_prefix(SHIPPED) {
+        match format {
+            Format::Text => print_shipped(name, io)?,
+            Format::Json => {
+                let help = "a shipped file is printed as it is".to_owned();
+                return Err(Error::Usage { what: "--format json", help });
+            }
+        }
+    } else if let Some(rule) = rule_in(query) {
+        match format {
+            Format::Json => write_json(&ExplainV1::rule(query, rule), io.out)?,
+            Format::Text => render::page::render(rule, io.out)?,
+        }
+    } else if let Some(source) = Source::named(query.trim()) {
+        match format {
+            Format::Json => write_json(&ExplainV1::source(query, &source), io.out)?,
+            Format::Text => render::source::render(&source, io.out)?,
+        }
+    } else {
+        return if is_like_a_code(query.trim()) { Err(unknown(query)) } else { Ok(false) };
+    }
+    Ok(true)
+}
+
+/// Prints a shipped file, for users to copy and edit.
+fn print_shipped(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
     let copy = library::copy(name).map_err(|help| Error::UnknownName {
         kind: "shipped file",
         name: format!("{SHIPPED}{name}"),
         help,
     })?;
-    io.out.write_all(&copy)?;
-    Ok(Exit::Ok)
+    Ok(io.out.write_all(&copy)?)
 }
 
-fn messages(query: String, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let found = find(&query);
-    match format {
-        Format::Json => write_json(&ExplainV1::matches(&query, found.iter().copied()), io.out)?,
-        Format::Text => render::message::fitted(&query, &found, &mut Layout::of(io))?,
+fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let is_log = input.is_log();
+    let Input { text, logs, files } = input;
+    let found = if is_log && text.len() > MAX_SEARCHED_LOG_BYTES { Vec::new() } else { find(&text) };
+    let logs = answer::incident::describe(&logs.diagnose(), &files);
+    let has_incidents = !logs.incidents.is_empty();
+    let shows_logs = is_log || found.is_empty() && has_incidents;
+    match args.format {
+        Format::Json => {
+            let query = if is_log { args.words.join(" ") } else { text.clone() };
+            let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
+            let result = ExplainV1::matches(&query, found.iter().copied());
+            write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
+        }
+        Format::Text if shows_logs => {
+            let layout = &mut Layout::of(io);
+            LogView { is_verbose: args.verbose, has_several_files: files.len() > 1 }.render(&logs, layout)?;
+            if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
+                render::message::in_log(&found, layout)?;
+            }
+        }
+        Format::Text => render::message::fitted(&text, &found, &mut Layout::of(io))?,
     }
-    if found.is_empty() { Err(Error::NothingKnown { asked: query }) } else { Ok(Exit::Ok) }
-}
-
-/// The words of the command line, or what stands on standard input.
-fn query(words: &[String], io: &Io<'_>) -> Result<String, Error> {
-    let query = words.join(" ");
-    if query != STANDARD_INPUT {
-        return Ok(query);
+    if shows_logs || !found.is_empty() {
+        return Ok(Exit::Ok);
     }
-    // A message in the code page of a console is still found by its other words.
-    let bytes = inputs::read(STANDARD_INPUT, io)?;
-    Ok(decode(bytes.clone())
-        .map_or_else(|_| String::from_utf8_lossy(&bytes).into_owned(), |decoded| decoded.text))
+    Err(input::missing_file(&args.words).unwrap_or(Error::NothingKnown { asked: text }))
 }
 
-/// The rule that is asked for: by its name, by its code however it is spelled, or by a finding as callboard printed it.
+/// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard printed.
 fn rule_in(query: &str) -> Option<&'static Rule> {
     let words: Vec<&str> =
         query.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
@@ -123,7 +145,7 @@ fn rule_in(query: &str) -> Option<&'static Rule> {
         .or_else(anywhere)
 }
 
-/// The rule of a code.
+/// Looks up a rule by its code. The error suggests the nearest code.
 pub fn rule(code: &str) -> Result<&'static Rule, Error> {
     by_code(code.trim()).ok_or_else(|| unknown(code))
 }

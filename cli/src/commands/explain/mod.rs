@@ -1,6 +1,7 @@
 //! `explain`.
 
 pub mod code_or_message;
+mod input;
 pub mod moment;
 pub mod placement;
 pub mod state;
@@ -21,10 +22,11 @@ pub use code_or_message as words;
 #[doc(hidden)]
 pub use moment as played;
 
-/// Explain a rule, a message or a code: what it means, why it appears, how to fix it
+/// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
 /// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or NTSTATUS
-/// values, decimal or hexadecimal. `explain placement` and `explain state` explain an estate instead.
+/// values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an export of the event log as
+/// CSV, XML or text. `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

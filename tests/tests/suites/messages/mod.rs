@@ -2,3 +2,4 @@
 
 mod explain;
 mod explain_answers;
+mod logs;

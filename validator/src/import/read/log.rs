@@ -1,31 +1,34 @@
 //! `cluster.log`, a line at a time: how long resources took, and the last moves of roles.
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
-use std::io::{self, BufRead, Read};
+use std::io::{self, BufRead};
 
 use jiff::civil::DateTime;
 
 use super::console::Line;
 use super::delimited;
 use crate::import::record::{Export, Kind, Record};
+use crate::logs::Timestamp;
+use crate::logs::lines::for_each_line;
 
 /// Limits that keep memory bounded for a log of any length.
-const LONGEST_LINE: u64 = 1 << 16;
-const LONGEST_NAME: usize = 512;
-const LARGEST_SECTIONS: usize = 4 << 20;
-const MOST_RESOURCES: usize = 30_000;
-const MOST_MOVES: usize = 20;
-const MOST_STARTS: usize = 1_000;
+const MAX_NAME_BYTES: usize = 512;
+const MAX_SECTION_BYTES: usize = 4 << 20;
+const MAX_RESOURCES: usize = 30_000;
+const MAX_MOVES: usize = 20;
+const MAX_STARTS: usize = 1_000;
 /// A call that seems to take longer has lost its end in a gap of the log.
-const LONGEST_CALL_MS: u64 = 3_600_000;
-/// What starts later after a move is no part of it.
-const LONGEST_MOVE_MS: i64 = 600_000;
+const MAX_CALL_MS: u64 = 3_600_000;
+/// A resource that starts later than this after a move is not part of that move.
+const MAX_MOVE_MS: i64 = 600_000;
+/// The time of a line must begin within this many bytes.
+const MAX_PREFIX_BYTES: usize = 64;
 const ERROR_IO_PENDING: &str = "997";
 
-/// What the logs say happened.
+/// The start and stop times of resources, and the moves of roles, from all logs.
 #[derive(Debug, Default)]
 pub(in crate::import) struct History {
-    /// By resource and direction.
+    /// The durations for each resource and direction.
     pub(in crate::import) times: BTreeMap<(String, Direction), Measured>,
     pub(in crate::import) moves: Vec<Move>,
 }
@@ -36,7 +39,7 @@ pub(in crate::import) enum Direction {
     Offline,
 }
 
-/// Milliseconds, and where the first was measured.
+/// The shortest and longest duration in milliseconds, and the place of the first measurement.
 #[derive(Debug)]
 pub(in crate::import) struct Measured {
     pub(in crate::import) shortest: u64,
@@ -60,28 +63,16 @@ pub(in crate::import) struct Move {
 }
 
 pub(super) fn is_log(start: &str) -> bool {
-    start
-        .lines()
-        .any(|line| line.trim_start_matches(['\u{feff}', ' ']).starts_with("[=== ") || moment(line).is_some())
+    start.lines().any(|line| {
+        line.trim_start_matches(['\u{feff}', ' ']).starts_with("[=== ") || timestamp(line).is_some()
+    })
 }
 
-/// `00000e1c.00001a40::2026/03/14-09:15:02.955`.
-fn moment(line: &str) -> Option<DateTime> {
-    let stamp = line
-        [line.find('/')?.checked_sub(4).filter(|start| *start < 64 && line.is_char_boundary(*start))?..]
-        .get(..23)
-        .filter(|stamp| stamp.as_bytes()[10] == b'-')?;
-    let part = |at: usize| stamp.get(at..at + 2)?.parse::<i8>().ok();
-    DateTime::new(
-        stamp.get(..4)?.parse().ok()?,
-        part(5)?,
-        part(8)?,
-        part(11)?,
-        part(14)?,
-        part(17)?,
-        stamp.get(20..)?.parse::<i32>().ok()? * 1_000_000,
-    )
-    .ok()
+/// Parses the time of a line that begins like `00000e1c.00001a40::2026/03/14-09:15:02.955`.
+fn timestamp(line: &str) -> Option<DateTime> {
+    let start = line.find('/')?.checked_sub("2026".len()).filter(|start| *start < MAX_PREFIX_BYTES)?;
+    let stamp = line.get(start..)?.get(..23).filter(|stamp| stamp.as_bytes()[10] == b'-')?;
+    Timestamp::parse(stamp).filter(|(_, rest)| rest.is_empty()).map(|(time, _)| time.at)
 }
 
 fn since(earlier: DateTime, later: DateTime) -> i64 {
@@ -95,23 +86,14 @@ pub(super) fn read(text: &mut dyn BufRead, export: &mut Export, history: &mut Hi
         calls: HashMap::new(),
         moves: VecDeque::new(),
         section: None,
-        room: LARGEST_SECTIONS,
+        room: MAX_SECTION_BYTES,
         others: None,
     };
-    let mut bytes = Vec::new();
-    for number in 1.. {
-        bytes.clear();
-        if text.take(LONGEST_LINE).read_until(b'\n', &mut bytes)? == 0 {
-            break;
+    for_each_line(text, &mut |line| {
+        if !line.is_continuation {
+            log.line(line.text.trim(), line.number);
         }
-        if !bytes.ends_with(b"\n") {
-            text.skip_until(b'\n')?;
-        }
-        if memchr::memchr(0, &bytes).is_some() {
-            bytes.retain(|byte| *byte != 0);
-        }
-        log.line(str::from_utf8(&bytes).unwrap_or("?").trim_start_matches('\u{feff}').trim(), number);
-    }
+    })?;
     log.end_section();
     if let Some((first, last, count)) = log.others {
         let lines = match count {
@@ -133,8 +115,9 @@ struct Log<'a> {
     moves: VecDeque<Move>,
     /// The list of objects that is being read.
     section: Option<(Kind, Vec<(usize, String)>)>,
+    /// The bytes that may still be kept for sections.
     room: usize,
-    /// First, last and number of the lines that say nothing to us.
+    /// The first and last line that was ignored, and how many were.
     others: Option<(usize, usize, usize)>,
 }
 
@@ -145,7 +128,7 @@ impl Log<'_> {
             self.section =
                 Kind::named(title).filter(|kind| *kind != Kind::Volume).map(|kind| (kind, Vec::new()));
         } else if let Some((_, rows)) =
-            self.section.as_mut().filter(|_| line.len() < self.room && moment(line).is_none())
+            self.section.as_mut().filter(|_| line.len() < self.room && timestamp(line).is_none())
         {
             self.room -= line.len() + 1;
             rows.push((number, line.to_owned()));
@@ -188,14 +171,14 @@ impl Log<'_> {
         }
     }
 
-    /// `None` for a line that is none. A name can hold `)`, `'` and `-->`, so its end is looked for from the right.
+    /// Records a state change or a move; returns `None` for any other line. A name can hold `)`, `'` and `-->`, so its end is looked for from the right.
     fn event(&mut self, line: &str, number: usize) -> Option<()> {
         let component = memchr::memchr_iter(b'[', line.as_bytes())
             .take(2)
             .find(|at| ["[RCM] ", "[RHS] "].iter().any(|name| line[*at..].starts_with(name)))?;
         let message = &line[component + "[RCM] ".len()..];
         if let Some(rest) = message.strip_prefix("move of group ") {
-            return self.note_move(rest, moment(line)?, number);
+            return self.note_move(rest, timestamp(line)?, number);
         }
         let (name, state) = if let Some(rest) = message.strip_prefix("TransitionToState(") {
             let (before, state) = rest.rsplit_once("-->")?;
@@ -218,14 +201,14 @@ impl Log<'_> {
             let (name, rest) = message.strip_prefix("Resource ")?.rsplit_once(" has come o")?;
             (name, if rest.starts_with("nline") { "Online" } else { "Offline" })
         };
-        self.note_state(name, state, moment(line).filter(|_| name.len() <= LONGEST_NAME)?, number);
+        self.note_state(name, state, timestamp(line).filter(|_| name.len() <= MAX_NAME_BYTES)?, number);
         Some(())
     }
 
     fn note_state(&mut self, name: &str, state: &str, now: DateTime, line: usize) {
         let direction = if state.starts_with("Online") { Direction::Online } else { Direction::Offline };
         match state {
-            "OnlineCallIssued" | "OfflineCallIssued" if self.calls.len() < MOST_RESOURCES => {
+            "OnlineCallIssued" | "OfflineCallIssued" if self.calls.len() < MAX_RESOURCES => {
                 self.calls.insert(name.to_owned(), (direction, now));
                 return;
             }
@@ -238,20 +221,20 @@ impl Log<'_> {
         else {
             return;
         };
-        let Some(took) = u64::try_from(since(began, now)).ok().filter(|took| *took <= LONGEST_CALL_MS) else {
+        let Some(took) = u64::try_from(since(began, now)).ok().filter(|took| *took <= MAX_CALL_MS) else {
             return;
         };
         for one in self
             .moves
             .iter_mut()
-            .filter(|one| direction == Direction::Online && one.starts.len() < MOST_STARTS)
+            .filter(|one| direction == Direction::Online && one.starts.len() < MAX_STARTS)
         {
             let start = since(one.at, began);
-            if (0..=LONGEST_MOVE_MS).contains(&start) {
+            if (0..=MAX_MOVE_MS).contains(&start) {
                 one.starts.push((name.clone(), start, start + took as i64));
             }
         }
-        if self.history.times.len() < 2 * MOST_RESOURCES {
+        if self.history.times.len() < 2 * MAX_RESOURCES {
             let known = self.history.times.entry((name, direction)).or_insert_with(|| Measured {
                 shortest: took,
                 longest: took,
@@ -262,7 +245,7 @@ impl Log<'_> {
         }
     }
 
-    /// `G from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Of each role the last one is kept.
+    /// Parses `G from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only the last move of a role is kept.
     fn note_move(&mut self, text: &str, at: DateTime, line: usize) -> Option<()> {
         let (rest, kind) =
             text.rsplit_once(" of type ").filter(|(_, kind)| kind.contains("about to succeed"))?;
@@ -270,7 +253,7 @@ impl Log<'_> {
         let (role, from) = rest.rsplit_once(" from ")?;
         let [from, to] = [from, to].map(|node| node.split('(').next().unwrap_or(node).to_owned());
         self.moves.retain(|earlier| earlier.role != role);
-        if self.moves.len() == MOST_MOVES {
+        if self.moves.len() == MAX_MOVES {
             self.moves.pop_front();
         }
         self.moves.push_back(Move {

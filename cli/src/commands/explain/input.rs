@@ -1,0 +1,122 @@
+//! Reads the input of `explain`: the words of the command line, standard input, or files.
+
+use std::io::{BufReader, Cursor, Read};
+use std::path::{Path, PathBuf};
+
+use callboard_validator::files::Origin;
+use callboard_validator::logs::{LogSummary, Logs};
+use callboard_validator::source::input;
+
+use crate::disk::{STANDARD_INPUT, name_of, path_of};
+use crate::error::Error;
+use crate::inputs;
+use crate::io::Io;
+
+/// A file is read to its end only if a log record stands within this many bytes. Anything else is a message.
+const MAX_MESSAGE_BYTES: usize = 1 << 20;
+
+/// Longer arguments are text, and are not searched for on the disk.
+const MAX_PATH_BYTES: usize = 1_024;
+
+/// Files that people hand over in place of a log, by their first bytes.
+const BINARY_FILES: [(&str, &str); 2] = [
+    ("ElfFile", "it is a binary event log; in Event Viewer, save it as XML or CSV"),
+    ("PK\u{3}\u{4}", "it is a ZIP archive; unpack it and name the logs"),
+];
+
+/// The text to explain, and the logs in it.
+#[derive(Default)]
+pub(super) struct Input {
+    /// The words of the command line, or the first megabyte of the files.
+    pub(super) text: String,
+    pub(super) logs: Logs,
+    /// The name and size of each file. Text on the command line has an empty name.
+    pub(super) files: Vec<(String, LogSummary)>,
+}
+
+impl Input {
+    /// Takes the text of the command line, which may be a piece of a log.
+    pub(super) fn from_text(text: String) -> Result<Input, Error> {
+        let mut logs = Logs::default();
+        let summary = logs.read(&mut text.as_bytes())?;
+        Ok(Input { text, logs, files: vec![(String::new(), summary)] })
+    }
+
+    /// Reads each file once, as a stream.
+    pub(super) fn from_files(names: &[String], io: &Io<'_>) -> Result<Input, Error> {
+        let mut input = Input::default();
+        for name in names {
+            input
+                .read(name, io)
+                .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
+        }
+        Ok(input)
+    }
+
+    fn read(&mut self, name: &str, io: &Io<'_>) -> Result<(), Box<dyn std::error::Error>> {
+        let mut rest = input::pieces(io.files.as_ref(), name, Origin::Typed)?;
+        let mut start = Vec::new();
+        rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
+        let binary = BINARY_FILES.iter().find(|(magic, _)| start.starts_with(magic.as_bytes()));
+        if let Some((_, why)) = binary.filter(|_| name != STANDARD_INPUT) {
+            return Err((*why).into());
+        }
+        if self.text.len() < MAX_MESSAGE_BYTES {
+            self.text.extend((!self.text.is_empty()).then_some('\n'));
+            self.text.push_str(&String::from_utf8_lossy(&start));
+        }
+        let goes_on =
+            start.len() == MAX_MESSAGE_BYTES && Logs::default().read(&mut start.as_slice())?.is_log();
+        let summary = match goes_on {
+            true => self.logs.read(&mut BufReader::new(Cursor::new(start).chain(rest)))?,
+            false => self.logs.read(&mut start.as_slice())?,
+        };
+        self.files.push((name.to_owned(), summary));
+        Ok(())
+    }
+
+    /// Whether the input is a log rather than one message. A file with a single record is a log; a paste is not.
+    pub(super) fn is_log(&self) -> bool {
+        self.files.iter().any(|(name, summary)| match name.as_str() {
+            "" | STANDARD_INPUT if self.files.len() == 1 => summary.records > 1 || summary.has_sections,
+            _ => summary.is_log(),
+        })
+    }
+}
+
+/// The files that the arguments name, if all of them exist.
+pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
+    let mut names: Vec<String> = Vec::new();
+    for word in words {
+        if word.len() > MAX_PATH_BYTES || word.parse::<i64>().is_ok() || word.starts_with("0x") {
+            return None;
+        }
+        for name in inputs::expanded(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
+            if !exists(&name) {
+                return None;
+            }
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+    }
+    Some(names)
+}
+
+fn exists(name: &str) -> bool {
+    name == STANDARD_INPUT || path_of(name).metadata().is_ok_and(|file| !file.is_dir())
+}
+
+/// The error for arguments that can only have been meant as files, of which one is missing or a folder.
+pub(super) fn missing_file(words: &[String]) -> Option<Error> {
+    let is_log_name = |word: &String| {
+        let stem = Path::new(word).file_stem().unwrap_or_default();
+        let is_one_word = !word.trim().contains(char::is_whitespace) || word.chars().nth(1) == Some(':');
+        is_one_word && (inputs::ends_with(word, &["log", "txt", "csv", "xml", "evtx"]) || stem == "ERRORLOG")
+    };
+    let is_folder = |word: &String| word.contains(['/', '\\']) && path_of(word).is_dir();
+    let name = words.iter().find(|word| !exists(word))?;
+    let why = if is_folder(name) { "it is a folder; name the logs in it" } else { "there is no such file" };
+    let are_files = words.iter().all(|word| exists(word) || is_log_name(word) || is_folder(word));
+    are_files.then(|| Error::NoSuchLog { name: name.clone(), why })
+}

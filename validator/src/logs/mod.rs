@@ -1,0 +1,86 @@
+//! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`Logs`].
+//!
+//! `read` splits text into records, `signs` recognizes the records that matter, `clock` puts them in order, and
+//! `incident` groups them and chooses the first cause. Memory is bounded for logs of any length.
+
+mod cause;
+mod clock;
+mod incident;
+pub(crate) mod lines;
+mod observation;
+mod pattern;
+mod read;
+mod signs;
+mod timestamp;
+
+use std::io::{self, BufRead};
+
+pub use cause::Cause;
+pub use clock::Clock;
+pub use incident::Incident;
+pub use observation::Observation;
+pub use pattern::Names;
+pub use read::LogKind;
+pub use timestamp::{DateFormat, Timestamp};
+
+use observation::LogFile;
+
+/// Logs that are analyzed together.
+#[derive(Debug, Default)]
+pub struct Logs {
+    files: Vec<LogFile>,
+}
+
+/// The size of one log.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct LogSummary {
+    /// The number of lines.
+    pub lines: usize,
+    /// The number of records in a known log format.
+    pub records: usize,
+    /// Whether the text has the section headings of cluster.log.
+    pub has_sections: bool,
+    /// The line at which the limit on recognized records was reached. Later ones are missing from the result.
+    pub truncated_at: Option<usize>,
+}
+
+impl LogSummary {
+    /// Whether the text is a log, or a piece of one.
+    pub fn is_log(self) -> bool {
+        self.records > 0 || self.has_sections
+    }
+}
+
+/// The result of analyzing logs.
+#[derive(Debug, Default)]
+pub struct Diagnosis {
+    /// The incidents, oldest first.
+    pub incidents: Vec<Incident>,
+    /// Records that report trouble but belong to no incident, oldest first.
+    pub warnings: Vec<Observation>,
+    /// Whether some logs were analyzed separately because the offset between their clocks is unknown.
+    pub has_separate_clocks: bool,
+}
+
+impl Logs {
+    /// Reads one more log. [`Observation::file`] counts the calls from 0.
+    pub fn read(&mut self, text: &mut dyn BufRead) -> io::Result<LogSummary> {
+        let file = LogFile::read(text, self.files.len())?;
+        let summary = file.summary;
+        self.files.push(file);
+        Ok(summary)
+    }
+
+    /// Finds the incidents in all logs that were read.
+    pub fn diagnose(self) -> Diagnosis {
+        let timelines = clock::timelines(self.files);
+        let mut diagnosis = Diagnosis { has_separate_clocks: timelines.len() > 1, ..Diagnosis::default() };
+        for timeline in &timelines {
+            incident::find(timeline, &mut diagnosis);
+        }
+        if diagnosis.has_separate_clocks {
+            diagnosis.incidents.sort_by_key(|incident| incident.first.sort_key);
+        }
+        diagnosis
+    }
+}
