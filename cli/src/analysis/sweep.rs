@@ -9,7 +9,7 @@ use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
 use callboard_sim::sweep::assumptions::{Combination, Varied, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
-use callboard_sim::verdict::SweepEvidence;
+use callboard_sim::verdict::{ChainSweep, SweepEvidence};
 use callboard_sim::verdict::availability::GroupSweep;
 use callboard_validator::check;
 use callboard_validator::files::Files;
@@ -37,6 +37,8 @@ pub struct SweepResult {
     pub evidence: SweepEvidence,
     /// The faults after which availability groups stay down.
     pub groups: GroupSweep,
+    /// The chains of calls that a failover breaks.
+    pub chains: ChainSweep,
     /// The counter-example of each broken promise.
     pub examples: Vec<CounterExample>,
     /// The scenario file text of each counter-example.

@@ -135,15 +135,26 @@ fn to_do(chain: &ChainV1) -> Vec<String> {
     }
     let Some((first, others)) = chain.fixes.split_first() else { return Vec::new() };
     let mut lines = fix_in_full(chain, first);
-    let alternative = |fix: &FixV1| {
-        let warning = if fix.weakens_security { " (weakens security)" } else { "" };
-        let arrival = Some(arrival(chain, fix)).filter(|_| fix.arrives_as != first.arrives_as);
-        let effects =
-            arrival.into_iter().chain(fix.cautions.last().filter(|_| !fix.breaks.is_empty()).cloned());
-        effects.fold(format!("Or{warning}: {}", fix.change), |line, effect| format!("{line} {effect}"))
-    };
-    lines.extend(others.iter().take(MAX_ALTERNATIVES).map(alternative));
+    lines.extend(others.iter().take(MAX_ALTERNATIVES).map(|fix| alternative(chain, first, fix)));
     lines
+}
+
+/// A further fix in one line, without the steps at its start that it shares with the first.
+fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
+    let shared = first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
+    let replaces_last = shared > 0 && shared + 1 == first.steps.len() && shared < fix.steps.len();
+    let mut line = format!(
+        "Or{}{}:",
+        if replaces_last { ", as the last step" } else { "" },
+        if fix.weakens_security { " (weakens security)" } else { "" }
+    );
+    let steps = fix.steps[if replaces_last { shared } else { 0 }..].iter().map(|step| step.change.clone());
+    let arrival = (fix.arrives_as != first.arrives_as).then(|| arrival(chain, fix));
+    let breaks = fix.cautions.last().filter(|_| !fix.breaks.is_empty()).cloned();
+    for sentence in steps.chain(arrival).chain(breaks) {
+        line.extend([" ", &sentence]);
+    }
+    line
 }
 
 /// Each step with its commands, then the simulated result and what to mind.

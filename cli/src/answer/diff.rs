@@ -63,7 +63,7 @@ pub(crate) fn of(diff: &DiffV1, summary: &Summary) -> AnswerV1 {
 }
 
 /// Returns a heading with the number of changed settings, followed by the first few of them.
-fn describe_settings(changed: &[SettingV1]) -> Vec<String> {
+pub(super) fn describe_settings(changed: &[SettingV1]) -> Vec<String> {
     let count = changed.len();
     let heading = match count {
         0 => return Vec::new(),

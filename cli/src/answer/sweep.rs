@@ -43,6 +43,7 @@ pub(crate) fn of(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
                 .to_owned(),
         );
     }
+    super::broken_chains::add_to_sweep(&mut answer, &sweep.path, estate, &sweep.chains);
     add_promises(&mut answer, sweep, result);
     super::availability::sweep::add(&mut answer, estate, &sweep.groups);
     if let Some(names) = &result.assumptions_that_matter {

@@ -78,7 +78,8 @@ pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<String> {
         let (service, (on, effective)) = effects.aftermath.wrong_starts.first_key_value()?;
         Some(wording::wrong_start(estate, *service, *on, *effective))
     };
-    lost.or_else(wrong).or_else(|| {
+    let chain = || effects.broken_chains().next().map(|change| super::broken_chains::clause(estate, change));
+    lost.or_else(wrong).or_else(chain).or_else(|| {
         effects.failed_orders.first().map(|order| failure_causes::explain_failed_action(estate, order).0)
     })
 }
@@ -151,6 +152,10 @@ pub(super) fn add_missing_evidence(of: &AssessedRun<'_>, answer: &mut AnswerV1) 
             MissingEvidence::NewError => {
                 clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned());
             }
+            MissingEvidence::Chain(one) => answer.unknown.push(format!(
+                "whether the chains of calls through {} work on another node; `callboard hop` says why",
+                role(estate, one)
+            )),
             MissingEvidence::Replicas(one) => unplaced.push(role(estate, estate.resources[one].group)),
             MissingEvidence::Resources(one) => restarted.push(role(estate, one)),
             MissingEvidence::Registration(name) => unregistered.push(resource(estate, name)),

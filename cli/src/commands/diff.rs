@@ -18,14 +18,15 @@ use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::{check, settings};
 
-use super::{cannot_simulate, what_if};
+use super::{cannot_simulate, what_if, with_or_without_cluster};
 use crate::analysis::difference::summary::Summary;
-use crate::analysis::difference::{EndState, estates, runs};
+use crate::analysis::difference::{EndState, chains, estates, runs};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::diff::DiffV1;
+use crate::json::answer::AnswerV1;
+use crate::json::diff::{ChainDifferenceV1, DiffV1};
 use crate::json::runs::RunsV1;
 use crate::render;
 
@@ -53,6 +54,8 @@ pub struct Args {
 /// The parsed content of one input file of `diff`.
 enum DiffInput {
     Estate(Box<Estate>, Vec<Finding>),
+    /// An estate with only a directory, clients, services and calls.
+    WithoutCluster(Box<Estate>),
     Runs(BTreeMap<String, EndState>),
 }
 
@@ -64,8 +67,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut changed = Vec::new();
     let mut unseen = FindingChanges::default();
     let mut with_unread = Vec::new();
+    let mut of_chains = Vec::new();
     let comparison = match (read(&a, io)?, read(&b, io)?) {
         (DiffInput::Estate(of_a, in_a), DiffInput::Estate(of_b, in_b)) => {
+            of_chains = chains::compare(&of_a, &of_b).0;
             unseen = FindingChanges::between((&of_a, &in_a), (&of_b, &in_b));
             let both =
                 [(&a, &of_a), (&b, &of_b)].into_iter().filter(|(_, estate)| !estate.unknown.is_empty());
@@ -82,29 +87,59 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 .map_err(|count| too_many_faults(&a, count))?
         }
         (DiffInput::Runs(of_a), DiffInput::Runs(of_b)) => runs::compare(of_a, of_b),
-        (DiffInput::Estate(..), DiffInput::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (DiffInput::Runs(_), DiffInput::Estate(..)) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (_, DiffInput::Runs(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (DiffInput::Runs(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (
+            DiffInput::Estate(of_a, _) | DiffInput::WithoutCluster(of_a),
+            DiffInput::Estate(of_b, _) | DiffInput::WithoutCluster(of_b),
+        ) => return compare_calls(args, (a, &of_a), (b, &of_b), io),
     };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
     let summary = Summary::of(&comparison, &|name| services.contains(name));
-    let result =
-        DiffV1 { settings: changed.into_iter().map(Into::into).collect(), ..DiffV1::of(a, b, comparison) };
+    let result = DiffV1 {
+        settings: changed.into_iter().map(Into::into).collect(),
+        chains: of_chains.into_iter().map(ChainDifferenceV1::of).collect(),
+        ..DiffV1::of(a, b, comparison)
+    };
     let mut answer = answer::diff::of(&result, &summary);
     for (path, estate) in with_unread.iter().rev() {
         answer::uncertainty::qualify_comparison(&mut answer, path, estate);
     }
     answer::validation::add_changes(&mut answer, &unseen, &result);
+    write(args, answer, &result, io)
+}
+
+/// Compares settings and chains. There are no faults to try, because at least one estate has no cluster.
+fn compare_calls(args: &Args, a: (String, &Estate), b: (String, &Estate), io: &mut Io<'_>) -> Result<Exit, Error> {
+    let (differences, compared) = chains::compare(a.1, b.1);
+    let in_both = differences.iter().filter(|one| one.verdicts.iter().all(Option::is_some));
+    let result = DiffV1 {
+        schema: "diff/1",
+        kind: "estates",
+        compared,
+        same: compared - in_both.map(|one| &one.path).collect::<BTreeSet<_>>().len(),
+        settings: settings::differences(io.files.as_ref(), &a.0, &b.0).into_iter().map(Into::into).collect(),
+        chains: differences.into_iter().map(ChainDifferenceV1::of).collect(),
+        a: a.0,
+        b: b.0,
+        ..DiffV1::default()
+    };
+    write(args, answer::broken_chains::diff_without_cluster(&result), &result, io)
+}
+
+fn write(args: &Args, mut answer: AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
+    answer::broken_chains::add_to_diff(&mut answer, result);
     args.view.write(
         args.format,
         &answer,
-        || &result,
+        || result,
         (
             if result.settings.is_empty() { &["differences"] } else { SECTIONS },
             &|section, out| match section {
-                "settings" => render::diff::settings(&result, out),
-                _ => render::diff::render(&result, out),
+                "settings" => render::diff::settings(result, out),
+                _ => render::diff::render(result, out),
             },
         ),
         io,
@@ -122,7 +157,10 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
     if check::is_scenario_text(&text) {
         return simulate_scenario(name, io).map(DiffInput::Runs);
     }
-    let question = what_if::question(name, &[], None, io)?;
+    let question = match what_if::question(name, &[], None, io) {
+        Err(Error::NoCluster { .. }) => return Ok(DiffInput::WithoutCluster(Box::new(with_or_without_cluster(name, io)?.0))),
+        question => question?,
+    };
     Ok(DiffInput::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
 }
 

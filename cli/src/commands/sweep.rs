@@ -8,7 +8,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MOST_FAULTS, TooMany};
 use callboard_sim::sweep::{Mode, Settings, explore};
-use callboard_sim::verdict::SweepEvidence;
+use callboard_sim::verdict::{ChainSweep, SweepEvidence};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
@@ -232,6 +232,7 @@ fn search(
     let scenarios = counter_example_files(args, &path, &examples, io);
     let share_site = ShareSite::of(&vocabulary, &settings, &found, &io.stop);
     let groups = GroupSweep::of(&vocabulary, &settings, &io.stop);
+    let chains = ChainSweep::of(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
         path,
         classes,
@@ -242,6 +243,7 @@ fn search(
         found,
         evidence,
         groups,
+        chains,
         examples,
         scenarios,
         varied,

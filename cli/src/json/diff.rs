@@ -1,10 +1,15 @@
 //! `diff/1`: the JSON output of `diff`.
 
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+
+use callboard_sim::call_chain::ChainVerdict;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::difference::chains::ChainDifference;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
 use crate::analysis::difference::comparison::Comparison;
 
@@ -39,6 +44,36 @@ pub struct DiffV1 {
     /// The settings that two estates state differently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub settings: Vec<SettingV1>,
+    /// The chains of calls whose result differs, the worse ones first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub chains: Vec<ChainDifferenceV1>,
+}
+
+/// A chain of calls whose result differs.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct ChainDifferenceV1 {
+    /// The names of the client and the services.
+    pub path: Vec<String>,
+    /// Role to node; null for the owners that each estate states.
+    pub placement: Option<BTreeMap<String, String>>,
+    /// The verdict of `hop` in the first; null if it has no such chain.
+    pub a: Option<&'static str>,
+    /// The same in the second.
+    pub b: Option<&'static str>,
+    /// `worse`, `better` or `differs`.
+    pub direction: &'static str,
+}
+
+impl ChainDifferenceV1 {
+    pub(crate) fn of(difference: ChainDifference) -> Self {
+        let direction = match difference.direction() {
+            Ordering::Greater => "worse",
+            Ordering::Less => "better",
+            Ordering::Equal => "differs",
+        };
+        let [a, b] = difference.verdicts.map(|verdict| verdict.map(ChainVerdict::name));
+        ChainDifferenceV1 { path: difference.path, placement: difference.owners, a, b, direction }
+    }
 }
 
 /// A setting that differs between two estates.
@@ -120,6 +155,7 @@ impl DiffV1 {
             differences: differences.map(|(when, difference)| DifferenceV1::of(when, difference)).collect(),
             incomplete: found.incomplete,
             settings: Vec::new(),
+            chains: Vec::new(),
         }
     }
 }

@@ -29,7 +29,7 @@ pub struct ReasonV1 {
     /// The affected node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The affected client or network.
+    /// The affected client, network or chain of calls.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub object: Option<String>,
     /// The error number with which SQL Server refuses an action.
@@ -65,6 +65,8 @@ pub enum ReasonKind {
     NotSimulated,
     /// An assumed value influenced the result.
     Assumption,
+    /// A chain of calls that worked is `anonymous` or `refused` afterwards. `object` has the names on it.
+    ChainBroken,
 }
 
 impl ReasonV1 {
@@ -127,6 +129,10 @@ impl ReasonV1 {
         {
             add(AccessLost, Some(answer.verdict.name()), &[Object::Client(answer.client)]);
         }
+        for change in effects.broken_chains() {
+            let owner = change.placement.owner(change.moved[0]).map(node);
+            add(ChainBroken, Some(change.outcome.verdict.name()), &Vec::from_iter([role(change.moved[0])].into_iter().chain(owner)));
+        }
         if let Some(name) = effects.offline_cluster_name {
             add(ClusterNameOffline, None, &[resource(name)]);
         }
@@ -150,6 +156,10 @@ impl ReasonV1 {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
+        let chains = all.iter_mut().filter(|reason| reason.kind == ChainBroken);
+        for (reason, change) in chains.zip(effects.broken_chains()) {
+            reason.object = Some(change.route.path().collect::<Vec<_>>().join(" > "));
+        }
         let orders = all.iter_mut().filter(|reason| reason.kind == OrderFailed);
         orders.zip(&effects.failed_orders).for_each(|(reason, order)| reason.sql_error = order.sql_error());
         all
@@ -209,6 +219,7 @@ fn missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
         MissingEvidence::Registration(name) => ("dns-registration", vec![resource(name)]),
         MissingEvidence::SettingNotSimulated(of) => ("setting-not-simulated", vec![of]),
         MissingEvidence::NewError => ("new-error", vec![]),
+        MissingEvidence::Chain(one) => ("chain", vec![role(one)]),
         MissingEvidence::Replicas(group) => ("replicas", vec![resource(group)]),
         MissingEvidence::Suspect(one, on) => ("finding", vec![role(one), node(on)]),
     }

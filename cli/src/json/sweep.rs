@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use super::availability::DowntimeV1;
 use super::runs::{NOT_MODELLED, RecordV1, record};
+use super::chains::BrokenChainV1;
 use crate::analysis::sweep::SweepResult;
 
 /// The weak points and broken promises that `sweep` found.
@@ -57,6 +58,9 @@ pub struct SweepV1 {
     /// The cases in which availability groups with replicas stay down, those with a single fault first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub availability_groups: Vec<DowntimeV1>,
+    /// The chains of calls that work today, and are broken or unknown after a failover.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub broken_chains: Vec<BrokenChainV1>,
     /// The assumptions that influenced the sweep.
     pub assumptions: Vec<&'static str>,
     /// The assumptions for which another value changes a promise's result; null without `--assumptions`.
@@ -164,6 +168,7 @@ impl SweepV1 {
                 .map(|index| promise_result(sweep, index))
                 .collect(),
             points_of_failure: weak_points(sweep),
+            broken_chains: sweep.chains.breaks.iter().map(|one| BrokenChainV1::of(&sweep.vocabulary.estate, one)).collect(),
             availability_groups: sweep
                 .groups
                 .downtimes

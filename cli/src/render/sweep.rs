@@ -204,6 +204,10 @@ pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
             point.rules.join(",")
         )?;
     }
+    for broken in &answer.broken_chains {
+        let (chain, faults) = (quoted(&broken.chain.path.join(" > ")), broken.faults.len());
+        writeln!(out, "chain={chain} verdict={} faults={faults}", broken.chain.verdict)?;
+    }
     let (states, sequences, complete) = (answer.states, answer.sequences, answer.complete);
     writeln!(out, "states={states} sequences={sequences} memory={} complete={complete}", answer.memory_bytes)
 }

@@ -16,8 +16,10 @@ pub enum ChainAssumption {
     KernelMode(String),
     /// `account` has the SPNs of `service`.
     HasSpns { account: String, service: String },
-    /// The account is not listed, so it has no delegation settings and no SPNs beyond the default ones.
-    DefaultAccount(String),
+    /// The account is not listed, so it has no SPNs beyond the default ones.
+    NoFurtherSpns(String),
+    /// The account is not listed, so it may not delegate.
+    NoDelegationSettings(String),
     /// Credential Guard is off on the client, and its program forwards the TGT.
     ForwardsTgt(String),
     /// CredSSP is enabled at both ends of the call to the service.

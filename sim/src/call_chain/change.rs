@@ -120,6 +120,21 @@ impl Change {
         }
     }
 
+    /// Whether the change takes back an earlier one.
+    pub(super) fn reverses(&self, earlier: &Change) -> bool {
+        use AccountChange::{AddSpn, RemoveSpn};
+        match (self, earlier) {
+            (Change::Call(call, CallChange::ActAs(new)), Change::Call(other, CallChange::ActAs(old))) => {
+                call == other && new != old
+            }
+            (Change::Account(name, AddSpn(new)), Change::Account(other, RemoveSpn(old)))
+            | (Change::Account(name, RemoveSpn(new)), Change::Account(other, AddSpn(old))) => {
+                name.eq_ignore_ascii_case(other) && spn::same(new, old)
+            }
+            _ => false,
+        }
+    }
+
     /// Whether the change can alter the result of a route.
     pub(super) fn affects(&self, route: &Route) -> bool {
         match self {

@@ -65,6 +65,10 @@ impl<'a> Connection<'a> {
     /// Makes the call for the session `incoming`, and returns the session at the target.
     pub(super) fn open(&mut self, incoming: Logon) -> Result<Logon, Failure> {
         let logon = self.acting_logon(incoming)?;
+        let is_scoped = self.to.service.role.is_some() && self.to.row().is_scoped_to_network_name;
+        if is_scoped && self.call.host.as_deref().is_some_and(|host| self.route.context.is_node(host)) {
+            return Err(self.refused(Fault::CalledByNodeName));
+        }
         let arrived = self.authenticate(&logon)?;
         let local_name = logon.principal.local_name.filter(|_| self.outcome.is_local);
         self.outcome.arrives_as = Some(local_name.unwrap_or(logon.principal.name));
@@ -309,7 +313,7 @@ impl<'a> Connection<'a> {
         let key = self.to.key_account().ok_or(NoKerberos::ServiceHasNoKey)?;
         self.outcome.rules.extend(self.call.cname_of.as_ref().map(|_| "chains:C-11"));
         if self.spn_problem(&spn).is_some() {
-            self.assume_defaults_of(&key);
+            self.assume_if_unlisted(&key, ChainAssumption::NoFurtherSpns);
         }
         Ok(spn)
     }
@@ -361,9 +365,9 @@ impl<'a> Connection<'a> {
         }
     }
 
-    pub(super) fn assume_defaults_of(&mut self, account: &str) {
+    pub(super) fn assume_if_unlisted(&mut self, account: &str, assumption: fn(String) -> ChainAssumption) {
         if !self.route.context.lists(account) {
-            self.assumptions.push(ChainAssumption::DefaultAccount(account.to_owned()));
+            self.assumptions.push(assumption(account.to_owned()));
         }
     }
 

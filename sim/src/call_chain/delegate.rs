@@ -47,11 +47,15 @@ impl Connection<'_> {
         let passed_on = match credential {
             Credential::ForwardedTgt(tgt) => self.with_forwarded_tgt(from, tgt)?,
             _ => {
-                let ticket = self.with_constrained_delegation(from, user, credential)?;
-                if limit == Some(DelegationLimit::ConstrainedUndocumented) {
-                    return Err(self.uncertain(Uncertainty::UndocumentedDelegation));
+                let result = self.with_constrained_delegation(from, user, credential);
+                match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
+                    (Ok(_), true) => return Err(self.uncertain(Uncertainty::UndocumentedDelegation)),
+                    (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
+                        failure.causes.push(self.here(Fault::Uncertain(Uncertainty::UndocumentedDelegation)));
+                        return Err(failure);
+                    }
+                    (result, _) => Credential::ServiceTicket(result?, None),
                 }
-                Credential::ServiceTicket(ticket, None)
             }
         };
         self.assumptions.extend(self.to.browser_spn(self.call).map(ChainAssumption::BrowserService));
@@ -96,7 +100,7 @@ impl Connection<'_> {
                 Err(self.uncertain(Uncertainty::SourcesDifferOnShare))
             }
             Err(refusal) => {
-                self.assume_defaults_of(&attempt.requester);
+                self.assume_if_unlisted(&attempt.requester, ChainAssumption::NoDelegationSettings);
                 Err(self.fall_back(self.diagnose(&attempt, self.spn_problem(&spn), Some(refusal))))
             }
         }

@@ -1,26 +1,46 @@
-//! Finds the chains that work in one state of a cluster and not in a later one.
+//! Finds the chains that work with their roles on some nodes and not on others.
 
+use super::answer::MAX_SIMULATIONS;
 use super::follow::follow;
 use super::outcome::ChainOutcome;
 use super::route::{Route, routes_where};
 use crate::delegation::mode::Mode;
 use crate::model::call::CalledService;
 use crate::model::estate::Estate;
+use crate::model::ids::GroupId;
 use crate::second_hop::placement::Placement;
 use crate::world::World;
 
-/// A chain that no longer works for certain.
+/// A chain that worked, and is broken or unknown after a failover.
 #[derive(Debug, Clone)]
 pub struct ChainChange {
     /// The chain.
     pub route: Route,
     /// The owner nodes of its roles afterwards.
     pub placement: Placement,
-    /// The result afterwards: broken or unknown.
+    /// The roles whose owner has changed. Never empty.
+    pub moved: Vec<GroupId>,
+    /// The result afterwards.
     pub outcome: ChainOutcome,
 }
 
-/// The chains that work in `before`, and are broken or unknown in `after` because a role has another owner.
+impl ChainChange {
+    /// `None` if the chain works in `placement`.
+    fn of(route: &Route, before: &Placement, placement: Placement) -> Option<ChainChange> {
+        let outcome = follow(route, &placement, Mode::Windows);
+        let moved = placement.0.iter().filter(|owner| !before.0.contains(owner)).map(|(role, _)| *role).collect();
+        (!outcome.verdict.works()).then(|| ChainChange { route: route.clone(), placement, moved, outcome })
+    }
+
+    /// Whether both are the same result of the same chain, on whichever nodes.
+    pub fn is_like(&self, other: &ChainChange) -> bool {
+        let calls = |change: &ChainChange| change.route.legs.iter().map(|leg| leg.call.position).collect::<Vec<_>>();
+        self.outcome.is_same_result(&other.outcome) && calls(self) == calls(other)
+    }
+}
+
+/// The chains that work in `before`, and not in `after` because a role has another owner. A chain whose service is
+/// offline is left out: that is an outage, not a matter of credentials.
 pub fn worse_after(estate: &Estate, before: &World, after: &World) -> Vec<ChainChange> {
     let has_moved = |service: &CalledService| {
         service.role.is_some_and(|role| before.groups[role].owner != after.groups[role].owner)
@@ -29,14 +49,37 @@ pub fn worse_after(estate: &Estate, before: &World, after: &World) -> Vec<ChainC
         return Vec::new();
     }
     let change = |route: Route| {
-        let roles = route.roles();
-        let placement_in =
-            |world: &World| Placement(roles.iter().map(|role| (*role, world.groups[*role].owner)).collect());
-        let placement = placement_in(after);
-        let outcome = follow(&route, &placement, Mode::Windows);
-        let is_worse =
-            !outcome.verdict.works() && follow(&route, &placement_in(before), Mode::Windows).verdict.works();
-        is_worse.then_some(ChainChange { route, placement, outcome })
+        let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
+        let is_online = resources.all(|resource| after.serving(estate, resource));
+        let [earlier, later] = [before, after]
+            .map(|world| Placement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect()));
+        (is_online && works(&route, &earlier)).then(|| ChainChange::of(&route, &earlier, later))?
     };
     routes_where(estate, has_moved).into_iter().filter_map(change).collect()
+}
+
+/// The distinct bad results, on other possible owners, of the chains that work as the estate states them. The flag is
+/// false if some chain has too many placements to try.
+pub fn worse_elsewhere(estate: &Estate) -> (Vec<ChainChange>, bool) {
+    let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS);
+    for route in routes_where(estate, |service| service.role.is_some()) {
+        let stated = Placement::stated_for(estate, &route.roles());
+        if !works(&route, &stated) {
+            continue;
+        }
+        let placements = Placement::all_for(estate, &route.roles(), budget).unwrap_or_default();
+        is_complete &= !placements.is_empty();
+        budget -= placements.len();
+        let first = changes.len();
+        for change in placements.into_iter().filter_map(|placement| ChainChange::of(&route, &stated, placement)) {
+            if !changes[first..].iter().any(|known| change.is_like(known)) {
+                changes.push(change);
+            }
+        }
+    }
+    (changes, is_complete)
+}
+
+fn works(route: &Route, placement: &Placement) -> bool {
+    follow(route, placement, Mode::Windows).verdict.works()
 }

@@ -55,6 +55,8 @@ pub enum Fault {
     NoPasswordForCredSsp,
     /// The calling service does not impersonate by default, so its own account arrives.
     NotImpersonating,
+    /// A clustered share is called by the name of a node, under which it does not exist.
+    CalledByNodeName,
     /// The result cannot be determined.
     Uncertain(Uncertainty),
     /// The domain controller refuses for another reason.
@@ -146,6 +148,7 @@ impl Fault {
             Fault::AccountWithoutSpn { .. } => &["chains:C-07", "delegation:D-13"],
             Fault::DelegationUnsupported => &["chains:C-43"],
             Fault::NoPasswordForCredSsp => &["chains:C-45"],
+            Fault::CalledByNodeName => &["chains:C-23"],
             Fault::NotImpersonating => &["chains:C-03", "chains:C-16"],
             Fault::Uncertain(Uncertainty::UndocumentedDelegation) => &["chains:C-44"],
             Fault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => &["chains:C-12"],

@@ -5,9 +5,11 @@ use super::outcome::{ChainOutcome, ChainVerdict, HopProtocol};
 use super::route::Route;
 use crate::second_hop::placement::Placement;
 
-/// `chains:C-46`.
+/// The error for a share that does not exist under the name that was called (`chains:C-23`).
+const SHARE_NOT_FOUND: &str = "The network name cannot be found.";
+/// The error of WinRM for CredSSP without a `WSMAN` SPN (`chains:C-46`).
 const CREDSSP_WITHOUT_SPN: &str = "A computer policy does not allow the delegation of the user credentials to the target computer because the computer is not trusted. (0x803381A4)";
-/// `chains:C-56`.
+/// The error of MIT Kerberos for an SPN that no account has (`chains:C-56`).
 const UNKNOWN_SPN: &str = "Server not found in Kerberos database";
 
 pub(super) fn of(route: &Route, placement: &Placement, outcome: &ChainOutcome) -> Option<String> {
@@ -20,6 +22,7 @@ pub(super) fn of(route: &Route, placement: &Placement, outcome: &ChainOutcome) -
     let message = match (outcome.verdict, last) {
         (ChainVerdict::Anonymous, _) => messages.anonymous,
         (ChainVerdict::AsService, _) => messages.no_permission,
+        (ChainVerdict::Refused, Fault::CalledByNodeName) => SHARE_NOT_FOUND,
         (ChainVerdict::Refused, Fault::WrongKey { .. }) => messages.wrong_key,
         (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
             CREDSSP_WITHOUT_SPN

@@ -27,7 +27,7 @@ pub use answer::{ChainAnswer, MAX_REPAIRED, MAX_SIMULATIONS, Query, answers};
 pub use assumption::ChainAssumption;
 pub use change::{AccountChange, CallChange, Change, ClientChange, ServiceChange};
 pub use endpoint::Endpoint;
-pub use failover::{ChainChange, worse_after};
+pub use failover::{ChainChange, worse_after, worse_elsewhere};
 pub use fault::{Cause, Fault, MissingTicket, NoKerberos, NtlmBar, Uncertainty};
 pub use follow::follow;
 pub use outcome::{ChainOutcome, ChainVerdict, HopOutcome, HopProtocol};

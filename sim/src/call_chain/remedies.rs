@@ -26,10 +26,10 @@ pub enum Approach {
     Repair,
     /// Moves an SPN to the account that decrypts the tickets.
     MoveSpn,
-    /// Gives the service a host name of its own.
-    OwnHostName,
     /// Resource-based constrained delegation.
     ResourceBased,
+    /// Gives the service a host name of its own.
+    OwnHostName,
     /// Constrained delegation with protocol transition.
     AnyProtocol,
     /// Connects with the service's account, so the user does not arrive.
@@ -125,6 +125,7 @@ impl<'a> Site<'a> {
             Fault::NoPasswordForCredSsp => {
                 one(Approach::Repair, self.on_call(CallChange::Authenticate(Authentication::Negotiate)))
             }
+            Fault::CalledByNodeName => one(Approach::Repair, self.on_call(CallChange::UseHost(self.target().full_name()))),
             Fault::NotImpersonating => one(Approach::Repair, self.on_call(CallChange::ActAs(ActsAs::Caller))),
             Fault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => {
                 let change = |from: Endpoint<'_>| on_service(from, ServiceChange::UseAppPoolCredentials);
@@ -203,15 +204,13 @@ impl<'a> Site<'a> {
             spn.to_lowercase().starts_with(&class)
                 && host_of(spn) == Some(short_name(to.computer).to_lowercase())
         };
-        let mut changes = vec![on_service(to, ServiceChange::RunAs(identity.clone()))];
-        for spn in self.route.directory.account(key).iter().flat_map(|old| &old.spns).filter(is_of_node) {
-            changes.push(on_account(key, AccountChange::RemoveSpn(spn.clone())));
-            changes.push(on_account(owner, AccountChange::AddSpn(spn.clone())));
-        }
-        changes
+        let spns = self.route.directory.account(key).into_iter().flat_map(|old| &old.spns).filter(is_of_node);
+        let run_as = on_service(to, ServiceChange::RunAs(identity.clone()));
+        [run_as].into_iter().chain(move_spns(spns.cloned(), key, owner)).collect()
     }
 
-    /// `chains:C-41`.
+    /// Asks for the SPN with the port, which the computer can have while another account has the plain one
+    /// (`chains:C-41`).
     fn with_port(self) -> Remedy {
         let mut call = self.route.legs[self.hop].call.clone();
         call.include_port_in_spn = true;
@@ -261,7 +260,7 @@ impl<'a> Site<'a> {
         all
     }
 
-    /// `chains:C-21`, `C-22`.
+    /// The ways to reach a share from a service under a domain account (`chains:C-21`, `C-22`).
     fn for_share(self, computer: &str) -> Vec<Remedy> {
         let mut all = self.permissions(computer);
         // A list with "Kerberos only" does not help while the service keeps its own account.
@@ -275,11 +274,8 @@ impl<'a> Site<'a> {
         if let Some(from) = self.caller().filter(|from| from.service.role.is_none()) {
             // The SPNs must move with the service, or the previous hop breaks.
             let old = from.network_account().unwrap_or_default();
-            let mut changes = vec![run_as_computer(from)];
-            for spn in from.default_spns().into_iter().filter(|spn| self.is_registered_for(spn, &old)) {
-                changes.push(on_account(&old, AccountChange::RemoveSpn(spn.clone())));
-                changes.push(on_account(computer, AccountChange::AddSpn(spn)));
-            }
+            let spns = from.default_spns().into_iter().filter(|spn| self.is_registered_for(spn, &old));
+            let changes = [run_as_computer(from)].into_iter().chain(move_spns(spns, &old, computer));
             all.push(remedy(Approach::Repair, changes));
         }
         all
@@ -403,6 +399,13 @@ impl<'a> Site<'a> {
 
 fn on_service(endpoint: Endpoint<'_>, change: ServiceChange) -> Change {
     Change::Service(endpoint.service.name.clone(), change)
+}
+
+/// An SPN must be removed before another account can get it.
+fn move_spns(spns: impl Iterator<Item = String>, from: &str, to: &str) -> Vec<Change> {
+    let spns: Vec<String> = spns.collect();
+    let removals = spns.iter().map(|spn| on_account(from, AccountChange::RemoveSpn(spn.clone())));
+    removals.chain(spns.iter().map(|spn| on_account(to, AccountChange::AddSpn(spn.clone())))).collect()
 }
 
 fn run_as_computer(endpoint: Endpoint<'_>) -> Change {

@@ -64,10 +64,14 @@ struct Draft {
 }
 
 impl Draft {
-    /// Applies the changes that were not made yet. `None` if there are none, because the search then runs in a circle.
+    /// Applies the changes that were not made yet. `None` if there are none or one reverses an earlier change, because
+    /// the search then runs in a circle.
     fn with(mut self, approach: Approach, changes: &[Change]) -> Option<Draft> {
         let before = self.changes.len();
         for change in changes {
+            if self.changes.iter().any(|earlier| change.reverses(earlier)) {
+                return None;
+            }
             if !self.changes.contains(change) {
                 change.apply(&mut self.route);
                 self.changes.push(change.clone());

@@ -9,7 +9,7 @@ use crate::delegation::account::Account;
 use crate::delegation::directory::Directory;
 use crate::delegation::policy::DomainPolicy;
 use crate::delegation::spn;
-use crate::model::call::{Call, CallGraph, CalledService, Caller, Origin};
+use crate::model::call::{Call, CallGraph, CalledService, Caller, Origin, short_name};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, Id};
 use crate::second_hop::placement::Placement;
@@ -64,6 +64,10 @@ impl Context {
             with_spns: stated().filter(|one| one.spns.is_some()).map(|one| one.name.to_lowercase()).collect(),
             directory_is_partial: estate.unknown.iter().any(|fact| fact.key == "directory"),
         }
+    }
+
+    pub(super) fn is_node(&self, host: &str) -> bool {
+        self.nodes.iter().any(|node| short_name(node).eq_ignore_ascii_case(short_name(host)))
     }
 
     pub(super) fn lists(&self, account: &str) -> bool {

@@ -37,7 +37,7 @@ pub struct DelegationRule {
 
 /// The rule of that id.
 pub fn by_id(id: &str) -> Option<&'static DelegationRule> {
-    RULES.iter().chain(DIRECTORY_RULES).find(|rule| rule.id == id)
+    RULES.iter().chain(DIRECTORY_RULES).chain(CHAIN_RULES).find(|rule| rule.id == id)
 }
 
 const fn rule(id: &'static str, mark: Mark, standing: Standing, says: &'static str) -> DelegationRule {
@@ -121,4 +121,47 @@ pub const DIRECTORY_RULES: &[DelegationRule] = &[
     rule("chains:C-86", Documented, Carried, "after KDC_ERR_ETYPE_NOSUPP, some clients continue with NTLM and the next server sees ANONYMOUS LOGON"),
     rule("chains:C-87", Documented, Carried, "each domain controller decides by its own update level, so a connection can work and fail by turns"),
     rule("chains:C-90", Inferred, Decides, "if the domain blocks NTLM, a connection without a Kerberos ticket fails instead of falling back"),
+];
+
+/// The rules about particular kinds of service in a chain of calls.
+#[rustfmt::skip]
+pub const CHAIN_RULES: &[DelegationRule] = &[
+    rule("chains:C-01", Documented, Holds, "each kind of service has its own SPN class, and a computer's HOST/ SPNs cover only some of them"),
+    rule("chains:C-02", Documented, Decides, "built-in and virtual accounts use the computer account on the network; LocalService is anonymous"),
+    rule("chains:C-03", Documented, Decides, "if a computer account arrives, the program did not try to delegate"),
+    rule("chains:C-04", Documented, Decides, "both hops need Kerberos, unless protocol transition makes up for the first"),
+    rule("chains:C-05", Documented, Decides, "sensitive accounts and Protected Users cannot be delegated in any way"),
+    rule("chains:C-06", Documented, Carried, "only resource-based delegation crosses domains and forests; callboard simulates one domain"),
+    rule("chains:C-07", Documented, Decides, "an account needs an SPN to delegate"),
+    rule("chains:C-08", Documented, Carried, "a change takes effect after a restart of the service and a purge of the tickets"),
+    rule("chains:C-10", Documented, Decides, "a browser asks for HTTP/ and the host of the URL, without the port; an IP address gives NTLM"),
+    rule("chains:C-11", Documented, Decides, "for a CNAME, a browser asks for the name that it points to"),
+    rule("chains:C-12", Documented, Decides, "in kernel mode, IIS decrypts tickets with the computer's key unless useAppPoolCredentials is set"),
+    rule("chains:C-13", Documented, Decides, "a call within one computer does not use Kerberos"),
+    rule("chains:C-14", Documented, Decides, "Edge forwards no TGT unless a policy names the site"),
+    rule("chains:C-16", Documented, Decides, "ASP.NET Core does not impersonate by default"),
+    rule("chains:C-20", Inferred, Decides, "the file client requests delegated tickets as the computer"),
+    rule("chains:C-21", Documented, Decides, "a list on a service's domain account does not reach a share; the computer account needs one"),
+    rule("chains:C-22", Documented, Decides, "for resource-based delegation, a file server lists the calling computer, not the service's account"),
+    rule("chains:C-23", Inferred, Decides, "a clustered share exists only under the network name of its role"),
+    rule("chains:C-30", Documented, Decides, "BULK INSERT opens a file as the user for a Windows login, and as the service for a SQL login"),
+    rule("chains:C-31", Documented, Decides, "a linked server needs delegation for the current security context, and none for a SQL login"),
+    rule("chains:C-32", Documented, Decides, "a SQL Server client asks for the full DNS name and the port"),
+    rule("chains:C-34", Documented, Holds, "all replicas need the one account that has the SPN of the listener"),
+    rule("chains:C-35", Documented, Decides, "behind constrained delegation no TGT arrives, so every later hop must be constrained too"),
+    rule("chains:C-40", Documented, Decides, "a remoting client asks for HTTP/ and the name as typed, and the computer's key decrypts the ticket"),
+    rule("chains:C-41", Documented, Holds, "if a service account has the HTTP SPN of a computer, remoting to it fails with 0x80090322"),
+    rule("chains:C-43", Documented, Decides, "no kind of Kerberos delegation supports a second hop to WinRM"),
+    rule("chains:C-44", Inferred, Decides, "no source says that constrained delegation works from a remote session to SQL Server"),
+    rule("chains:C-45", Documented, Decides, "CredSSP sends the password to the server, and does not work for Protected Users"),
+    rule("chains:C-46", Documented, Decides, "CredSSP needs the WSMAN SPN of the server, which HOST/ does not cover"),
+    rule("chains:C-51", Documented, Decides, "a Linux client needs a forwardable ticket before it can be delegated"),
+    rule("chains:C-52", Documented, Decides, "MIT clients forward the TGT to any server if they are told to, trusted for delegation or not"),
+    rule("chains:C-54", Documented, Decides, "some client libraries never forward a TGT"),
+    rule("chains:C-56", Documented, Carried, "MIT clients may ask for the name that a reverse lookup gives; state that name as the host"),
+    rule("chains:C-60", Documented, Decides, "under a domain account, setup lets a report server accept only NTLM"),
+    rule("chains:C-61", Documented, Decides, "the account of a report server needs the HTTP SPN of its host, without the port"),
+    rule("chains:C-62", Documented, Decides, "Analysis Services needs MSOLAPSvc.3, and a named instance also MSOLAPDisco.3 on the computer account"),
+    rule("chains:C-70", Documented, Decides, "a reverse proxy has no ticket of the user, so it needs protocol transition"),
+    rule("chains:C-73", Documented, Decides, "a reverse proxy that gets no ticket refuses the user instead of connecting anonymously"),
 ];

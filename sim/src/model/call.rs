@@ -1,6 +1,8 @@
 //! Clients, services, and the calls between them.
 
-use super::ids::{GroupId, Id, NodeId};
+use std::collections::BTreeSet;
+
+use super::ids::{GroupId, Id, NodeId, ResourceId};
 use super::service_type::{Accepts, ServiceType};
 use crate::delegation::hop;
 
@@ -95,6 +97,8 @@ pub struct CalledService {
     pub host: String,
     /// The role that it runs in, if it is clustered.
     pub role: Option<GroupId>,
+    /// The resource that runs it, if it is clustered.
+    pub resource: Option<ResourceId>,
     /// Whether `host` is the listener of an availability group, whose SPNs nobody registers automatically.
     pub is_listener: bool,
     /// Its account on each node, in the order of their ids; a single entry holds for every computer.
@@ -198,6 +202,19 @@ impl CallGraph {
     pub fn calls_from(&self, origin: Origin) -> &[Call] {
         let start = self.calls.partition_point(|call| call.from < origin);
         &self.calls[start..self.calls.partition_point(|call| call.from <= origin)]
+    }
+
+    /// For each clustered service, its role and those of all services that it calls, directly or not.
+    pub fn roles_on_one_chain(&self) -> impl Iterator<Item = Vec<GroupId>> {
+        let downstream = |start: usize| {
+            let (mut reached, mut open) = (BTreeSet::from([start]), vec![start]);
+            while let Some(service) = open.pop() {
+                let targets = self.calls_from(Origin::Service(service)).iter().map(|call| call.to);
+                open.extend(targets.filter(|target| reached.insert(*target)));
+            }
+            reached.into_iter().filter_map(|service| self.services[service].role).collect()
+        };
+        (0..self.services.len()).filter(|service| self.services[*service].role.is_some()).map(downstream)
     }
 
     /// The roles that run a service, possibly repeated.

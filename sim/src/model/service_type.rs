@@ -122,6 +122,8 @@ pub struct ServiceTypeRow {
     pub key: TicketKey,
     /// Whether the caller's computer account requests delegated tickets for it, whatever program calls (`chains:C-20`).
     pub is_called_by_system: bool,
+    /// Whether, in a cluster, it exists only under the network name of its role (`chains:C-23`).
+    pub is_scoped_to_network_name: bool,
     /// The default protocols.
     pub accepts: Accepts,
     /// The default protocols under a domain account, if they differ (`chains:C-60`).
@@ -143,8 +145,8 @@ pub struct ServiceTypeRow {
     /// The messages with which it reports that it could not act as its caller, by the type of the target. `None`
     /// matches every type, and `{message}` stands for the message of the target.
     pub reports: &'static [(Option<ServiceType>, &'static str)],
-    /// The thing to restart after a change, in words.
-    pub restart: &'static str,
+    /// The part of it to restart after a change; `None` for the whole service.
+    pub restart: Option<&'static str>,
     /// The rules that describe it.
     pub rules: &'static [&'static str],
 }
@@ -170,6 +172,7 @@ const OTHER: ServiceTypeRow = ServiceTypeRow {
     browser_class: None,
     key: TicketKey::ServiceAccount,
     is_called_by_system: false,
+    is_scoped_to_network_name: false,
     accepts: Accepts::Negotiate,
     accepts_under_domain_account: None,
     impersonates: true,
@@ -186,7 +189,7 @@ const OTHER: ServiceTypeRow = ServiceTypeRow {
         no_permission: ACCESS_DENIED,
     },
     reports: &[],
-    restart: "the service",
+    restart: None,
     rules: &["chains:C-01"],
 };
 
@@ -209,7 +212,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         service_type: ServiceType::Iis,
         name: "iis",
         key: TicketKey::KernelMode,
-        restart: "the application pool",
+        restart: Some("the application pool"),
         rules: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER
     },
@@ -218,7 +221,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         name: "aspnet-core",
         key: TicketKey::KernelMode,
         impersonates: false,
-        restart: "the application pool",
+        restart: Some("the application pool"),
         rules: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER
     },
@@ -250,7 +253,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
                 "Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.",
             ),
         ],
-        restart: "the remote session",
+        restart: Some("the sessions"),
         rules: &["chains:C-40"],
         ..OTHER
     },
@@ -274,7 +277,6 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
             Some(ServiceType::FileShare),
             r#"Cannot bulk load because the file "\\{host}\..." could not be opened. Operating system error code 5(Access is denied.)."#,
         )],
-        restart: "SQL Server",
         rules: &["chains:C-32", "delegation:D-35"],
         ..OTHER
     },
@@ -286,6 +288,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         spn_suffix: SpnSuffix::Never,
         key: TicketKey::Computer,
         is_called_by_system: true,
+        is_scoped_to_network_name: true,
         messages: Messages { wrong_key: "The target account name is incorrect.", ..OTHER.messages },
         ..OTHER
     },
@@ -301,7 +304,6 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
             ),
             (None, "(rsErrorOpeningConnection) {message}"),
         ],
-        restart: "the report server",
         rules: &["chains:C-61"],
         ..WEB_SERVER
     },
@@ -315,7 +317,6 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
             anonymous: "An existing connection was forcibly closed by the remote host.",
             ..OTHER.messages
         },
-        restart: "Analysis Services",
         rules: &["chains:C-62"],
         ..OTHER
     },
@@ -327,7 +328,6 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         can_call_as_itself: false,
         can_store_login: false,
         reports: &[(None, "Incorrect Kerberos constrained delegation configuration.")],
-        restart: "the proxy",
         rules: &["chains:C-70"],
         ..WEB_SERVER
     },

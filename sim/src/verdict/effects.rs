@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::availability::AvailabilityEffects;
 use super::causes::{self, OfflineCause, ResourceFailure};
 use super::orders::{self, FailedOrder, OrderFailure};
+use crate::call_chain::{ChainChange, worse_after};
 use crate::chain::ChainOutcome;
 use crate::decisions::clients::{self, Answer};
 use crate::decisions::quiescence::{self, Quiescence};
@@ -95,6 +96,8 @@ pub struct Effects {
     pub missing_evidence: Vec<MissingEvidence>,
     /// Wrong configurations, overloads, broken promises and risks.
     pub aftermath: Aftermath,
+    /// The chains of calls that worked before and are broken or unknown at the end, the broken ones first.
+    pub chains: Vec<ChainChange>,
 }
 
 /// A role that is offline at the end of a run.
@@ -144,6 +147,8 @@ pub enum MissingEvidence {
     NewError,
     /// This availability group changes its node, and the estate does not show where it may go.
     Replicas(ResourceId),
+    /// It is unknown whether a chain of calls through this role works on its new node.
+    Chain(GroupId),
 }
 
 /// An object that a run harms. Runs are compared by their sets of harms.
@@ -184,6 +189,7 @@ impl Effects {
             failed_orders: orders::failed(run, states),
             failed_attempts: failed_attempts(run, &roles),
             lost_access: Vec::new(),
+            chains: worse_after(run.estate(), run.before(), run.last()),
             requests: requests(run),
             readdressed: run
                 .outages()
@@ -197,6 +203,7 @@ impl Effects {
             roles,
             aftermath,
         };
+        effects.chains.sort_by_key(|change| !change.outcome.verdict.is_broken());
         effects.lost_access = effects.lost_access(run);
         effects.missing_evidence = effects.missing_evidence(run, suspects);
         effects
@@ -208,7 +215,13 @@ impl Effects {
             || self.cluster_stop == Some(ClusterStop::Lasting)
             || !self.failed_orders.is_empty()
             || !self.lost_access.is_empty()
+            || self.broken_chains().next().is_some()
             || self.requests.iter().any(|answer| answer.verdict.is_refusal())
+    }
+
+    /// The chains of calls that worked before and are certain to fail at the end.
+    pub fn broken_chains(&self) -> impl Iterator<Item = &ChainChange> {
+        self.chains.iter().filter(|change| change.outcome.verdict.is_broken())
     }
 
     /// Whether an SSIS service comes online with a wrong configuration at any time.
@@ -229,12 +242,13 @@ impl Effects {
         own.failed_orders.extend(
             self.failed_orders.iter().filter(|one| harm_of(estate, one) == Harm::Role(role)).cloned(),
         );
+        own.chains.extend(self.chains.iter().filter(|change| change.moved.contains(&role)).cloned());
         own.failed_attempts.extend(self.failed_attempts.iter().filter(|one| is_own(one.resource)));
         own.aftermath
             .wrong_starts
             .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
-            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) => of == role,
+            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) | MissingEvidence::Chain(of) => of == role,
             MissingEvidence::Configuration(of, _)
             | MissingEvidence::Registration(of)
             | MissingEvidence::Replicas(of) => is_own(of),
@@ -253,6 +267,7 @@ impl Effects {
         harms.extend(self.failed_orders.iter().map(|order| harm_of(estate, order)));
         let losses = self.availability.losses();
         harms.extend(losses.map(|one| Harm::Data(estate.resources[one.availability_group].group)));
+        harms.extend(self.broken_chains().flat_map(|change| &change.moved).copied().map(Harm::Role));
         harms.extend(refusals.map(|answer| Harm::Client(answer.client)));
         harms
     }
@@ -313,6 +328,8 @@ impl Effects {
             }
             _ => None,
         }));
+        let uncertain = self.chains.iter().filter(|change| !change.outcome.verdict.is_broken());
+        all.extend(uncertain.map(|change| MissingEvidence::Chain(change.moved[0])));
         all.extend(self.availability.unplaced.iter().copied().map(MissingEvidence::Replicas));
         all.extend(run.is_unfinished().then_some(MissingEvidence::Unfinished));
         let mut distinct = Vec::new();

@@ -7,6 +7,7 @@
 mod assessment;
 pub mod availability;
 mod causes;
+mod chain_sweep;
 mod effects;
 mod evidence;
 mod next_failure;
@@ -19,6 +20,7 @@ mod variants;
 
 pub use assessment::{Assessment, Concerns, DecidingChoice, Options};
 pub use causes::{OfflineCause, ResourceFailure};
+pub use chain_sweep::{ChainBreak, ChainSweep};
 pub use effects::{ClusterStop, Effects, LostRole, MissingEvidence};
 pub use evidence::{SweepEvidence, lacks_quorum, unread_facts};
 pub use orders::{FailedOrder, OrderCause, OrderFailure};

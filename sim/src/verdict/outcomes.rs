@@ -123,5 +123,6 @@ pub(super) fn nodes_differ(estate: &Estate) -> bool {
     };
     estate.cluster.enforced_anti_affinity
         || !estate.intended.is_empty()
+        || estate.calls.roles().next().is_some()
         || estate.resources.iter().any(differs)
 }

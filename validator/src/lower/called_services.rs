@@ -45,6 +45,7 @@ impl Lowering<'_, '_> {
             service_type,
             host: self.host_name(&document.computer).unwrap_or_default(),
             role: None,
+            resource: None,
             is_listener: false,
             identities: vec![Identity::COMPUTER],
             identity_is_assumed: true,
@@ -154,7 +155,7 @@ impl Lowering<'_, '_> {
             });
         service.identities = identities.collect();
         service.identity_is_assumed = !is_sql_server && shared.is_none();
-        (service.host, service.role) = (host, Some(resource.group));
+        (service.host, service.role, service.resource) = (host, Some(resource.group), Some(id));
         Some(())
     }
 

@@ -68,7 +68,7 @@ impl FixV1 {
             verdict: fix.outcome.verdict.name(),
             arrives_as: fix.outcome.arrives_as().map(str::to_owned),
             weakens_security: fix.approach.weakens_security(),
-            cautions: cautions(fix),
+            cautions: target.effect_on_remoting(&fix.changes).into_iter().chain(cautions(fix)).collect(),
             afterwards: target.afterwards(&fix.changes),
             breaks: fix.breaks.clone(),
             edits: edits::of(&fix.route, &fix.changes),
@@ -282,6 +282,25 @@ impl<'a> FixedChain<'a> {
         step(sentence, [])
     }
 
+    /// Remoting asks for the same `HTTP` SPN as a web site under the computer's name, whether or not the estate
+    /// lists it (`chains:C-41`).
+    fn effect_on_remoting(self, changes: &[Change]) -> Option<String> {
+        let taken = (0..self.route.legs.len()).map(|hop| self.endpoint(hop)).find(|endpoint| {
+            let own = format!("HTTP/{}", endpoint.full_name());
+            changes.iter().any(|change| match change {
+                Change::Account(name, AccountChange::AddSpn(spn)) => {
+                    spn.eq_ignore_ascii_case(&own) && !is_computer(self.route, name)
+                }
+                _ => false,
+            })
+        })?;
+        Some(format!(
+            "PowerShell remoting to {} then needs -IncludePortInSPN. A host name of its own for {} avoids that.",
+            host(short_name(taken.computer)),
+            name(&taken.service.name)
+        ))
+    }
+
     /// Tickets and refusals are cached, so a change shows only after this (`chains:C-08`).
     fn afterwards(self, changes: &[Change]) -> Option<String> {
         let in_directory = changes.iter().any(|change| matches!(change, Change::Account(..)));
@@ -308,7 +327,8 @@ impl<'a> FixedChain<'a> {
                 _ => false,
             });
             if needs_restart || in_directory && !is_last {
-                restarted.push(format!("{} of {}", endpoint.row().restart, name(&leg.service.name)));
+                let part = endpoint.row().restart.map(|part| format!("{part} of "));
+                restarted.push(part.unwrap_or_default() + &name(&leg.service.name));
             }
         }
         purged.dedup();

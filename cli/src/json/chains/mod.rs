@@ -10,6 +10,8 @@ use callboard_sim::call_chain::{ChainAnswer, ChainOutcome, ChainVerdict, HopOutc
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::placement::Placement;
+use callboard_sim::verdict::ChainBreak;
+use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -96,6 +98,25 @@ pub struct ChainBeforeV1 {
     /// `verdict` as a type.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
+}
+
+/// A chain that works today and not after a failover.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct BrokenChainV1 {
+    /// The single faults that can lead to it, as lines of a script. Empty if it takes a move or several faults.
+    pub faults: Vec<String>,
+    /// The chain after the failover. `hop` has its fixes.
+    pub chain: ChainV1,
+}
+
+impl BrokenChainV1 {
+    pub(super) fn of(estate: &Estate, ChainBreak { change, faults }: &ChainBreak) -> BrokenChainV1 {
+        let chain = ChainV1::without_fixes(estate, &change.route, &change.placement, &change.outcome);
+        BrokenChainV1 {
+            faults: faults.iter().map(|fault| written::line(estate, fault)).collect(),
+            chain: ChainV1 { after_failover: true, ..chain },
+        }
+    }
 }
 
 impl ChainV1 {

@@ -166,6 +166,7 @@ impl Wording<'_> {
             Fault::NotImpersonating => {
                 format!("{from} does not impersonate its callers, so it never tries to delegate.")
             }
+            Fault::CalledByNodeName => format!("{to} exists only under the network name of its role, not under that of a node."),
             Fault::Uncertain(uncertainty) => self.uncertainty(*hop, uncertainty),
             Fault::Other(refusal) => format!("The domain controller refuses the ticket: {}.", refusal.why),
         }
@@ -217,7 +218,7 @@ impl Wording<'_> {
         let (from, to) = (origin(self.route, hop), self.target(hop));
         match uncertainty {
             Uncertainty::UndocumentedDelegation => {
-                "The directory allows it, but no source says that constrained delegation works from a remote session to SQL Server.".to_owned()
+                "No source says that constrained delegation works from a remote session to SQL Server, even if it is allowed.".to_owned()
             }
             Uncertainty::KernelModeWithDomainAccount => format!(
                 "{from} runs as a domain account, and kernel mode decrypts tickets as the computer. Microsoft does not document which of the two delegates."
@@ -255,8 +256,9 @@ impl Wording<'_> {
             ChainAssumption::HasSpns { account, service } => {
                 format!("{} has the SPNs of {}", self.account(account), name(service))
             }
-            ChainAssumption::DefaultAccount(account) => {
-                format!("nobody has added SPNs or delegation settings to {}", self.account(account))
+            ChainAssumption::NoFurtherSpns(account) => format!("nobody has added an SPN to {}", self.account(account)),
+            ChainAssumption::NoDelegationSettings(account) => {
+                format!("{} has no delegation settings", self.account(account))
             }
             ChainAssumption::ForwardsTgt(client) => format!(
                 "{} forwards the TGT, which Edge without a policy and Credential Guard (default in Windows 11) prevent",
