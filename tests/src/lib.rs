@@ -2,6 +2,7 @@
 
 pub mod big_estate;
 pub mod cases;
+pub mod chains;
 pub mod changes;
 pub mod command_sequences;
 pub mod contained;

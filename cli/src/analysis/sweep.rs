@@ -9,8 +9,8 @@ use callboard_sim::model::scenario::{Action, Scenario, ScriptStep};
 use callboard_sim::sweep::assumptions::{Combination, Varied, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
-use callboard_sim::verdict::{ChainSweep, SweepEvidence};
 use callboard_sim::verdict::availability::GroupSweep;
+use callboard_sim::verdict::{ChainSweep, SweepEvidence};
 use callboard_validator::check;
 use callboard_validator::files::Files;
 

@@ -35,7 +35,12 @@ fn advice(file: &str) -> String {
 }
 
 /// The effects of a run on chains, as clauses. Adds what to do.
-pub(super) fn effects(answer: &mut AnswerV1, file: &str, estate: &Estate, changes: &[ChainChange]) -> Vec<String> {
+pub(super) fn effects(
+    answer: &mut AnswerV1,
+    file: &str,
+    estate: &Estate,
+    changes: &[ChainChange],
+) -> Vec<String> {
     let Some(first) = changes.first() else { return Vec::new() };
     let mut clauses = vec![format!("{}: {}", effect(first), clause(estate, first))];
     clauses.extend(worded(estate, first).causes.into_iter().take(1));
@@ -54,17 +59,25 @@ pub(super) fn add_to_sweep(answer: &mut AnswerV1, file: &str, estate: &Estate, s
             [] if sweep.has_untried_faults => "After a failover".to_owned(),
             [] => "After a move or several faults".to_owned(),
             [only] => format!("If {}", describe_action(estate, only)),
-            [first, others @ ..] => format!("If {} (or after {})", describe_action(estate, first), plural(others.len(), "other fault")),
+            [first, others @ ..] => format!(
+                "If {} (or after {})",
+                describe_action(estate, first),
+                plural(others.len(), "other fault")
+            ),
         };
-        answer.sentences.push(format!("{condition}, {}: {}.", effect(&found.change), clause(estate, &found.change)));
+        answer.sentences.push(format!(
+            "{condition}, {}: {}.",
+            effect(&found.change),
+            clause(estate, &found.change)
+        ));
     }
     if let more @ 1.. = sweep.breaks.len().saturating_sub(MAX_LISTED) {
         answer.sentences.push(format!("`callboard hop` shows {}.", plural(more, "more such case")));
     }
     answer.to_do.extend((!sweep.breaks.is_empty()).then(|| advice(file)));
-    answer.unknown.extend(
-        sweep.has_untried_placements.then(|| "whether each chain of calls works on every node; there are too many placements to try".to_owned()),
-    );
+    answer.unknown.extend(sweep.has_untried_placements.then(|| {
+        "whether each chain of calls works on every node; there are too many placements to try".to_owned()
+    }));
 }
 
 /// The answer of `diff` for estates of which at least one has no cluster.
@@ -72,7 +85,10 @@ pub(crate) fn diff_without_cluster(diff: &DiffV1) -> AnswerV1 {
     let (a, b) = (&diff.a, &diff.b);
     let mut answer = AnswerV1::new(match diff.settings.is_empty() {
         true => format!("No difference between {a} and {b}."),
-        false => format!("{b} has other settings than {a}, and the same results in {}.", plural(diff.compared, "chain")),
+        false => format!(
+            "{b} has other settings than {a}, and the same results in {}.",
+            plural(diff.compared, "chain")
+        ),
     });
     answer.sentences.extend(super::diff::describe_settings(&diff.settings));
     answer.basis = simulated_from("both files");
@@ -100,13 +116,16 @@ pub(crate) fn add_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
     let replaced = usize::from(diff.differences.is_empty());
     answer.sentences.splice(..replaced, std::iter::once(lead).chain(lines));
     if worse > 0 {
-        answer.to_do.insert(0, format!("See why before you make this change: callboard hop {}", argument(&diff.b)));
+        answer
+            .to_do
+            .insert(0, format!("See why before you make this change: callboard hop {}", argument(&diff.b)));
     }
 }
 
 fn difference(chain: &ChainDifferenceV1) -> String {
     let owners = chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", name(role)));
-    let place = chain.placement.as_ref().map(|_| format!(", with {}", list(owners, "and"))).unwrap_or_default();
+    let place =
+        chain.placement.as_ref().map(|_| format!(", with {}", list(owners, "and"))).unwrap_or_default();
     let [a, b] = [chain.a, chain.b].map(|verdict| verdict.unwrap_or("no such chain").replace('-', " "));
     format!("{}: {}{place}: {a} -> {b}", chain.direction, path(chain.path.iter().map(String::as_str)))
 }

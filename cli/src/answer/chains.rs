@@ -141,7 +141,8 @@ fn to_do(chain: &ChainV1) -> Vec<String> {
 
 /// A further fix in one line, without the steps at its start that it shares with the first.
 fn alternative(chain: &ChainV1, first: &FixV1, fix: &FixV1) -> String {
-    let shared = first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
+    let shared =
+        first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
     let replaces_last = shared > 0 && shared + 1 == first.steps.len() && shared < fix.steps.len();
     let mut line = format!(
         "Or{}{}:",

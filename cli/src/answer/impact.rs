@@ -92,7 +92,12 @@ impl AssessedRun<'_> {
         draft.add_wrong_configurations();
         draft.add_failed_orders();
         draft.add_lost_access();
-        draft.effects.extend(super::broken_chains::effects(&mut draft.answer, self.path, estate, &run.chains));
+        draft.effects.extend(super::broken_chains::effects(
+            &mut draft.answer,
+            self.path,
+            estate,
+            &run.chains,
+        ));
         draft.effects.extend(uncertainty::add_missing_evidence(self, &mut draft.answer));
         draft.add_interruptions();
         if draft.effects.len() == before_effects && run.cluster_stop.is_none() && run.requests.is_empty() {

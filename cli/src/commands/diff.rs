@@ -112,7 +112,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Compares settings and chains. There are no faults to try, because at least one estate has no cluster.
-fn compare_calls(args: &Args, a: (String, &Estate), b: (String, &Estate), io: &mut Io<'_>) -> Result<Exit, Error> {
+fn compare_calls(
+    args: &Args,
+    a: (String, &Estate),
+    b: (String, &Estate),
+    io: &mut Io<'_>,
+) -> Result<Exit, Error> {
     let (differences, compared) = chains::compare(a.1, b.1);
     let in_both = differences.iter().filter(|one| one.verdicts.iter().all(Option::is_some));
     let result = DiffV1 {
@@ -158,7 +163,9 @@ fn read(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
         return simulate_scenario(name, io).map(DiffInput::Runs);
     }
     let question = match what_if::question(name, &[], None, io) {
-        Err(Error::NoCluster { .. }) => return Ok(DiffInput::WithoutCluster(Box::new(with_or_without_cluster(name, io)?.0))),
+        Err(Error::NoCluster { .. }) => {
+            return Ok(DiffInput::WithoutCluster(Box::new(with_or_without_cluster(name, io)?.0)));
+        }
         question => question?,
     };
     Ok(DiffInput::Estate(Box::new(question.chain.scenario.estate), question.report.findings))

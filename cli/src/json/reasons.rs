@@ -131,7 +131,11 @@ impl ReasonV1 {
         }
         for change in effects.broken_chains() {
             let owner = change.placement.owner(change.moved[0]).map(node);
-            add(ChainBroken, Some(change.outcome.verdict.name()), &Vec::from_iter([role(change.moved[0])].into_iter().chain(owner)));
+            add(
+                ChainBroken,
+                Some(change.outcome.verdict.name()),
+                &Vec::from_iter([role(change.moved[0])].into_iter().chain(owner)),
+            );
         }
         if let Some(name) = effects.offline_cluster_name {
             add(ClusterNameOffline, None, &[resource(name)]);

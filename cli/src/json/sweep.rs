@@ -11,8 +11,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::availability::DowntimeV1;
-use super::runs::{NOT_MODELLED, RecordV1, record};
 use super::chains::BrokenChainV1;
+use super::runs::{NOT_MODELLED, RecordV1, record};
 use crate::analysis::sweep::SweepResult;
 
 /// The weak points and broken promises that `sweep` found.
@@ -168,7 +168,12 @@ impl SweepV1 {
                 .map(|index| promise_result(sweep, index))
                 .collect(),
             points_of_failure: weak_points(sweep),
-            broken_chains: sweep.chains.breaks.iter().map(|one| BrokenChainV1::of(&sweep.vocabulary.estate, one)).collect(),
+            broken_chains: sweep
+                .chains
+                .breaks
+                .iter()
+                .map(|one| BrokenChainV1::of(&sweep.vocabulary.estate, one))
+                .collect(),
             availability_groups: sweep
                 .groups
                 .downtimes

@@ -28,13 +28,15 @@ impl ChainChange {
     /// `None` if the chain works in `placement`.
     fn of(route: &Route, before: &Placement, placement: Placement) -> Option<ChainChange> {
         let outcome = follow(route, &placement, Mode::Windows);
-        let moved = placement.0.iter().filter(|owner| !before.0.contains(owner)).map(|(role, _)| *role).collect();
+        let moved =
+            placement.0.iter().filter(|owner| !before.0.contains(owner)).map(|(role, _)| *role).collect();
         (!outcome.verdict.works()).then(|| ChainChange { route: route.clone(), placement, moved, outcome })
     }
 
     /// Whether both are the same result of the same chain, on whichever nodes.
     pub fn is_like(&self, other: &ChainChange) -> bool {
-        let calls = |change: &ChainChange| change.route.legs.iter().map(|leg| leg.call.position).collect::<Vec<_>>();
+        let calls =
+            |change: &ChainChange| change.route.legs.iter().map(|leg| leg.call.position).collect::<Vec<_>>();
         self.outcome.is_same_result(&other.outcome) && calls(self) == calls(other)
     }
 }
@@ -51,8 +53,9 @@ pub fn worse_after(estate: &Estate, before: &World, after: &World) -> Vec<ChainC
     let change = |route: Route| {
         let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
         let is_online = resources.all(|resource| after.serving(estate, resource));
-        let [earlier, later] = [before, after]
-            .map(|world| Placement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect()));
+        let [earlier, later] = [before, after].map(|world| {
+            Placement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect())
+        });
         (is_online && works(&route, &earlier)).then(|| ChainChange::of(&route, &earlier, later))?
     };
     routes_where(estate, has_moved).into_iter().filter_map(change).collect()
@@ -71,7 +74,9 @@ pub fn worse_elsewhere(estate: &Estate) -> (Vec<ChainChange>, bool) {
         is_complete &= !placements.is_empty();
         budget -= placements.len();
         let first = changes.len();
-        for change in placements.into_iter().filter_map(|placement| ChainChange::of(&route, &stated, placement)) {
+        for change in
+            placements.into_iter().filter_map(|placement| ChainChange::of(&route, &stated, placement))
+        {
             if !changes[first..].iter().any(|known| change.is_like(known)) {
                 changes.push(change);
             }

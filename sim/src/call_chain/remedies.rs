@@ -125,7 +125,9 @@ impl<'a> Site<'a> {
             Fault::NoPasswordForCredSsp => {
                 one(Approach::Repair, self.on_call(CallChange::Authenticate(Authentication::Negotiate)))
             }
-            Fault::CalledByNodeName => one(Approach::Repair, self.on_call(CallChange::UseHost(self.target().full_name()))),
+            Fault::CalledByNodeName => {
+                one(Approach::Repair, self.on_call(CallChange::UseHost(self.target().full_name())))
+            }
             Fault::NotImpersonating => one(Approach::Repair, self.on_call(CallChange::ActAs(ActsAs::Caller))),
             Fault::Uncertain(Uncertainty::KernelModeWithDomainAccount) => {
                 let change = |from: Endpoint<'_>| on_service(from, ServiceChange::UseAppPoolCredentials);
@@ -218,13 +220,10 @@ impl<'a> Site<'a> {
         remedy(Approach::Repair, [self.on_call(CallChange::IncludePort)].into_iter().chain(registered))
     }
 
-    /// Proposes `NAME-COMPUTER` as the host name, which leaves the computer's `HTTP` SPN to remoting (`chains:C-41`).
+    /// Proposes an alias as the host name, which leaves the computer's `HTTP` SPN to remoting (`chains:C-41`).
     fn own_host_name(self) -> Remedy {
         let to = self.target();
-        let label: String = to.service.name.chars().filter(char::is_ascii_alphanumeric).take(30).collect();
-        let label =
-            format!("{label}-{}", short_name(&to.service.host)).trim_start_matches('-').to_lowercase();
-        let host = full_name(&label, to.dns_name);
+        let host = full_name(&format!("alias{}", self.hop + 1), to.dns_name);
         let registered = self.register(&format!("{}/{host}", to.service.service_class));
         remedy(Approach::OwnHostName, [self.on_call(CallChange::UseHost(host))].into_iter().chain(registered))
     }

@@ -151,7 +151,7 @@ pub const CHAIN_RULES: &[DelegationRule] = &[
     rule("chains:C-35", Documented, Decides, "behind constrained delegation no TGT arrives, so every later hop must be constrained too"),
     rule("chains:C-40", Documented, Decides, "a remoting client asks for HTTP/ and the name as typed, and the computer's key decrypts the ticket"),
     rule("chains:C-41", Documented, Holds, "if a service account has the HTTP SPN of a computer, remoting to it fails with 0x80090322"),
-    rule("chains:C-43", Documented, Decides, "no kind of Kerberos delegation supports a second hop to WinRM"),
+    rule("chains:C-43", Documented, Decides, "no kind of Kerberos delegation reaches WinRM from a remote session"),
     rule("chains:C-44", Inferred, Decides, "no source says that constrained delegation works from a remote session to SQL Server"),
     rule("chains:C-45", Documented, Decides, "CredSSP sends the password to the server, and does not work for Protected Users"),
     rule("chains:C-46", Documented, Decides, "CredSSP needs the WSMAN SPN of the server, which HOST/ does not cover"),

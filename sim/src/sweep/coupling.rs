@@ -152,6 +152,7 @@ fn links(estate: &Estate) -> Vec<Vec<GroupId>> {
     .chain(identifiers)
     .chain(affinity)
     .chain(sql_server_links(estate))
+    .chain(estate.calls.roles_on_one_chain())
     .chain([ssis])
     .collect()
 }

@@ -44,7 +44,8 @@ impl ChainSweep {
         let estate = &vocabulary.estate;
         let (changes, is_complete) = worse_elsewhere(estate);
         let breaks = changes.into_iter().map(|change| ChainBreak { change, faults: Vec::new() }).collect();
-        let mut sweep = ChainSweep { breaks, has_untried_faults: false, has_untried_placements: !is_complete };
+        let mut sweep =
+            ChainSweep { breaks, has_untried_faults: false, has_untried_placements: !is_complete };
         if sweep.breaks.is_empty() && is_complete {
             return sweep;
         }
@@ -90,10 +91,13 @@ impl ChainSweep {
 fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
     let estate = &vocabulary.estate;
     let is_relevant = |fault: &&Action| match fault.target().0 {
-        Object::Resource(resource) => estate.calls.roles().any(|role| role == estate.resources[resource].group),
+        Object::Resource(resource) => {
+            estate.calls.roles().any(|role| role == estate.resources[resource].group)
+        }
         _ => true,
     };
-    let mut faults: Vec<&Action> = vocabulary.script.iter().map(|step| &step.action).filter(is_relevant).collect();
+    let mut faults: Vec<&Action> =
+        vocabulary.script.iter().map(|step| &step.action).filter(is_relevant).collect();
     faults.sort_by_key(|fault| !matches!(fault, Action::NodePowerOff(_)));
     faults
 }

@@ -248,7 +248,9 @@ impl Effects {
             .wrong_starts
             .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
-            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) | MissingEvidence::Chain(of) => of == role,
+            MissingEvidence::Resources(of) | MissingEvidence::Suspect(of, _) | MissingEvidence::Chain(of) => {
+                of == role
+            }
             MissingEvidence::Configuration(of, _)
             | MissingEvidence::Registration(of)
             | MissingEvidence::Replicas(of) => is_own(of),

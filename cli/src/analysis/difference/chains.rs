@@ -22,7 +22,9 @@ pub(crate) struct ChainDifference {
 impl ChainDifference {
     /// Greater if the second estate is worse. A new chain that works counts as neither.
     pub(crate) fn direction(&self) -> std::cmp::Ordering {
-        let badness = |verdict: Option<ChainVerdict>| verdict.map_or(0, |one| u8::from(!one.works()) + u8::from(one.is_broken()));
+        let badness = |verdict: Option<ChainVerdict>| {
+            verdict.map_or(0, |one| u8::from(!one.works()) + u8::from(one.is_broken()))
+        };
         match self.verdicts {
             [_, None] => std::cmp::Ordering::Equal,
             [a, b] => badness(b).cmp(&badness(a)),
@@ -46,10 +48,15 @@ pub(crate) fn compare(a: &Estate, b: &Estate) -> (Vec<ChainDifference>, usize) {
         let mut seen = BTreeSet::new();
         for owners in shown.by_owners.keys() {
             // A placement that only the second estate has is compared with the first one as it stands.
-            let verdict = |results: &Results| results.by_owners.get(owners).or(results.by_owners.get(&None)).copied();
+            let verdict =
+                |results: &Results| results.by_owners.get(owners).or(results.by_owners.get(&None)).copied();
             let verdicts = both.map(|results| results.and_then(verdict));
             if verdicts[0] != verdicts[1] && seen.insert(verdicts) {
-                differences.push(ChainDifference { path: shown.path.clone(), owners: owners.clone(), verdicts });
+                differences.push(ChainDifference {
+                    path: shown.path.clone(),
+                    owners: owners.clone(),
+                    verdicts,
+                });
             }
         }
     }
@@ -66,11 +73,17 @@ fn results(estate: &Estate) -> BTreeMap<(Vec<String>, usize), Results> {
         let verdict = |placement: &Placement| follow(&route, placement, Mode::Windows).verdict;
         let named = |placement: &Placement| {
             let owners = placement.0.iter();
-            owners.map(|(role, node)| (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())).collect()
+            owners
+                .map(|(role, node)| {
+                    (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())
+                })
+                .collect()
         };
         let placements = Placement::all_for(estate, &route.roles(), budget).unwrap_or_default();
-        let others = placements.iter().filter(|one| !one.0.is_empty()).map(|one| (Some(named(one)), verdict(one)));
-        let by_owners = others.chain([(None, verdict(&Placement::stated_for(estate, &route.roles())))]).collect();
+        let others =
+            placements.iter().filter(|one| !one.0.is_empty()).map(|one| (Some(named(one)), verdict(one)));
+        let by_owners =
+            others.chain([(None, verdict(&Placement::stated_for(estate, &route.roles())))]).collect();
         let key: Vec<String> = route.path().map(folded).collect();
         let count: &mut usize = counts.entry(key.clone()).or_default();
         *count += 1;

@@ -157,7 +157,7 @@ impl Wording<'_> {
                 format!("{from} runs as LocalService or a local user, which the domain does not know.")
             }
             Fault::DelegationUnsupported => {
-                "Microsoft says that no kind of Kerberos delegation supports a second hop to WinRM."
+                "Microsoft says that no kind of Kerberos delegation reaches WinRM from a remote session."
                     .to_owned()
             }
             Fault::NoPasswordForCredSsp => {
@@ -166,7 +166,9 @@ impl Wording<'_> {
             Fault::NotImpersonating => {
                 format!("{from} does not impersonate its callers, so it never tries to delegate.")
             }
-            Fault::CalledByNodeName => format!("{to} exists only under the network name of its role, not under that of a node."),
+            Fault::CalledByNodeName => {
+                format!("{to} exists only under the network name of its role, not under that of a node.")
+            }
             Fault::Uncertain(uncertainty) => self.uncertainty(*hop, uncertainty),
             Fault::Other(refusal) => format!("The domain controller refuses the ticket: {}.", refusal.why),
         }
@@ -256,7 +258,9 @@ impl Wording<'_> {
             ChainAssumption::HasSpns { account, service } => {
                 format!("{} has the SPNs of {}", self.account(account), name(service))
             }
-            ChainAssumption::NoFurtherSpns(account) => format!("nobody has added an SPN to {}", self.account(account)),
+            ChainAssumption::NoFurtherSpns(account) => {
+                format!("nobody has added an SPN to {}", self.account(account))
+            }
             ChainAssumption::NoDelegationSettings(account) => {
                 format!("{} has no delegation settings", self.account(account))
             }

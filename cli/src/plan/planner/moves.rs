@@ -136,7 +136,8 @@ impl AssessedMove {
                 client: self.estate.clients[one.client].name.clone(),
             }),
         );
-        let clients: BTreeSet<&String> = effects.broken_chains().map(|change| &change.route.client.name).collect();
+        let clients: BTreeSet<&String> =
+            effects.broken_chains().map(|change| &change.route.client.name).collect();
         all.extend(clients.into_iter().map(|client| Caution::AccessLost { step, client: client.clone() }));
         all
     }

@@ -10,7 +10,7 @@ use std::path::Path;
 
 use callboard::messages::entries;
 use callboard_tests::powershell;
-use callboard_tests::{callboard, workspace};
+use callboard_tests::{callboard, chains, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
 
@@ -120,6 +120,24 @@ fn in_sentences(path: &Path) -> Vec<Snippet> {
     commands.into_iter().map(snippet).collect()
 }
 
+/// The commands of the fixes for every case of a chain of calls, and for one with awkward names.
+fn chain_fixes() -> Vec<Snippet> {
+    let awkward = json!({
+        "client": { "computer": "Tonight's $(PC)", "user": r"CONTOSO\O'Neil ü" },
+        "chain": [{ "kind": "winrm", "computer": "it's #1" }, { "kind": "sql-server", "account": r"CONTOSO\a b’c" }, { "kind": "file-share" }],
+    });
+    let results = chains::rule_cases()
+        .into_iter()
+        .chain([awkward])
+        .flat_map(|case| chains::chains(&chains::estate(&case)));
+    let fixes = results.flat_map(|chain| chain["fixes"].as_array().cloned().unwrap());
+    let texts: BTreeSet<String> =
+        fixes.filter_map(|fix| fix["powershell"].as_str().map(str::to_owned)).collect();
+    assert!(texts.len() > 40, "{}", texts.len());
+    let snippet = |text| Snippet { id: "hop".to_owned(), caption: "Windows PowerShell".to_owned(), text };
+    texts.into_iter().map(snippet).collect()
+}
+
 /// The text with an ending added to every example name. No quotes are added, so a name that lacks them breaks.
 fn renamed(text: &str, ending: &str) -> String {
     let mut renamed = String::new();
@@ -183,6 +201,7 @@ fn the_checker_finds_nothing() {
         inline.len()
     );
     snippets.extend(inline);
+    snippets.extend(chain_fixes());
     // The control shows that the check can fail: its name lacks quotes. Its second line is accepted.
     let text = "Start-ClusterGroup SQLG\nwinrm quickconfig".to_owned();
     snippets.push(Snippet { id: "control".to_owned(), caption: String::new(), text });

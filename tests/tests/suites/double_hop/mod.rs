@@ -1,5 +1,8 @@
 //! Kerberos delegation and `hop`.
 
+mod chain_laws;
+mod chain_page;
+mod chain_rules;
 mod delegation;
 mod delegation_laws;
 mod hop_estate;

@@ -1,0 +1,229 @@
+//! Laws that hold for every chain of calls. They are checked on the cases of `chain_rules.toml` and on random chains.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_sim::model::service_type::SERVICE_TYPES;
+use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
+use callboard_tests::{Overlay, callboard_on, drawn};
+use callboard_validator::redact;
+use serde_json::{Value, json};
+
+const RANDOM_CHAINS: u64 = 150;
+
+struct Dice(std::vec::IntoIter<u8>);
+
+impl Dice {
+    fn pick<T: Clone>(&mut self, options: &[T]) -> T {
+        options[usize::from(self.0.next().unwrap()) % options.len()].clone()
+    }
+
+    /// Sets a key to one of `values` in one of `odds` cases.
+    fn sometimes(&mut self, odds: u8, table: &mut Value, key: &str, values: &[Value]) {
+        if self.0.next().unwrap() % odds == 0 {
+            table[key] = self.pick(values);
+        }
+    }
+}
+
+/// A chain of up to four services, with settings that are often wrong.
+fn random_estate(seed: u64) -> Value {
+    let dice = &mut Dice(drawn::bytes(seed, 600).into_iter());
+    let mut case = json!({ "chain": [], "client": {}, "directory": {}, "accounts": { "anna": {} } });
+    let length = dice.pick(&[1, 2, 2, 2, 3, 4]);
+    for number in 1..=length {
+        let kind = dice.pick(SERVICE_TYPES);
+        let mut service = json!({ "kind": kind.name, "call": {} });
+        if kind.spn_class.is_none() {
+            service["service-class"] = json!("app");
+        }
+        let accounts = [
+            json!(format!(r"CONTOSO\svc{number}")),
+            json!(format!(r"CONTOSO\svc{number}")),
+            json!("LocalService"),
+        ];
+        dice.sometimes(2, &mut service, "account", &accounts);
+        dice.sometimes(8, &mut service, "computer", &[json!("C1")]);
+        dice.sometimes(
+            6,
+            &mut service,
+            "authentication",
+            &[json!("kerberos"), json!("ntlm"), json!("negotiate")],
+        );
+        dice.sometimes(5, &mut service["call"], "host", &[json!("10.0.0.5"), json!(format!("name{number}"))]);
+        case["chain"].as_array_mut().unwrap().push(service);
+        let spn = |class: &str, number| format!("{class}/C{number}.contoso.example");
+        let next = [spn("HTTP", number + 1), spn("cifs", number + 1), spn("MSSQLSvc", number + 1) + ":1433"];
+        for name in [format!("C{number}$"), format!("svc{number}")] {
+            let mut account = json!({});
+            let flags = [json!(["TRUSTED_FOR_DELEGATION"]), json!(["TRUSTED_TO_AUTH_FOR_DELEGATION"])];
+            dice.sometimes(3, &mut account, "user-account-control", &flags);
+            dice.sometimes(
+                3,
+                &mut account,
+                "ms-ds-allowed-to-delegate-to",
+                &[json!(next), json!(["cifs/other"])],
+            );
+            if !name.ends_with('$') {
+                dice.sometimes(
+                    3,
+                    &mut account,
+                    "service-principal-name",
+                    &[json!([spn("HTTP", number)]), json!([])],
+                );
+                dice.sometimes(8, &mut account, "has-aes-keys", &[json!(false)]);
+            }
+            case["accounts"][name] = account;
+        }
+    }
+    dice.sometimes(4, &mut case["client"], "forwards-ticket", &[json!("never"), json!("always")]);
+    dice.sometimes(8, &mut case["client"], "forwardable", &[json!(false)]);
+    dice.sometimes(8, &mut case["client"], "authentication", &[json!("ntlm"), json!("kerberos")]);
+    dice.sometimes(8, &mut case["client"], "credential-guard", &[json!(true)]);
+    dice.sometimes(10, &mut case["accounts"]["anna"], "member-of", &[json!(["Protected Users"])]);
+    dice.sometimes(8, &mut case["directory"], "ntlm", &[json!("blocked")]);
+    estate(&case)
+}
+
+fn estates() -> impl Iterator<Item = Value> {
+    rule_cases().into_iter().map(|case| estate(&case)).chain((0..RANDOM_CHAINS).map(random_estate))
+}
+
+fn is_broken(chain: &Value) -> bool {
+    chain["verdict"] == "anonymous" || chain["verdict"] == "refused"
+}
+
+/// The verdict, protocols and causes of each result.
+fn behavior(results: &[Value]) -> Vec<Value> {
+    let protocols = |chain: &Value| -> Value {
+        chain["hops"].as_array().unwrap().iter().map(|hop| hop["protocol"].clone()).collect()
+    };
+    results
+        .iter()
+        .map(|chain| json!([chain["verdict"], chain["failing_hop"], chain["cause_hop"], protocols(chain)]))
+        .collect()
+}
+
+#[test]
+fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_first() {
+    let (mut tried, mut wrong) = (0, Vec::new());
+    for estate in estates() {
+        for chain in chains(&estate) {
+            let fixes = chain["fixes"].as_array().unwrap();
+            if is_broken(&chain) && fixes.is_empty() {
+                wrong.push(format!("no fix for {}\n{}", chain["causes"], text(&estate)));
+            }
+            assert!(fixes.is_sorted_by_key(|fix| fix["weakens_security"] == true), "{}", text(&estate));
+            for fix in fixes {
+                tried += 1;
+                let after = chains(&edited(&estate, fix));
+                let works = after.iter().all(|result| result["verdict"].as_str().unwrap().starts_with("as-"));
+                if !works || after.iter().all(|result| result["verdict"] != fix["verdict"]) {
+                    wrong.push(format!("{} gives {}\n{}", fix["change"], after[0]["causes"], text(&estate)));
+                }
+                let commands = fix["powershell"].as_str().unwrap_or_default();
+                let weakens =
+                    ["-TrustedForDelegation", "CredSSP", "Protected Users", "-AccountNotDelegated", "= 28"];
+                let is_marked = fix["weakens_security"] == true
+                    && fix["cautions"].to_string().contains("weakens security");
+                assert!(is_marked || !weakens.iter().any(|word| commands.contains(word)), "{commands}");
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} of {tried}:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(tried > 300, "{tried}");
+}
+
+#[test]
+fn the_order_of_tables_and_a_redaction_change_no_result() {
+    for estate in estates().step_by(3) {
+        let expected = behavior(&chains(&estate));
+        let mut reversed = estate.clone();
+        for list in ["/service", "/call", "/directory/account"] {
+            reversed.pointer_mut(list).unwrap().as_array_mut().unwrap().reverse();
+        }
+        assert_eq!(behavior(&chains(&reversed)), expected, "{}", text(&estate));
+
+        let files = Overlay([(ESTATE.to_owned(), text(&estate).into_bytes())].into());
+        let copy = redact::redact(&files, ESTATE).unwrap().files;
+        let redacted = String::from_utf8(copy.0[redact::ESTATE].clone()).unwrap();
+        assert!(
+            !["contoso", "anna", "svc1", "\"c1"].iter().any(|name| redacted.to_lowercase().contains(name)),
+            "{redacted}"
+        );
+        let said = callboard_on(copy, &["hop", redact::ESTATE, "--format", "json"]);
+        let result: Value = serde_json::from_str(&said.out).unwrap();
+        assert_eq!(behavior(result["chains"].as_array().unwrap()), expected, "{}\n{redacted}", text(&estate));
+    }
+}
+
+#[test]
+fn a_change_to_the_domain_is_answered_like_the_estate_that_has_it() {
+    for estate in estates().step_by(3) {
+        let said = ask(
+            "hop",
+            &estate,
+            &["--ntlm", "blocked", "--kdc-update", "2026-04", "--fail-on", "broken", "--format", "json"],
+        );
+        let result: Value = serde_json::from_str(&said.out).unwrap();
+        let mut changed = estate.clone();
+        (changed["directory"]["ntlm"], changed["directory"]["kdc-update"]) =
+            (json!("blocked"), json!("2026-04"));
+        let expected = chains(&changed);
+        assert_eq!(behavior(result["chains"].as_array().unwrap()), behavior(&expected), "{}", text(&estate));
+        assert_eq!(said.code, u8::from(expected.iter().any(is_broken)));
+    }
+}
+
+#[test]
+fn what_if_and_sweep_say_no_exactly_where_hop_finds_a_chain_broken_by_a_failover() {
+    let mut broken = 0;
+    for case in rule_cases().iter().filter(|case| !case["cluster"].is_null()) {
+        let estate = estate(case);
+        let results = chains(&estate);
+        let on_n2 =
+            |chain: &&Value| chain["placement"]["Sales"] == "N2" && chain["placement"]["Files"] != "N2";
+        let breaks = !is_broken(&results[0]) && results.iter().filter(on_n2).any(is_broken);
+        broken += usize::from(breaks);
+
+        let said = ask("what-if", &estate, &["move", "Sales", "to=N2", "--format", "json"]);
+        let answer = &serde_json::from_str::<Value>(&said.out).unwrap()["answer"];
+        let mut reasons = answer["reasons"].as_array().into_iter().flatten();
+        assert_eq!(reasons.any(|reason| reason["kind"] == "chain-broken"), breaks, "{}", case["rule"]);
+        assert_eq!(answer["verdict"] == "no", breaks, "{}", case["rule"]);
+
+        let sweep: Value =
+            serde_json::from_str(&ask("sweep", &estate, &["--only", "nodes", "--format", "json"]).out)
+                .unwrap();
+        assert_eq!(sweep["broken_chains"].is_array(), breaks, "{}", case["rule"]);
+    }
+    assert!(broken >= 3);
+}
+
+/// `layers` services in a row, `width` side by side, each calling all of the next layer.
+fn lattice(layers: usize, width: usize) -> Value {
+    let name = |layer: usize, at: usize| format!("L{layer}-{at}");
+    let (mut services, mut calls) = (Vec::new(), Vec::new());
+    for (layer, at) in (0..layers).flat_map(|layer| (0..width).map(move |at| (layer, at))) {
+        services.push(json!({ "name": name(layer, at), "kind": "iis", "computer": name(layer, at) }));
+        let callers = if layer == 0 {
+            vec!["Anna".to_owned()]
+        } else {
+            (0..width).map(|from| name(layer - 1, from)).collect()
+        };
+        calls.extend(callers.into_iter().map(|from| json!({ "from": from, "to": name(layer, at) })));
+    }
+    json!({ "client": [{ "name": "Anna" }], "service": services, "call": calls })
+}
+
+#[test]
+fn long_chains_are_followed_and_too_many_are_refused_without_listing_them() {
+    let long = chains(&lattice(12, 1));
+    assert_eq!(long[0]["fixes"][0]["steps"].as_array().unwrap().len(), 11);
+    assert_eq!(chains(&lattice(3, 3)).len(), 27);
+    for (estate, complaint) in
+        [(lattice(60, 4), "more than 5000 chains"), (lattice(3_000, 1), "a chain has 3000 calls")]
+    {
+        let said = ask("hop", &estate, &[]);
+        assert!(said.code == 2 && said.err.contains(complaint), "{}", said.err);
+    }
+}
