@@ -12,7 +12,6 @@ use crate::io::Io;
 use crate::text::phrases::argument;
 use crate::text::printable;
 
-const ENDINGS: [&str; 10] = ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif"];
 /// What follows the name of an export in that of its estate, whose lines are not those of the export.
 const IMPORTED: &str = "as-imported";
 const MOST_WARNINGS: usize = 5;
@@ -28,7 +27,7 @@ impl From<ImportError> for Error {
 
 /// The file of a path, or those of its folder that could be exports.
 pub(crate) fn files_of(path: &Path) -> Vec<(String, Origin)> {
-    files_with(path, &ENDINGS)
+    files_with(path, &import::EXTENSIONS)
 }
 
 fn files_with(path: &Path, endings: &[&str]) -> Vec<(String, Origin)> {

@@ -43,6 +43,7 @@ mod reference;
 
 // Utilities that every layer may use.
 mod cluster_exports;
+mod dashes;
 pub mod disk;
 pub mod error;
 pub mod exit;
@@ -169,11 +170,10 @@ pub fn files() -> impl Files {
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let cli = match ignore_value_case(Cli::command())
-        .try_get_matches_from(&arguments)
-        .and_then(|found| Cli::from_arg_matches(&found))
-    {
+    let program = ignore_value_case(Cli::command());
+    let arguments: Vec<OsString> =
+        arguments.into_iter().map(|argument| dashes::repaired(argument, &program)).collect();
+    let cli = match program.try_get_matches_from(&arguments).and_then(|found| Cli::from_arg_matches(&found)) {
         Ok(cli) => cli,
         Err(usage) => return print_usage(&usage, &arguments, io),
     };

@@ -37,11 +37,13 @@ pub enum Target {
     ExportTree,
     /// A log: `cluster.log` for `import`, and any log for `explain`.
     ExportLog,
+    /// A ZIP archive of exports.
+    ExportZip,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 8] = [
+    pub const ALL: [Target; 9] = [
         Target::Estate,
         Target::Scenario,
         Target::IniXml,
@@ -50,6 +52,7 @@ impl Target {
         Target::ExportText,
         Target::ExportTree,
         Target::ExportLog,
+        Target::ExportZip,
     ];
 
     /// The name of the fuzz target and of the folder with its kept inputs.
@@ -63,6 +66,7 @@ impl Target {
             Target::ExportText => "export_text",
             Target::ExportTree => "export_tree",
             Target::ExportLog => "export_log",
+            Target::ExportZip => "export_zip",
         }
     }
 
@@ -79,6 +83,7 @@ impl Target {
                 hold_export(&[b"[=== Cluster Logs ===]\n", bytes].concat());
                 hold_log(bytes);
             }
+            Target::ExportZip => hold_export(&[b"PK\x03\x04", bytes.get(4..).unwrap_or_default()].concat()),
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }

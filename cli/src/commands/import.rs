@@ -30,7 +30,7 @@ use crate::{answer, cluster_exports, inputs, render};
   callboard import callboard-N1.json N1_cluster.log -o prod
   callboard import --query -o replicas.sql")]
 pub(crate) struct Args {
-    /// Files, or folders of them
+    /// Files, folders or ZIP archives
     #[arg(required_unless_present_any = ["collector", "query"], value_name = "FILE")]
     paths: Vec<PathBuf>,
     /// Print collect.ps1, a read-only script that exports a cluster into one file
@@ -117,7 +117,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (render::import::SECTIONS, &|name, out| render::import::section(&result, name, out)),
         io,
     )?;
-    Ok(if imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
+    Ok(if result.estate.is_some() { Exit::Ok } else { Exit::CouldNot })
 }
 
 /// What an earlier import wrote is no export.

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use ::csv::{Terminator, WriterBuilder};
+use ::csv::{QuoteStyle, Terminator, WriterBuilder};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::ServiceKind;
@@ -16,7 +16,9 @@ const COLUMNS: [&str; 7] =
 
 /// Writes one row for each finding, and for each rule that was not checked.
 pub(super) fn write(checked: Checked<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let mut table = WriterBuilder::new().terminator(Terminator::CRLF).from_writer(out);
+    // The library would not quote a semicolon, which separates cells in Excel in many countries.
+    let mut table =
+        WriterBuilder::new().quote_style(QuoteStyle::Never).terminator(Terminator::CRLF).from_writer(out);
     table.write_record(COLUMNS)?;
     for (_, report) in checked.files() {
         for finding in &report.findings {
@@ -108,5 +110,10 @@ fn is_instance(object: &str, estate: &Estate) -> bool {
 fn escape_cell(text: &str) -> String {
     let text = printable_lines(text);
     let is_formula = text.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\n']);
-    if is_formula { format!("'{text}") } else { text }
+    let text = if is_formula { format!("'{text}") } else { text };
+    if text.contains([',', ';', '\t', '"', '\r', '\n']) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text
+    }
 }

@@ -63,6 +63,7 @@ const CLI: &[&str] = &[
     "reference",
     "inputs",
     "cluster_exports",
+    "dashes",
     "progress",
     "io",
     "library",

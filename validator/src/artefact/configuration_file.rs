@@ -33,6 +33,8 @@ impl ConfigurationFile {
         if let Some(problem) = declared_encoding::problem(id, source) {
             file.problems = std::iter::once(problem).chain(file.problems.iter().cloned()).collect();
             file.configuration = None;
+        } else if let Some(problem) = declared_encoding::misread_letters(id, source) {
+            file.problems = std::iter::once(problem).chain(file.problems.iter().cloned()).collect();
         }
         file
     }

@@ -5,7 +5,7 @@ use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
 use super::problems::Excerpt;
 use super::{Problem, ProblemClass};
-use crate::source::text::{Encoding, declared_encoding};
+use crate::source::text::{Encoding, declared_encoding, encode};
 use crate::source::{Place, Source, SourceId};
 
 /// Encoding names that browsers accept, but .NET does not.
@@ -46,4 +46,26 @@ pub(super) fn problem(id: SourceId, source: &Source) -> Option<Problem> {
     };
     let help = Some("save the file as UTF-8, with `encoding=\"utf-8\"` in its first line".to_owned());
     Some(Problem { class: ProblemClass::Invalid, place: Place::new(id, span), message, help })
+}
+
+/// Warns of a file that declares a code page but is saved as UTF-8, so that the service reads other letters than an editor shows.
+pub(super) fn misread_letters(id: SourceId, source: &Source) -> Option<Problem> {
+    let span = declared_encoding(&source.text).filter(|_| source.encoding == Encoding::CodePage)?;
+    let name = &source.text[span];
+    encoding_rs::Encoding::for_label(name.as_bytes()).filter(|declared| declared.is_single_byte())?;
+    let shown = String::from_utf8(encode(&source.text, Encoding::CodePage)).ok()?;
+    let (at, letter) = shown.char_indices().find(|(_, letter)| !letter.is_ascii())?;
+    // Each byte of the letter is read as one character.
+    let read: String = source.text.get(at..)?.chars().take(letter.len_utf8()).collect();
+    let message = format!(
+        "the file declares the encoding `{}`, but is saved as UTF-8, so the service reads `{letter}` as `{read}`",
+        Excerpt(name)
+    );
+    let help = Some("write `encoding=\"utf-8\"` in its first line".to_owned());
+    Some(Problem {
+        class: ProblemClass::Suspicious,
+        place: Place::new(id, at..at + read.len()),
+        message,
+        help,
+    })
 }

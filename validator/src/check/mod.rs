@@ -487,6 +487,7 @@ fn report(
         profile: profile.map(|profile| profile.name),
         estate: estate.map(Box::new),
         without_cluster: None,
+        shared_volumes: survey.map(Survey::shared_volumes).unwrap_or_default(),
     }
 }
 

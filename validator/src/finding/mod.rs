@@ -247,6 +247,8 @@ pub struct Report {
     /// In place of `estate`, one that has only a directory, clients, services and calls. It has no nodes: its chains
     /// can be followed, but it cannot be run.
     pub without_cluster: Option<Box<Estate>>,
+    /// The names of the disks that are Cluster Shared Volumes. The simulation treats them as plain disks.
+    pub shared_volumes: Vec<String>,
 }
 
 impl Report {

@@ -9,7 +9,7 @@ use super::inventory::{COLLECTED, Inventory, Thing};
 use super::names::{Alias, Names};
 use super::notes::Notes;
 use super::record::Kind;
-use super::update;
+use super::{leftovers, update};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{decode, encode};
 
@@ -89,6 +89,7 @@ impl LastImport {
                 .map(|(name, bytes)| (name.clone(), bytes.iter().copied().map(char::from).collect()))
                 .collect(),
         };
+        let generated = files.clone();
         for (name, new) in &mut files.0 {
             let last: Vec<u8> = self
                 .files
@@ -100,38 +101,50 @@ impl LastImport {
             let Some(theirs) = present(name)?.filter(|theirs| *theirs != last && theirs != new) else {
                 continue;
             };
-            if name != ESTATE {
+            *new = if name == ESTATE {
+                merge_estate(&String::from_utf8_lossy(&last), theirs, &generated, inventory, notes)
+                    .ok_or_else(|| format!("`{ESTATE}` is not valid TOML; correct it first"))?
+            } else {
                 notes.find(name, "it was changed by hand and stays, but the export differs".to_owned());
-                *new = theirs;
-                continue;
-            }
-            let unreadable = || format!("`{ESTATE}` is not valid TOML; correct it first");
-            let theirs = decode(theirs).map_err(|_| unreadable())?;
-            let (text, disagreements) = update::estate(
-                &String::from_utf8_lossy(&last),
-                &theirs.text.replace("\r\n", "\n"),
-                &String::from_utf8_lossy(new),
-            )
-            .ok_or_else(unreadable)?;
-            for update::Disagreement { name, key, text } in disagreements {
-                let things: Vec<&Thing> =
-                    [Kind::Resource, Kind::Group, Kind::Node, Kind::Network, Kind::Account]
-                        .into_iter()
-                        .filter_map(|kind| inventory.get(kind, &[&name]))
-                        .chain(inventory.cluster())
-                        .collect();
-                let at = things
-                    .iter()
-                    .find_map(|thing| Some(&thing.facts.get(&key)?.at))
-                    .or(things.first().map(|thing| &thing.at));
-                notes.find(at.map_or(ESTATE, String::as_str), format!("in {ESTATE}, {text}"));
-            }
-            *new = encode(
-                &if theirs.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text },
-                theirs.encoding,
-            );
+                theirs
+            };
         }
         files.0.insert(LAST_IMPORT.to_owned(), serde_json::to_vec(&this).expect("its keys are text"));
         Ok(())
     }
+}
+
+/// Merges the generated estate into the user's, keeping its encoding and line ends. Returns `None` if theirs is not TOML.
+fn merge_estate(
+    last: &str,
+    theirs: Vec<u8>,
+    generated: &MemoryFiles,
+    inventory: &Inventory,
+    notes: &mut Notes,
+) -> Option<Vec<u8>> {
+    let file = decode(theirs).ok()?;
+    let theirs = file.text.replace("\r\n", "\n");
+    let (mut text, disagreements) =
+        update::estate(last, &theirs, &String::from_utf8_lossy(generated.0.get(ESTATE)?))?;
+    leftovers::restore_comments(last, &theirs, &mut text);
+    let removals = leftovers::comment_out_dangling(generated, &theirs, &mut text);
+    let removed: BTreeSet<&String> = removals.iter().filter_map(|removal| removal.table.as_ref()).collect();
+    for update::Disagreement { name, key, text } in disagreements {
+        // A table that has become a comment does not stay after all.
+        if removed.contains(&name) {
+            continue;
+        }
+        let things: Vec<&Thing> = [Kind::Resource, Kind::Group, Kind::Node, Kind::Network, Kind::Account]
+            .into_iter()
+            .filter_map(|kind| inventory.get(kind, &[&name]))
+            .chain(inventory.cluster())
+            .collect();
+        let at = things
+            .iter()
+            .find_map(|thing| Some(&thing.facts.get(&key)?.at))
+            .or(things.first().map(|thing| &thing.at));
+        notes.find(at.map_or(ESTATE, String::as_str), format!("in {ESTATE}, {text}"));
+    }
+    removals.into_iter().for_each(|removal| notes.find(&format!("{ESTATE}:{}", removal.line), removal.text));
+    Some(encode(&if file.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text }, file.encoding))
 }

@@ -23,7 +23,7 @@ fn is_stated(inventory: &Inventory, thing: &Thing, key: &str, state: &str) -> bo
     };
     match (thing.kind, key, state) {
         (Kind::Node, "State", "Down" | "Paused") => true,
-        (Kind::Resource, _, "Failed") => thing.has("group"),
+        (Kind::Resource, _, "Failed") => thing.has("group") || thing.is_shared_volume(),
         (Kind::Group, _, "Failed") => inventory.all(Kind::Resource).iter().any(explains),
         _ => false,
     }

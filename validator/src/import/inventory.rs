@@ -82,6 +82,10 @@ impl Thing {
         self.facts.contains_key(key)
     }
 
+    pub(super) fn is_shared_volume(&self) -> bool {
+        self.number(IS_SHARED_VOLUME) == Some(1)
+    }
+
     pub(super) fn text(&self, key: &str) -> Option<&str> {
         match &self.facts.get(key)?.value {
             Setting::Text(text) => Some(text),
@@ -197,7 +201,10 @@ impl Inventory {
         for old in earlier {
             let names: Vec<&str> = old.names.iter().map(String::as_str).collect();
             let is_given_copy = old.kind == Kind::File && !old.has("Exists");
-            if is_given_copy || !coverage.includes(old.kind, &names) || self.get(old.kind, &names).is_some() {
+            // Get-ClusterResource does not list Cluster Shared Volumes.
+            let listed_as = if old.is_shared_volume() { Kind::SharedVolume } else { old.kind };
+            if is_given_copy || !coverage.includes(listed_as, &names) || self.get(old.kind, &names).is_some()
+            {
                 let facts = &mut self.entry(old.kind, &names, &old.at).facts;
                 for (key, fact) in &old.facts {
                     facts.entry(key.clone()).or_insert_with(|| fact.clone());
@@ -247,5 +254,7 @@ pub(super) const ALL_SERVICES: &str = "AllServices";
 pub(super) const ALL_ENTRIES: &str = "AllEntries";
 /// The fact of an account that lists the SPNs which `setspn -X` found on another account too.
 pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
+/// The fact that marks a resource as a Cluster Shared Volume.
+pub(super) const IS_SHARED_VOLUME: &str = "IsClusterSharedVolume";
 /// Of anything: a property that no file has is at its default.
 pub(super) const DEFAULTS: &str = "Defaults";

@@ -5,10 +5,9 @@ use std::sync::LazyLock;
 
 use super::inventory::{DUPLICATE_SPNS, Setting};
 use super::record::{Kind, Value, plain};
+use super::states::{self, Enumeration};
 use crate::document::keys::{self, DefaultValue, Key, Listing, Meaning, NOT_SET, Row, TableKind};
 use crate::words::{keywords, names, resource_types};
-
-type Words = &'static [(&'static str, i64)];
 
 /// How the value of a property is read.
 #[derive(Clone, Copy)]
@@ -17,7 +16,7 @@ pub(super) enum Form {
     /// A number or a word, as the row of its key says.
     OfRow(&'static Row),
     /// An enumeration that is kept as a word.
-    Word(Words),
+    Word(Enumeration),
     Text,
     /// Empty means none, and not "this release lacks it".
     TextOrNone,
@@ -30,23 +29,6 @@ pub(super) enum Form {
 
 use Form::*;
 
-/// `State: 2` is Paused for a node, Failed for a role and Online for a resource.
-/// Failover Cluster Manager shows a node in quarantine under that word.
-const NODE_STATES: Words = &[("Up", 0), ("Down", 1), ("Quarantined", 1), ("Paused", 2), ("Joining", 3)];
-const GROUP_STATES: Words =
-    &[("Online", 0), ("Offline", 1), ("Failed", 2), ("PartialOnline", 3), ("Pending", 4)];
-const RESOURCE_STATES: Words = &[
-    ("Initializing", 1),
-    ("Online", 2),
-    ("Offline", 3),
-    ("Failed", 4),
-    ("Pending", 128),
-    ("OnlinePending", 129),
-    ("OfflinePending", 130),
-];
-const NETWORK_STATES: Words = &[("Unavailable", 0), ("Down", 1), ("Partitioned", 2), ("Up", 3)];
-const INTERFACE_STATES: Words = &[("Unavailable", 0), ("Failed", 1), ("Unreachable", 2), ("Up", 3)];
-
 /// The facts that are no keys of an estate, and from which `estate/` derives some. They begin with a capital letter, and
 /// are separated by spaces; `column=Fact` where the property has another name.
 const FACTS: &[(Kind, Form, &str)] = &[
@@ -54,16 +36,16 @@ const FACTS: &[(Kind, Form, &str)] = &[
     (Kind::Cluster, Text, "Domain BuildNumber QuorumType"),
     (Kind::Cluster, Name(Kind::Resource), "QuorumResource ClusterNameResource"),
     (Kind::Node, Number, "DynamicWeight"),
-    (Kind::Node, Word(NODE_STATES), "State"),
+    (Kind::Node, Word(states::NODE), "State"),
     (Kind::Node, Word(&[("Normal", 0), ("Isolated", 1), ("Quarantined", 2)]), "StatusInformation"),
     (Kind::Node, Text, "BuildNumber"),
     (Kind::Node, Set, "RestartPending Networks FaultDomain"),
-    (Kind::Network, Word(NETWORK_STATES), "State"),
-    (Kind::Interface, Word(INTERFACE_STATES), "State"),
-    (Kind::Group, Word(GROUP_STATES), "State"),
+    (Kind::Network, Word(states::NETWORK), "State"),
+    (Kind::Interface, Word(states::INTERFACE), "State"),
+    (Kind::Group, Word(states::ROLE), "State"),
     (Kind::Group, Text, "GroupType"),
-    (Kind::Resource, Word(RESOURCE_STATES), "State"),
-    (Kind::Resource, Number, "ArbitrationDelay"),
+    (Kind::Resource, Word(states::RESOURCE), "State"),
+    (Kind::Resource, Number, "ArbitrationDelay IsClusterSharedVolume"),
     (Kind::FaultDomain, Word(&[("Site", 1000), ("Rack", 2000), ("Chassis", 3000), ("Node", 4000)]), "Type"),
     (Kind::FaultDomain, Name(Kind::FaultDomain), "ParentName"),
     (Kind::Volume, Set, "MountPoints"),
@@ -159,8 +141,8 @@ pub(super) fn read(
         return Ok((matches!(form, TextOrNone) || ["QuorumResource", "ParentName"].contains(&key))
             .then_some(Setting::LeftOut));
     }
-    let code = |words: Words| {
-        let word = plain(text).replace("partially", "partial");
+    let code = |words: Enumeration| {
+        let word = states::normalize(text);
         words
             .iter()
             .find(|(known, _)| known.eq_ignore_ascii_case(&word))

@@ -2,16 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::inventory::{ALL_ENTRIES, ALL_SERVICES, COLLECTED, Coverage, DEFAULTS, Fact, Inventory, Setting};
+use super::inventory::{
+    ALL_ENTRIES, ALL_SERVICES, COLLECTED, Coverage, DEFAULTS, Fact, IS_SHARED_VOLUME, Inventory, Setting,
+};
 use super::names::Names;
 use super::notes::Notes;
 use super::read::directory::is_account;
-use super::record::{Export, Kind, Property, Record, Value, column};
+use super::record::{Export, Kind, Property, Record, Value, column, is_guid};
 use super::{keys, replicas};
 use crate::words::names::computer;
 
 /// Properties that say which thing a record is about, or how it was read.
-const IDENTITY: [&str; 15] = [
+const IDENTITY: [&str; 17] = [
+    "sharedvolumeinfo",
+    "friendlyvolumename",
     "name",
     "cluster",
     "object",
@@ -66,7 +70,8 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
             notes,
             said: BTreeSet::new(),
             listed: BTreeSet::new(),
-            cut: BTreeSet::new(),
+            cut: export.cut_off.iter().map(|(_, kind)| *kind).collect(),
+            is_transcript: false,
         };
         export.records.iter().for_each(|record| merging.take(record));
         export.lost_rows.iter().for_each(|line| merging.lose_row(*line));
@@ -93,6 +98,8 @@ struct Merging<'a> {
     listed: BTreeSet<Kind>,
     /// The kinds of which it has lost a name or a row.
     cut: BTreeSet<Kind>,
+    /// Whether the current record is console output, where a later value replaces an earlier one.
+    is_transcript: bool,
 }
 
 impl Merging<'_> {
@@ -118,7 +125,7 @@ impl Merging<'_> {
 
     /// That something exists, because a record of another names it.
     fn mention(&mut self, kind: Kind, name: &str, line: usize) {
-        if !self.is_gone(kind, &[name]) {
+        if !self.is_gone(kind, &[name]) && !self.names.is_unresolved_id(kind, name) {
             self.inventory.entry(kind, &[name], &self.at(line));
         }
     }
@@ -136,6 +143,7 @@ impl Merging<'_> {
     }
 
     fn take(&mut self, record: &Record) {
+        self.is_transcript = record.listing > 0;
         let Some(written) = record.recognized().filter(|kind| *kind != Kind::Other) else {
             return self.skip(
                 record.line,
@@ -155,6 +163,9 @@ impl Merging<'_> {
         }
         let Some((kind, names)) = self.subject(written, record) else { return self.explain(written, record) };
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        if written == Kind::SharedVolume && !self.is_gone(written, &names) {
+            self.inventory.entry(kind, &names, &self.at(record.line));
+        }
         if self.is_gone(kind, &names) {
             let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
             if self.said.insert(text.clone()) {
@@ -169,7 +180,7 @@ impl Merging<'_> {
             );
         }
         self.inventory.entry(kind, &names, &self.at(record.line));
-        if written == kind && !record.is_nested {
+        if written == kind && !record.is_partial {
             self.listed.insert(kind);
         }
         if written == Kind::Parameter {
@@ -190,10 +201,59 @@ impl Merging<'_> {
                 (Kind::Resource, "ownernode", Some(role)) => {
                     self.take_property(Kind::Group, &[&self.names.of(Kind::Group, role)], property);
                 }
+                (Kind::Resource, "ownernode" | "node", None) if written == Kind::SharedVolume => {
+                    self.take_owner_of_volume(&names, property);
+                }
                 _ => self.take_property(kind, &names, property),
             }
         }
+        // A transcript can show a disk before and after it becomes a shared volume, or the reverse.
+        if written == Kind::SharedVolume {
+            self.forget(&names, "group");
+            self.take_shared_volume(&names, record);
+        } else if written == Kind::Resource && record.text("ownergroup").is_some_and(|role| !is_guid(role)) {
+            self.forget(&names, IS_SHARED_VOLUME);
+        }
         self.take_implied(written, kind, &names, record);
+    }
+
+    /// Removes a fact of a resource that an earlier listing of this transcript stated.
+    fn forget(&mut self, names: &[&str], key: &str) {
+        if self
+            .inventory
+            .get(Kind::Resource, names)
+            .is_some_and(|resource| self.is_superseded(resource.facts.get(key)))
+        {
+            self.inventory.entry(Kind::Resource, names, "").facts.remove(key);
+        }
+    }
+
+    /// Whether a fact comes from this transcript, so that the current record replaces it.
+    fn is_superseded(&self, fact: Option<&Fact>) -> bool {
+        let file = fact.and_then(|fact| fact.at.rsplit_once(':')).map(|(file, _)| file);
+        self.is_transcript && file == Some(&self.export.name)
+    }
+
+    /// Windows hides the role of a Cluster Shared Volume, so the owner node is a fact of the resource.
+    fn take_owner_of_volume(&mut self, names: &[&str], Property { value, line, .. }: &Property) {
+        if let Value::Text(node) = value
+            && !node.is_empty()
+        {
+            let node = self.names.of(Kind::Node, node);
+            self.mention(Kind::Node, &node, *line);
+            self.state(Kind::Resource, names, "OwnerNode", Setting::Text(node), *line);
+        }
+    }
+
+    fn take_shared_volume(&mut self, names: &[&str], record: &Record) {
+        self.state(Kind::Resource, names, IS_SHARED_VOLUME, Setting::Number(1), record.line);
+        self.state(Kind::Resource, names, "type", Setting::text("Physical Disk"), record.line);
+        let paths = ["sharedvolumeinfo", "friendlyvolumename"]
+            .into_iter()
+            .filter_map(|column| record.get(column)?.items());
+        for path in paths.flatten().filter(|path| path.contains(":\\")) {
+            self.inventory.entry(Kind::Volume, &[names[0], &path], &self.at(record.line));
+        }
     }
 
     /// What a record says by being there.
@@ -240,12 +300,16 @@ impl Merging<'_> {
     /// The thing that a record is about.
     fn subject(&self, kind: Kind, record: &Record) -> Option<(Kind, Vec<String>)> {
         let text = |column| record.text(column).map(str::to_owned);
-        let named = |kind, column| Some(self.names.of(kind, record.text(column)?));
+        let named = |kind, column| {
+            let text = record.text(column).filter(|text| !self.names.is_unresolved_id(kind, text))?;
+            Some(self.names.of(kind, text))
+        };
         let node = || named(Kind::Node, "node").or(self.node.map(str::to_owned));
         Some(match kind {
             Kind::Cluster => (kind, Vec::new()),
             Kind::Node | Kind::Computer => (Kind::Node, vec![computer(record.text("name")?).to_owned()]),
             Kind::Interface => (kind, vec![named(Kind::Node, "node")?, named(Kind::Network, "network")?]),
+            Kind::SharedVolume => (Kind::Resource, vec![text("name")?]),
             Kind::Dependency => (Kind::Resource, vec![text("resource")?]),
             Kind::Parameter | Kind::PossibleOwners => {
                 (Kind::Resource, vec![named(Kind::Resource, "object")?])
@@ -342,6 +406,9 @@ impl Merging<'_> {
                 self.state(kind, names, key, setting, *line);
             }
             Err(_) if *value == Value::Lost => {
+                if key == "group" {
+                    self.find_once(*line, format!("a name {CUT}"));
+                }
                 self.skip(*line, format!("`{name}`, whose value the export has cut or lost"));
             }
             Err(_) => self.skip(*line, format!("`{name}`, whose value is not one that it can have")),
@@ -353,12 +420,17 @@ impl Merging<'_> {
             return;
         }
         let at = self.at(line);
+        let is_superseded =
+            self.is_superseded(self.inventory.get(kind, names).and_then(|thing| thing.facts.get(key)));
         let facts = &mut self.inventory.entry(kind, names, &at).facts;
         match facts.get(key) {
             None => {
                 facts.insert(key.to_owned(), Fact { value, at });
             }
             Some(first) if first.value.agrees_with(&value) => {}
+            Some(_) if is_superseded => {
+                facts.insert(key.to_owned(), Fact { value, at });
+            }
             Some(first) => {
                 let of = names.last().map_or("the cluster".to_owned(), |name| format!("`{name}`"));
                 let text = format!(

@@ -3,19 +3,24 @@
 //! `read` makes records of each format, `merge` one inventory of all records, `estate` the files, and `folder` keeps what people
 //! have changed in them.
 
+mod archive;
+mod clusters;
 mod estate;
 mod failovers;
 mod folder;
 mod health;
 mod inventory;
 mod keys;
+mod leftovers;
 mod merge;
 mod names;
 mod notes;
 mod read;
+mod recognize;
 mod record;
 mod replicas;
 mod report;
+mod states;
 mod update;
 
 use std::cmp::Reverse;
@@ -23,6 +28,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::version::WindowsVersion;
 
+pub use archive::EXTENSIONS;
 pub use estate::ESTATE;
 pub use folder::{LAST_IMPORT, Present};
 pub use notes::{Note, Notes};
@@ -32,8 +38,8 @@ use crate::source::files::{Files, MemoryFiles, Origin};
 use crate::source::text::decode;
 use crate::words::names::same_name;
 use folder::LastImport;
-use inventory::{Fact, Setting};
-use record::Kind;
+use inventory::{Fact, Setting, Thing};
+use record::{Export, Kind};
 
 /// The script that collects the settings of a cluster.
 pub const COLLECTOR: &str = include_str!("collect.ps1");
@@ -93,9 +99,49 @@ pub enum ImportError {
     Refused(String),
 }
 
-/// Whether a file is the export of a cluster, by its first lines.
+/// Whether a file is the export of a cluster, judging by its first lines, or a ZIP archive that contains one.
 pub fn is_export(files: &dyn Files, name: &str, origin: Origin) -> bool {
-    read::start(files, name, origin).is_ok_and(|start| read::is_export(&start))
+    if !archive::is_archive(files, name, origin) {
+        return read::start(files, name, origin).is_ok_and(|start| read::is_export(&start));
+    }
+    let mut found = false;
+    let visited = archive::visit(files, name, origin, &mut |name, entry| {
+        found = found || entry.is_ok_and(|entry| is_export(entry, name, Origin::Named));
+    });
+    // The import of an archive that was asked for tells what is wrong with it.
+    found || visited.is_err() && origin == Origin::Typed
+}
+
+/// Reads every file, and the files in every ZIP archive. A file that can't be read is an error only if it was asked for.
+fn read_all(
+    files: &dyn Files,
+    names: &[(String, Origin)],
+    history: &mut read::log::History,
+    notes: &mut Notes,
+) -> Result<Vec<Export>, ImportError> {
+    let mut exports = Vec::new();
+    for (name, origin) in names {
+        let count = exports.len();
+        let result = if archive::is_archive(files, name, *origin) {
+            archive::visit(files, name, *origin, &mut |name, entry| match entry
+                .and_then(|entry| read::file(entry, name, Origin::Named, history))
+            {
+                Ok(export) => exports.push(export),
+                Err(why) => notes.doubt(name, format!("it was not read: {why}")),
+            })
+        } else {
+            read::file(files, name, *origin, history).map(|export| exports.push(export))
+        };
+        match result {
+            Ok(()) => {}
+            Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
+            Err(why) => {
+                exports.truncate(count);
+                notes.doubt(name, format!("it was not read: {why}"));
+            }
+        }
+    }
+    Ok(exports)
 }
 
 /// Reads any mix of exports, and merges them with what a folder has. Nothing is written.
@@ -105,20 +151,9 @@ pub fn import(
     options: &Options,
     present: Present<'_>,
 ) -> Result<Imported, ImportError> {
-    let (mut notes, mut history, mut exports) = (Notes::default(), read::log::History::default(), Vec::new());
-    for (name, origin) in names {
-        match read::file(files, name, *origin, &mut history) {
-            Ok(export) => exports.push(export),
-            Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
-            Err(why) => notes.doubt(name, format!("it was not read: {why}")),
-        }
-    }
-    names::keep_one_cluster(&mut exports, options.cluster.as_deref()).map_err(|all| {
-        ImportError::Refused(format!(
-            "the files describe {}; choose one cluster with `callboard import --cluster NAME`",
-            all.join(" and ")
-        ))
-    })?;
+    let (mut notes, mut history) = (Notes::default(), read::log::History::default());
+    let mut exports = read_all(files, names, &mut history, &mut notes)?;
+    clusters::keep_one(&mut exports, options.cluster.as_deref()).map_err(ImportError::Refused)?;
     exports.sort_by_key(|export| Reverse(export.time));
     let last = LastImport::of(present).map_err(ImportError::Refused)?;
     let known = names::Names::new(&exports, &last.names);
@@ -145,7 +180,8 @@ pub fn import(
     }
     failovers::add_times(&history, &mut inventory, &mut notes);
     let counts = [Kind::Node, Kind::Group, Kind::Resource, Kind::Account].map(|kind| {
-        inventory.all(kind).iter().filter(|one| kind != Kind::Resource || one.has("group")).count()
+        let is_written = |one: &&&Thing| kind != Kind::Resource || one.has("group") || one.is_shared_volume();
+        inventory.all(kind).iter().filter(is_written).count()
     });
     let has_only_accounts = inventory.has_only_accounts();
     let (mut files, unknown) = if has_only_accounts {
@@ -161,7 +197,10 @@ pub fn import(
             .cluster()
             .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
         || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind))
-        || counts[0] > 0 && exports.iter().any(|export| !export.lost_rows.is_empty());
+        || [Kind::Node, Kind::Network].iter().any(|kind| {
+            let mut records = exports.iter().flat_map(|export| &export.records);
+            !inventory.all(*kind).is_empty() && records.any(|record| record.recognized() == Some(*kind))
+        });
     if describes_cluster || has_only_accounts || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
         last.update(&mut files, &inventory, known, present, &mut notes).map_err(ImportError::Refused)?;
     } else {

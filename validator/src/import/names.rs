@@ -1,10 +1,10 @@
 //! Which names and ids the files have, so that one file can speak of what another one lists.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::inventory::Inventory;
 use super::read::directory::{common_name, has_dollar, is_account};
-use super::record::{Export, Kind, Record};
+use super::record::{Export, Kind, Record, is_guid};
 use crate::words::names::{computer, folded, same_name};
 
 /// The name of each thing, by its folded name or id.
@@ -21,6 +21,7 @@ impl Names {
             let (kind, name) = match record.recognized() {
                 Some(Kind::Account) => (Kind::Account, record.text("samaccountname")),
                 Some(Kind::Node | Kind::Computer) => (Kind::Node, record.text("name").map(computer)),
+                Some(Kind::SharedVolume) => (Kind::Resource, record.text("name")),
                 Some(Kind::Dependency) => (Kind::Resource, record.text("resource")),
                 Some(kind @ (Kind::Group | Kind::Resource | Kind::Network | Kind::FaultDomain)) => {
                     (kind, record.text("name"))
@@ -40,7 +41,8 @@ impl Names {
                 }
             }
         }
-        for record in exports.iter().flat_map(|export| &export.records) {
+        let is_owned = |record: &&Record| record.recognized().is_some_and(|kind| kind != Kind::Other);
+        for record in exports.iter().flat_map(|export| &export.records).filter(is_owned) {
             names.add(Kind::Group, record.text("ownergroup"), &[]);
             names.add(Kind::Node, record.text("ownernode").map(computer), &[]);
         }
@@ -73,6 +75,16 @@ impl Names {
         }
     }
 
+    /// Whether a text is the id of a node or a network that no file lists, as in a registry export that is cut off.
+    pub(super) fn is_unresolved_id(&self, kind: Kind, text: &str) -> bool {
+        let is_id = match kind {
+            Kind::Node => text.parse::<u8>().is_ok(),
+            Kind::Network => is_guid(text),
+            _ => false,
+        };
+        is_id && self.known(kind, text).is_none()
+    }
+
     /// Whether a name is only that of a role, or only that of a resource.
     pub(super) fn only_kind(&self, name: &str) -> Option<Kind> {
         match [Kind::Group, Kind::Resource].map(|kind| self.known(kind, name)) {
@@ -99,42 +111,4 @@ impl Names {
             .flat_map(|part| part.split(['.', '_', ' ']))
             .find_map(|word| self.known(Kind::Node, word).filter(|node| same_name(node, word)))
     }
-}
-
-/// Leaves the records of one cluster. The error has the names of all, where there are several or not the wanted one.
-pub(super) fn keep_one_cluster(exports: &mut Vec<Export>, wanted: Option<&str>) -> Result<(), Vec<String>> {
-    // `-Cluster` takes the name of a node too.
-    let nodes: BTreeSet<String> = exports
-        .iter()
-        .flat_map(|export| &export.records)
-        .filter(|record| record.recognized() == Some(Kind::Node))
-        .filter_map(|record| record.text("name").map(folded))
-        .collect();
-    for record in exports.iter_mut().flat_map(|export| &mut export.records) {
-        record.asked_of.take_if(|name| nodes.contains(&folded(computer(name))));
-    }
-    let all: BTreeMap<String, &str> = exports
-        .iter()
-        .flat_map(|export| &export.records)
-        .filter_map(Record::cluster)
-        .map(|name| (folded(name), name))
-        .collect();
-    let wanted = match wanted.map(|name| folded(computer(name))) {
-        Some(wanted) if all.contains_key(&wanted) => wanted,
-        wanted if all.len() <= usize::from(wanted.is_none()) => return Ok(()),
-        _ => return Err(all.into_values().map(str::to_owned).collect()),
-    };
-    exports.retain_mut(|export| {
-        let Some(mut current) = export.records.iter().find_map(Record::cluster).map(folded) else {
-            return true;
-        };
-        export.records.retain(|record| {
-            if let Some(name) = record.cluster() {
-                current = folded(name);
-            }
-            current == wanted
-        });
-        !export.records.is_empty()
-    });
-    Ok(())
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::words::names::computer;
+use super::states::is_state;
 
 /// The most things of one file that are listed as not understood; the rest is counted.
 const MOST_SKIPPED: usize = 50_000;
@@ -41,6 +41,8 @@ pub(super) enum Kind {
     Account,
     /// Something for which an estate has no place.
     Other,
+    /// A Cluster Shared Volume. The inventory has it as a resource.
+    SharedVolume,
 }
 
 impl Kind {
@@ -68,7 +70,7 @@ impl Kind {
                 "dependencie" | "resourcedependency" => Kind::Dependency,
                 "ownernodelist" => Kind::Owners,
                 "preferredowner" => Kind::PreferredOwners,
-                "possibleowner" => Kind::PossibleOwners,
+                "possibleowner" | "sharedvolumeowner" => Kind::PossibleOwners,
                 "parameter" => Kind::Parameter,
                 "checkpoint" | "registrycheckpoint" => Kind::Checkpoint,
                 "volume" => Kind::Volume,
@@ -76,7 +78,8 @@ impl Kind {
                 "service" => Kind::Service,
                 "ssisfile" => Kind::File,
                 "account" => Kind::Account,
-                "sharedvolume" | "cryptocheckpoint" | "vm" => Kind::Other,
+                "sharedvolume" => Kind::SharedVolume,
+                "cryptocheckpoint" | "vm" => Kind::Other,
                 _ => return None,
             },
         )
@@ -99,16 +102,13 @@ impl Value {
         let is_cut = ["...", "\u{2026}"]
             .iter()
             .any(|dots| text.trim_end_matches('}').ends_with(dots) || text.starts_with(dots));
-        let is_type = [
-            "System.Collections.",
-            "System.Object",
-            "System.String[",
-            "System.Byte[",
-            "Microsoft.FailoverClusters.",
-            "Microsoft.ActiveDirectory.",
-        ]
-        .iter()
-        .any(|start| text.starts_with(start));
+        let is_type = ["System.", "Microsoft."].iter().any(|namespace| {
+            text.strip_prefix(namespace).is_some_and(|rest| {
+                let is_qualified =
+                    rest.starts_with(char::is_uppercase) && rest.contains('.') && !rest.contains([' ', '\\']);
+                is_qualified || rest.starts_with("Collections.") || rest.ends_with("[]") || rest == "Object"
+            })
+        });
         if is_cut || is_type || text.starts_with('{') && !text.ends_with('}') {
             Value::Lost
         } else {
@@ -152,8 +152,10 @@ pub(super) struct Record {
     pub(super) hint: Option<Kind>,
     /// The `-Cluster` of that command.
     pub(super) asked_of: Option<String>,
-    /// Whether it only stands inside another object, and so says nothing about others of its kind.
-    pub(super) is_nested: bool,
+    /// Whether it was picked out or stands inside another object, and so says nothing about others of its kind.
+    pub(super) is_partial: bool,
+    /// The first line of its table or list in console output, and 0 in any other format.
+    pub(super) listing: usize,
     pub(super) line: usize,
     pub(super) properties: Vec<Property>,
 }
@@ -188,70 +190,15 @@ impl Record {
             _ => None,
         }
     }
-
-    /// The cluster that it is, or says that it is of.
-    pub(super) fn cluster(&self) -> Option<&str> {
-        self.text("cluster")
-            .or_else(|| self.text("name").filter(|_| self.recognized() == Some(Kind::Cluster)))
-            .or(self.asked_of.as_deref())
-            .map(computer)
-    }
-
-    /// What it is: by the export's word, else by its properties, else by the command above it.
-    pub(super) fn recognized(&self) -> Option<Kind> {
-        let any = |columns: &[&str]| columns.iter().any(|column| self.get(column).is_some());
-        let all = |columns: &[&str]| columns.iter().all(|column| self.get(column).is_some());
-        let hinted = |kinds: &[Kind]| self.hint.filter(|hint| kinds.contains(hint));
-        let is_numbered = self.text("id").is_some_and(|id| id.parse::<u8>().is_ok());
-        let is_up_or_down =
-            self.text("state").is_some_and(|state| ["up", "down", "paused"].contains(&plain(state).as_str()));
-        Some(match () {
-            () if self.kind.is_some() => return self.kind,
-            () if any(&["sharedvolumeinfo"]) => Kind::Other,
-            () if any(&["samaccountname", "distinguishedname"]) => Kind::Account,
-            () if any(&["replicaservername"]) || all(&["availabilitymode", "failovermode"]) => Kind::Replica,
-            () if all(&["object", "ownernodes"]) => {
-                hinted(&[Kind::PreferredOwners, Kind::PossibleOwners]).unwrap_or(Kind::Owners)
-            }
-            () if all(&["resource", "dependencyexpression"]) => Kind::Dependency,
-            () if all(&["name", "value"]) => Kind::Parameter,
-            () if any(&[
-                "quorumresource",
-                "quorumtype",
-                "samesubnetdelay",
-                "samesubnetthreshold",
-                "crosssubnetthreshold",
-                "dynamicquorum",
-                "clusterfunctionallevel",
-            ]) =>
-            {
-                Kind::Cluster
-            }
-            () if all(&["node", "network"]) => Kind::Interface,
-            () if all(&["resource", "path"]) => Kind::Volume,
-            () if !any(&["name"]) => return hinted(&[Kind::Cluster]),
-            () if any(&["resourcetype", "ownergroup", "restartaction", "iscoreresource"]) => Kind::Resource,
-            () if any(&["grouptype", "iscoregroup", "failoverthreshold", "autofailbacktype"]) => Kind::Group,
-            () if any(&["ownernode"]) => hinted(&[Kind::Resource, Kind::Other]).unwrap_or(Kind::Group),
-            () if any(&["parentname"]) => Kind::FaultDomain,
-            () if any(&["nodeweight", "dynamicweight", "drainstatus"])
-                || is_up_or_down && (is_numbered || self.text("type") == Some("Node")) =>
-            {
-                Kind::Node
-            }
-            () if any(&["addressmask", "autometric"]) || all(&["metric", "role"]) => Kind::Network,
-            () if any(&["startmode"]) => Kind::Service,
-            () if any(&["groupnames"]) => Kind::GroupSet,
-            () if any(&["ruletype"]) => Kind::AffinityRule,
-            () if any(&["resource"]) => Kind::Checkpoint,
-            () => return self.hint,
-        })
-    }
 }
 
 /// Letters and digits, in lower case.
 pub(super) fn plain(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+pub(super) fn is_guid(text: &str) -> bool {
+    text.trim_matches(['{', '}']).split('-').map(str::len).eq([8, 4, 4, 4, 12])
 }
 
 /// One spelling for a property that exports name in several ways.
@@ -260,7 +207,9 @@ pub(super) fn column(name: &str) -> String {
     match name.as_str() {
         "objectname" | "nodename" | "faultdomainname" => "name",
         "objectid" | "nodeid" | "clusterinstanceid" => "id",
-        "status" => "state",
+        "status" | "état" | "estado" | "zustand" => "state",
+        "nom" | "nombre" => "name",
+        "besitzerknoten" | "currentowner" => "ownernode",
         "group" => "ownergroup",
         "clusterobject" => "object",
         "owners" => "ownernodes",
@@ -319,17 +268,8 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
             || is_state(cell)
             || plain(cell) == "string"
     };
-    known.len() >= 2 && !cells.iter().any(is_data)
-}
-
-/// Whether a word is the state of a node, a network, a role or a resource.
-pub(super) fn is_state(word: &str) -> bool {
-    ["up", "down", "paused", "online", "offline", "failed", "partialonline"].contains(&plain(word).as_str())
-}
-
-/// Whether a line has one, as rows do, and headings and remarks don't.
-pub(super) fn has_state(line: &str) -> bool {
-    line.split([' ', '\t', ',', ';', '|']).any(is_state)
+    let is_name = matches!(cells, ["Cluster", "Group" | "Name" | "Network"] | ["Network", "Name"]);
+    known.len() >= 2 && !is_name && !cells.iter().any(is_data)
 }
 
 /// What one file holds.
@@ -354,9 +294,29 @@ pub(super) struct Export {
     pub(super) more_skipped: usize,
     /// The lines of rows that were not read, whose listings are not whole.
     pub(super) lost_rows: Vec<usize>,
+    /// The line and the kind of a listing in which the file ends too early.
+    pub(super) cut_off: Option<(usize, Kind)>,
 }
 
 impl Export {
+    /// Adds what another reader found in the same file.
+    pub(super) fn append(&mut self, other: Export) {
+        let is_mixed = !self.records.is_empty() && !other.records.is_empty();
+        self.records.extend(other.records);
+        if is_mixed {
+            self.records.sort_by_key(|record| record.line);
+        }
+        if !other.format.is_empty() {
+            self.format = other.format;
+        }
+        self.complete.extend(other.complete);
+        self.reports.extend(other.reports);
+        other.skipped.into_iter().for_each(|(line, what)| self.skip(line, what));
+        self.more_skipped += other.more_skipped;
+        self.lost_rows.extend(other.lost_rows);
+        self.cut_off = other.cut_off;
+    }
+
     pub(super) fn skip(&mut self, line: usize, what: impl Into<String>) {
         if self.skipped.len() < MOST_SKIPPED {
             self.skipped.push((line, what.into()));

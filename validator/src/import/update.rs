@@ -81,7 +81,9 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
             }
             open.retain(|key| will.contains(key) || !was.contains(key));
             open.extend(&will - &was);
-            item = if open.is_empty() { Item::None } else { Item::Value(open.into_iter().collect()) };
+            let mut list: Value = open.iter().collect();
+            list.decor_mut().clone_from(&item.as_value().map(Value::decor).cloned().unwrap_or_default());
+            item = if open.is_empty() { Item::None } else { Item::Value(list) };
         } else {
             let [before, now, after] = [was, Some(&item), will].map(shown);
             if same(&now, &after) {
@@ -131,7 +133,7 @@ fn merge_list(
             (was, Some(will)) => {
                 merge(was.copied().unwrap_or(&Table::new()), &mut table, will, &of, disagreements);
             }
-            (Some(was), None) if as_written(was) == as_written(&table) => continue,
+            (Some(was), None) if values(was) == values(&table) => continue,
             (Some(_), None) => disagreements.push(Disagreement::new(
                 &table,
                 "",
@@ -161,9 +163,9 @@ fn account_name(written: &str, exported: &BTreeSet<String>) -> String {
     if name.ends_with('$') || has(&name) || !has(&format!("{name}$")) { name } else { name + "$" }
 }
 
-/// With its comments and the tables below it.
-fn as_written(table: &Table) -> String {
-    DocumentMut::from(table.clone()).to_string()
+/// Returns the content of a table and of those below it, without comments and layout.
+fn values(table: &Table) -> Option<toml::Table> {
+    DocumentMut::from(table.clone()).to_string().parse().ok()
 }
 
 /// A table from another document follows the one before it.

@@ -136,7 +136,7 @@ impl Survey {
                     let (name, place) = (name.value.clone(), name.place);
                     self.name_problems.push(NameProblem { kind, name, place, first: Some(first) });
                 }
-                name.map(Clone::clone)
+                name.map(|name| name.trim().to_owned())
             }
             _ => {
                 let place = name.place().unwrap_or(whole);

@@ -17,6 +17,18 @@ impl Survey {
             && !volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
     }
 
+    /// Returns the names of the disks that are Cluster Shared Volumes.
+    pub(crate) fn shared_volumes(&self) -> Vec<String> {
+        let is_shared = |resource: &usize| {
+            let volumes = &self.document.resource[*resource].value.volumes;
+            volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
+        };
+        (0..self.resources.len())
+            .filter(is_shared)
+            .map(|disk| self.resources[disk].name.value.clone())
+            .collect()
+    }
+
     /// Returns the data disks of a role, except those that are meant to stay offline.
     pub(crate) fn data_disks_in(&self, role: usize) -> Vec<usize> {
         let is_used = |one: &usize| self.is_data_disk(*one) && self.should_be_online(*one) != Some(false);

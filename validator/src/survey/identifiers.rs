@@ -230,7 +230,8 @@ impl Survey {
                 volumes
                     .map(|volume| Located::new(volume.value.as_str(), volume.place))
                     .map(|volume| (Identifier::Volume, paths::volume(volume.value), volume))
-                    .filter(|(_, path, _)| paths::has_drive(path))
+                    // The root stands for any Cluster Shared Volume whose folder is not known.
+                    .filter(|(_, path, _)| paths::has_drive(path) && path != paths::CLUSTER_STORAGE)
                     .collect()
             }
             _ => Vec::new(),

@@ -22,7 +22,7 @@ pub enum PathKind {
 }
 
 /// The normalized path at which Windows mounts Cluster Shared Volumes on every node.
-const CLUSTER_STORAGE: &str = r"c:\clusterstorage";
+pub(crate) const CLUSTER_STORAGE: &str = r"c:\clusterstorage";
 
 /// Normalizes a path for comparison: expands variables, uses backslashes, resolves `..`, and lowercases it.
 pub fn canonical(path: &str) -> String {

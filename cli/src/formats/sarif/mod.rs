@@ -170,7 +170,9 @@ fn related_locations(finding: &Finding, report: &Report) -> Vec<Location> {
 
 fn physical_location(place: Option<Place>, name: &str, report: &Report) -> PhysicalLocation {
     let Some(position) = place.map(|place| SourcePosition::of(place, report)) else {
-        return PhysicalLocation { artifact_location: artifact(name), region: None };
+        // GitHub requires a region in every result.
+        let region = Region { start_line: 1, start_column: 1, end_line: 1, end_column: 1 };
+        return PhysicalLocation { artifact_location: artifact(name), region: Some(region) };
     };
     let region = Region {
         start_line: position.start.line,

@@ -1,6 +1,7 @@
 //! `import` and `redact`.
 
 mod import;
+mod import_laws;
 mod import_replicas;
 mod redact;
 mod redact_laws;

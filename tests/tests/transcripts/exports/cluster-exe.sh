@@ -34,7 +34,7 @@ import all.txt
 #>   all.txt:12: network `Cluster Network 1` is Partitioned
 #> not understood
 #>   all.txt:19: the resource `Disk 9`, whose role is in no file; add the output of Get-ClusterResource
-#>   all.txt:19: `possible-owners = ["N1", "W"]` of the resource `Disk 9`, whose role is in no file; add the output of Get-ClusterResource
+#>   all.txt:24: `possible-owners = ["N1", "W"]` of the resource `Disk 9`, whose role is in no file; add the output of Get-ClusterResource
 #> [[network]]  name = "Cluster Network 1"
 #> [[node]]  name = "N1"  node-id = 1
 #> [[node]]  name = "N2"  node-id = 2  state = "Paused"
@@ -62,16 +62,11 @@ Preferred Owner Nodes
 N2
 N1
 END
-notes_of owners.txt
-#>   owners.txt: no known export
-#> findings
-#>   owners.txt:1: nothing was taken from it: it is no known export
-#> not understood
-#>   owners.txt:1: a line outside any table or list
-#>   owners.txt:2: a line outside any table or list
-#>   owners.txt:3: a line outside any table or list
-#>   owners.txt:4: a line outside any table or list
-#> [exit 2]
+import owners.txt
+#>   owners.txt: cluster.exe
+#> [[node]]  name = "N1"
+#> [[node]]  name = "N2"
+#> [[group]]  name = "Sales"  preferred-owners = ["N2", "N1"]
 
 ## Long names of a resource and its role are told apart by the widths of the columns, or else refused
 cat > resources.txt <<'END'
@@ -83,7 +78,7 @@ Cluster Disk 3 (Tmp) Reporting-Services-West N1              Online
 SQL Network Name (SALES) SQL Server (BILLING) N1              Online
 SQL IP Address 1 (WEB) on LAN SQL Server (ORDERS)  N1              Online
 File Server Data (Archive) File Server (ARCHIVE) N1              Online
-SQL Network Name (SQLA) SQL Server (MSSQLSERVER) N1              Online
+SQL Network Name (SQLA) Main Database Server Role N1              Online
 END
 import resources.txt
 #>   resources.txt: cluster.exe
@@ -109,17 +104,17 @@ import resources.txt
 cat > all.txt <<'END'
 Group                Node            Status
 -------------------- --------------- ------
-SQL Server (MSSQLSERVER) N1              Online
+Main Database Server Role N1              Online
 
 Resource             Group                Node            Status
 -------------------- -------------------- --------------- ------
-SQL Network Name (SQLA) SQL Server (MSSQLSERVER) N1              Online
+SQL Network Name (SQLA) Main Database Server Role N1              Online
 END
 import all.txt
 #>   all.txt: cluster.exe
 #> [[node]]  name = "N1"
-#> [[group]]  name = "SQL Server (MSSQLSERVER)"  owner-node = "N1"
-#> [[resource]]  name = "SQL Network Name (SQLA)"  group = "SQL Server (MSSQLSERVER)"
+#> [[group]]  name = "Main Database Server Role"  owner-node = "N1"
+#> [[resource]]  name = "SQL Network Name (SQLA)"  group = "Main Database Server Role"
 
 ## Properties are of the resource that their row names, in whatever case it was typed
 cat > all.txt <<'END'

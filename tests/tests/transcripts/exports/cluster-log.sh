@@ -144,6 +144,7 @@ notes_of cluster.log | sed 's/xxx*/xxx/'
 #> not understood
 #>   cluster.log:3: 2 lines up to line 4 that tell no start, stop or move
 #>   cluster.log:2: `online-time = "2000ms"` of `xxx`, which no file lists as a resource
+#> [exit 2]
 
 ## A scenario is made of the last move of a role that succeeded, with the starts of the next ten minutes
 { nodes && disks Early Data Stopped Logs Late; } > cluster.csv

@@ -227,7 +227,7 @@ import x.txt
 unknown
 #>   x.txt: console output
 #> not understood
-#>   x.txt:4: an object without its name; export it with `| Format-List *`
+#>   x.txt:4: an object of no kind that an estate has; if it is one, keep its command above it
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]

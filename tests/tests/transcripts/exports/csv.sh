@@ -43,7 +43,7 @@ import roles.csv
 #>   roles.csv: CSV
 #> findings
 #>   roles.csv:6: role `Orders` is Failed
-#>   roles.csv:5: a row was not read, so the estate may lack what it names; export this list as CSV
+#>   roles.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   roles.csv:4: a row with another number of cells than its heading
 #>   roles.csv:5: a row with another number of cells than its heading

@@ -35,12 +35,13 @@ notes_of exports
 #> not understood
 #>   exports/mail.txt:1: a line outside any table or list
 
-## A file that holds only a failed command is an export
+## A file that holds only a failed command is console output, and gives no estate
 echo 'Get-ClusterNode : The cluster service is not running.' > nodes.txt
 notes_of nodes.txt
 #>   nodes.txt: console output
 #> findings
 #>   nodes.txt:1: a command failed here, so its output is missing
+#> [exit 2]
 
 ## A file that is not Unicode is read as Windows-1252, with a finding
 printf 'Name,OwnerNode\nB\374ro,N1\n' > roles.csv

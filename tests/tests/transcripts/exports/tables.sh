@@ -177,6 +177,8 @@ printf '%b\n' \
     'Disk 2\tOn line   Sales West' > resources.txt
 import resources.txt
 #>   resources.txt: console output
+#> findings
+#>   resources.txt:5: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   resources.txt:5: a row that does not fit the columns of its table
 #> [[group]]  name = "Sales West"
@@ -210,7 +212,7 @@ import page.txt
 #> [[group]]  name = "Reporting-Services-West"  owner-node = "NODE2"
 #> [[group]]  name = "SQL Server (SALES)"  owner-node = "NODE1"
 
-## A resource with one blank between its cells is read only if one word is a state and its type is known
+## A resource with one blank between its cells is read only if one word is a state and its type or its role is known
 cat > page.txt <<'END'
 Name State OwnerGroup ResourceType
 ---- ----- ---------- ------------
@@ -230,9 +232,11 @@ import page.txt
 #> not understood
 #>   page.txt:4: a row that does not fit the columns of its table
 #>   page.txt:5: a row that does not fit the columns of its table
-#>   page.txt:6: a row that does not fit the columns of its table
-#>   page.txt:10: a row that does not fit the columns of its table
+#> [[node]]  name = "N1"
+#> [[group]]  name = "Sales West"  owner-node = "N1"
 #> [[group]]  name = "SQL Server (SALES)"
+#> [[resource]]  name = "Backup-Agent-1"  type = "Contoso Backup"  group = "Sales West"
+#> [[resource]]  name = "Cluster Disk 1"  type = "Physical Disk"  group = "Sales West"
 #> [[resource]]  name = "SQL Server Agent"  type = "SQL Server Agent"  group = "SQL Server (SALES)"
 
 ## Cells that -Wrap has broken are joined: with a blank between words, and without one inside a word
@@ -284,6 +288,8 @@ old                                     Mirror
 END
 import resources.txt
 #>   resources.txt: console output
+#> findings
+#>   resources.txt:8: a row was not read, so the estate may lack what it names; export this list as CSV
 #> not understood
 #>   resources.txt:4: a row that does not fit the columns of its table
 #>   resources.txt:6: a row that does not fit the columns of its table

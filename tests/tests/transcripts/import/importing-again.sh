@@ -314,3 +314,28 @@ callboard import second.txt | head -1
 #> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
 grep other-identity imported/estate.toml
 #> ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-ssis"]
+
+## What needs a role that has gone becomes a comment, and no comment is lost
+collected() {
+    printf '{ "schema": "collected/1", "nodes": [{ "Name": "N1", "Id": "1", "BuildNumber": "17763" }],\n'
+    printf '  "groups": [{ "Name": "Kept", "OwnerNode": "N1" }%s], "resources": [%s] }\n' "$1" "$2"
+}
+collected ', { "Name": "App", "OwnerNode": "N1" }' '{ "Name": "Data", "OwnerGroup": "App", "ResourceType": "Physical Disk" }' > march.json
+collected > april.json
+callboard import march.json | head -1
+sed -i -e '/^name = "Data"/a online-time = "40s"' -e 's/^name = "App"/& # until April/' imported/estate.toml
+callboard import april.json | sed '/^To do/,$d'
+grep '^#' imported/estate.toml | sed 1d
+callboard validate imported/estate.toml | head -1
+#> Imported a cluster with 1 node, 2 roles and 1 resource into imported/estate.toml.
+#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+#> Finding at estate.toml:21: resource `Data` is now a comment, because after this import no role is named `App`.
+#> # [[resource]]
+#> # name = "Data"
+#> # online-time = "40s"
+#> # type = "Physical Disk"
+#> # group = "App"
+#> # unknown = ["depends-on", "possible-owners", "restart-action", "state", "volumes"]
+#> # Comments on things that the exports no longer have:
+#> # name = "App" # until April
+#> No errors. 1 warning, 0 notes in imported/estate.toml.

@@ -188,7 +188,6 @@ State : Running
 END
 callboard import N1.txt --show not-understood | grep '^  [^ ]'
 #>   N1.txt:7: `Type`, which has no key in an estate (here and further down)
-#>   N1.txt:18: an object of no kind that an estate has; if it is one, keep its command above it
 #>   N1.txt:22: an object of no kind that an estate has; if it is one, keep its command above it
 #>   N1.txt:26: an object of no kind that an estate has; if it is one, keep its command above it
 grep -A1 '^\[\[' imported/estate.toml | grep -v '^--' | paste - -
@@ -197,13 +196,15 @@ grep -A1 '^\[\[' imported/estate.toml | grep -v '^--' | paste - -
 #> [[node.service]]	name = "MsDtsServer150"
 #> [[node]]	name = "N2"
 #> [[group]]	name = "Sales"
+#> [[group]]	name = "Cluster Disk 9"
+#> [[resource]]	name = "Cluster Disk 9"
 
 ## An object for which an estate has no place is listed with the reason
 cat > cluster.txt <<'END'
-PS C:\> Get-ClusterSharedVolume
-Name           State  OwnerNode
-----           -----  ---------
-Cluster Disk 9 Online N1
+PS C:\> Get-ClusterSharedVolumeState
+Name           Node StateInfo
+----           ---- ---------
+Cluster Disk 9 N1   Direct
 PS C:\> Get-ClusterNode | Format-List State, NodeWeight
 State      : Up
 NodeWeight : 1

@@ -146,7 +146,8 @@ impl ExportParser<'_> {
             let line = trimmed(self.text, line);
             match self.text.as_bytes().get(line.start).filter(|_| !line.is_empty()) {
                 Some(b';') => before = self.lines.next,
-                None | Some(b'[' | b'"' | b'@') => break,
+                None => {}
+                Some(b'[' | b'"' | b'@') => break,
                 Some(_) => return Some(self.without_comment(line)),
             }
         }

@@ -10,10 +10,14 @@ use super::{Excerpt, XmlError, characters, tag};
 pub(super) fn check_declaration(text: &str, at: Range<usize>) -> Result<(), XmlError> {
     let inside = at.start + "<?xml".len()..at.end - "?>".len();
     let attributes = tag::attributes(text, inside)?;
-    let known =
-        attributes.iter().all(|attribute| ["version", "encoding", "standalone"].contains(&attribute.name));
+    // The order is fixed, and each may stand once (XML 1.0, rules 23 and 32).
+    let mut allowed = ["version", "encoding", "standalone"].into_iter();
+    let is_valid = attributes.iter().all(|attribute| {
+        allowed.any(|name| name == attribute.name)
+            && (attribute.name != "standalone" || attribute.value == "yes" || attribute.value == "no")
+    });
     match attributes.first() {
-        Some(first) if first.name == "version" && first.value == "1.0" && known => Ok(()),
+        Some(first) if first.name == "version" && first.value == "1.0" && is_valid => Ok(()),
         _ => {
             let help = "write `<?xml version=\"1.0\" encoding=\"utf-8\"?>`";
             Err(XmlError::new(at, "the XML declaration is not valid XML 1.0", help).recoverable())

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::registry::is_at_or_below;
 
 use super::Draft;
+use super::rights::grants;
 use super::roles::paths_of;
 use super::section::Section;
 use crate::import::inventory::{ALL_ENTRIES, COLLECTED, Fact, Setting, Thing};
@@ -241,22 +242,4 @@ impl<'a> Draft<'a> {
 /// Of two places, each `file:line`.
 fn is_same_file(one: &str, other: &str) -> bool {
     one.rsplit_once(':').map(|(file, _)| file) == other.rsplit_once(':').map(|(file, _)| file)
-}
-
-/// From lines such as `Allow ALMA\Operators: Write, ReadAndExecute`. An estate can't deny.
-fn grants(rules: &str) -> Option<BTreeMap<&str, BTreeSet<&'static str>>> {
-    let mut all: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for rule in rules.lines() {
-        let (to, rights) = rule.strip_prefix("Allow ")?.rsplit_once(": ")?;
-        // Inherited generic rights are printed as numbers.
-        all.entry(to).or_default().extend(rights.split(", ").flat_map(|right| match right {
-            "FullControl" | "268435456" => &["Full Control"][..],
-            "Modify" | "-536805376" => &["Modify"],
-            "ReadAndExecute" | "Read" | "-1610612736" => &["List Folders", "Read"],
-            "Write" => &["Write"],
-            _ => &[],
-        }));
-    }
-    all.retain(|_, rights| !rights.is_empty());
-    Some(all)
 }

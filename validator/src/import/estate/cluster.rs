@@ -56,7 +56,7 @@ impl Draft<'_> {
         top.put_text("sql-server", ssis.max().map(|release| release.literals().name));
         top.needs(&["windows-server"]);
         let has_all_resources = inventory.listed.contains(&Kind::Resource)
-            && resources.iter().all(|one| is_placed(one))
+            && resources.iter().all(|one| is_placed(one) || one.is_shared_volume())
             && !self.lacks_resources_of_a_role(&resources);
         for (key, is_known) in [
             ("node", inventory.listed.contains(&Kind::Node)),

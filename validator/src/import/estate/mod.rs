@@ -4,8 +4,10 @@ mod accounts;
 mod artefacts;
 mod cluster;
 mod replicas;
+mod rights;
 mod roles;
 mod section;
+mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,6 +46,7 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
     draft.add_cluster();
     draft.add_nodes(&mut contents);
     draft.add_roles(&mut contents);
+    draft.add_shared_volumes(&mut contents);
     draft.add_replicas();
     draft.add_shares(contents);
     draft.add_accounts();

@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 use super::Draft;
 use super::artefacts::{Contents, Holder};
 use super::section::Section;
+use super::shared_volumes;
 use crate::import::inventory::{DEFAULTS, Setting, Thing};
 use crate::import::record::Kind;
 use crate::words::names::{folded, same_name};
@@ -46,7 +47,7 @@ impl<'a> Draft<'a> {
         let inventory = self.inventory;
         let (mut resources, unplaced): (Vec<&Thing>, Vec<&Thing>) =
             inventory.all(Kind::Resource).into_iter().partition(|one| is_placed(one));
-        for resource in unplaced {
+        for resource in unplaced.into_iter().filter(|one| !one.is_shared_volume()) {
             let mut skip = |at: &str, what: &str| {
                 self.notes.skip(at, format!("{what}the resource `{}`, whose role is in no file; add the output of Get-ClusterResource", resource.name()));
             };
@@ -146,7 +147,7 @@ impl<'a> Draft<'a> {
         self.group_of_type(1).or_else(|| by_name().or_else(by_witness)?.text("group"))
     }
 
-    fn resource(&mut self, resource: &Thing, is_spare: bool) -> Section {
+    pub(super) fn resource(&mut self, resource: &Thing, is_spare: bool) -> Section {
         let (inventory, mut section) = (self.inventory, Section::of("[[resource]]", resource));
         match resource.text("State") {
             Some("Online") => section.put("state", Setting::LeftOut),
@@ -209,6 +210,7 @@ impl<'a> Draft<'a> {
                 Setting::List(volumes.into_iter().flat_map(paths_of).map(str::to_owned).collect()),
             );
         }
+        shared_volumes::mark(disk, section);
         section.needs(&["volumes"]);
     }
 

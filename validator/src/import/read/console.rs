@@ -1,173 +1,188 @@
-//! Text as people copy it from a console: prompts, tables, lists and CSV, in any order.
+//! Reads text as people copy it from a console: prompts, tables, lists, CSV and remarks, in any order.
 
-use super::{cluster_exe, delimited, directory, query, table};
-use crate::import::record::{Export, Kind, Record, Value, column, is_heading};
-use crate::words::names::after;
+use super::command::{Command, Source};
+use super::known::{KnownNames, is_default_resource_name};
+use super::{cluster_exe, cut, delimited, directory, list, paste, query, table};
+use crate::import::keys;
+use crate::import::record::{Export, Kind, Record, column, is_heading};
+use crate::import::states::is_state_of;
 
-/// A line, without what a mail or a script put in front of it.
+const OUTSIDE: &str = "a line outside any table or list";
+
+/// A line, without the marks that a mail or a script put in front of it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Line<'a> {
     pub(super) number: usize,
     pub(super) text: &'a str,
 }
 
+/// The surroundings of a listing.
+pub(super) struct Context<'a> {
+    /// The command above it.
+    pub(super) command: Command<'a>,
+    pub(super) known: &'a KnownNames,
+    /// The number of the file's last line, if that has no line end.
+    unterminated: Option<usize>,
+}
+
+impl Context<'_> {
+    /// Whether the file may have been cut off in this line.
+    pub(super) fn is_unterminated(&self, line: usize) -> bool {
+        self.unterminated == Some(line)
+    }
+}
+
 pub(super) fn read(text: &str, export: &mut Export) {
-    let text = text.replace('\u{a0}', " ").replace('\u{feff}', "");
-    let lines = tidy(&text);
-    let groups = cluster_exe::groups(&lines);
-    for block in lines.chunk_by(|_, next| command(next.text).is_none()) {
-        let (first, typed) = (export.records.len(), command(block[0].text));
-        let mut rest = &block[usize::from(typed.is_some())..];
-        while let [line, ..] = rest {
-            let taken = if line.text.trim_matches([',', ';', '\t', ' ']).is_empty()
-                || line.text.starts_with("sep=")
+    let text = paste::without_markup(text);
+    let lines = paste::lines(&text);
+    let last_line = lines.last().map_or(0, |line| line.number);
+    let unterminated = (!text.ends_with('\n')).then_some(last_line);
+    let built_in = KnownNames::new(&[]);
+    let mut found = read_blocks(&lines, &built_in, unterminated);
+    let is_whole = |record: &&Record| record.properties.iter().all(|one| Some(one.line) != unterminated);
+    let known = KnownNames::new(&found.records[..found.records.iter().take_while(is_whole).count()]);
+    // The names that one listing shows can settle rows of another, also of an earlier one.
+    if built_in.was_consulted() {
+        found = read_blocks(&lines, &known, unterminated);
+    }
+    recognize_by_names(&mut found.records, &known);
+    cut::check_end(&mut found, unterminated, last_line, &known);
+    export.append(found);
+}
+
+/// Reads each command with the lines below it.
+fn read_blocks(lines: &[Line<'_>], known: &KnownNames, unterminated: Option<usize>) -> Export {
+    let mut export = Export::default();
+    let mut awaits_output = false;
+    for block in lines.chunk_by(|_, next| Command::parse(next.text).is_none()) {
+        let typed = Command::parse(block[0].text);
+        let mut command = typed.unwrap_or_default();
+        match command.source {
+            Source::Error => export
+                .reports
+                .push((block[0].number, "a command failed here, so its output is missing".to_owned())),
+            Source::Mention => export.skip(block[0].number, OUTSIDE),
+            // A script prints its output after its last command, and it is open which command printed what.
+            Source::Script if awaits_output => command.prints = None,
+            _ => {}
+        }
+        let (body, first) = (&block[usize::from(typed.is_some())..], export.records.len());
+        let prints_listing = typed.is_some_and(|typed| typed.prints.is_some_and(|kind| kind != Kind::Other));
+        awaits_output = command.source == Source::Script
+            && (prints_listing || awaits_output)
+            && body.iter().all(|line| line.text.is_empty());
+        read_output(body, Context { command, known, unterminated }, &mut export);
+        directory::name_from_command(command.text, &mut export.records[first..]);
+        if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
+            .iter()
+            .any(|all| all.eq_ignore_ascii_case(command.text))
+            && export.records[first..].iter().any(|record| record.recognized() == Some(Kind::Checkpoint))
+        {
+            export.complete.insert(Kind::Checkpoint);
+        }
+    }
+    export
+}
+
+/// Reads the lines below one command. The command explains only its own output, which is the first listing.
+fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Export) {
+    let (command, cluster, start) = (context.command, context.command.cluster(), export.records.len());
+    let mut was_table = false;
+    while let [line, ..] = rest {
+        if line.text.trim_matches([',', ';', '\t', ' ']).is_empty() || line.text.starts_with("sep=") {
+            rest = &rest[1..];
+            continue;
+        }
+        let first = export.records.len();
+        let as_table = bare_value(line, &context, export)
+            .or_else(|| directory::read_setspn(rest, export))
+            .or_else(|| query::read(rest, export))
+            .or_else(|| cluster_exe::read(rest, &context, export))
+            .or_else(|| table::read(rest, &context, export))
+            .or_else(|| delimited::read(rest, export));
+        let taken = as_table.or_else(|| list::read(rest, export));
+        if taken.is_none() {
+            export.skip_row(line.number, query::has_mode(line.text), OUTSIDE);
+        }
+        rest = &rest[taken.unwrap_or(1)..];
+        let (earlier, records) = export.records[start..].split_at_mut(first - start);
+        let Some(sample) = records.first() else { continue };
+        let is_table = as_table.is_some();
+        let can_continue = std::mem::replace(&mut was_table, is_table) == is_table
+            && (!is_table || sample.properties.len() > 1);
+        let above = earlier.last().filter(|above| can_continue && continues(above, sample));
+        let hint = above.map_or_else(|| context.command.hint_for(sample), |above| above.hint);
+        let is_partial =
+            above.map_or(context.command.is_filtered, |above| above.is_partial && command.is_filtered);
+        let listing = above.filter(|_| !is_table).map_or(line.number, |above| above.listing);
+        for record in &mut *records {
+            (record.hint, record.listing) = (hint, listing);
+            record.is_partial |= is_partial;
+            record.asked_of = cluster.map(str::to_owned);
+            if record
+                .recognized()
+                .is_some_and(|kind| !matches!(kind, Kind::Account | Kind::Replica | Kind::Parameter))
             {
-                Some(1)
-            } else {
-                directory::read_setspn(rest, export)
-                    .or_else(|| query::read(rest, export))
-                    .or_else(|| cluster_exe::read(rest, &groups, export))
-                    .or_else(|| table::read(rest, export))
-                    .or_else(|| delimited::read(rest, export))
-                    .or_else(|| list(rest, export))
+                cut::drop_unbalanced(record);
+            }
+        }
+        if records[0].recognized().is_some() {
+            context.command = Command::default();
+        }
+    }
+}
+
+/// Whether a record has the properties of the one above it, or the first of them.
+fn continues(above: &Record, record: &Record) -> bool {
+    record.properties.len() <= above.properties.len()
+        && record.properties.iter().zip(&above.properties).all(|(one, other)| one.name == other.name)
+}
+
+/// Reads the number that `(Get-Cluster).Property` prints.
+fn bare_value(line: &Line<'_>, context: &Context<'_>, export: &mut Export) -> Option<usize> {
+    let (name, value) = (context.command.cluster_property()?, line.text.trim());
+    keys::of(Kind::Cluster, &column(name)).filter(|_| value.parse::<u32>().is_ok())?;
+    export.records.push(Record::new(Kind::Cluster, line.number).with(name, value));
+    Some(1)
+}
+
+/// Settles the kind of listings that have no command and too few columns, by the names in them.
+fn recognize_by_names(records: &mut [Record], known: &KnownNames) {
+    for listing in records.chunk_by_mut(|one, next| one.listing == next.listing) {
+        let fits = |kind| {
+            let has_state =
+                |record: &Record| record.text("state").is_some_and(|state| is_state_of(kind, state));
+            let is_open = |record: &Record| {
+                record.recognized().is_none()
+                    && record.properties.iter().map(|one| &one.name).eq(["Name", "State"])
             };
-            if taken.is_none() {
-                export.skip_row(line.number, query::has_mode(line.text), "a line outside any table or list");
-            }
-            rest = &rest[taken.unwrap_or(1)..];
-        }
-        if let Some(typed) = typed {
-            directory::name_from_command(typed, &mut export.records[first..]);
-            let hint = hint(typed);
-            for record in &mut export.records[first..] {
-                record.hint = hint;
-                if let Some(cluster) = asked_cluster(typed).filter(|_| record.cluster().is_none()) {
-                    record.asked_of = Some(cluster.to_owned());
-                }
-            }
-            if property(typed).is_some() {
-                export
-                    .reports
-                    .push((block[0].number, "a command failed here, so its output is missing".to_owned()));
-            }
-
-            if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
-                .iter()
-                .any(|all| all.eq_ignore_ascii_case(typed))
-                && export.records[first..].iter().any(|record| record.recognized() == Some(Kind::Checkpoint))
-            {
-                export.complete.insert(Kind::Checkpoint);
-            }
+            listing.iter().all(|record| is_open(record) && has_state(record))
+                && listing
+                    .iter()
+                    .filter_map(|record| record.text("name"))
+                    .any(|name| known.contains(kind, name))
+        };
+        // Roles and resources can both be listed with only their owner node.
+        let is_resource = |record: &Record| {
+            record.hint.is_none()
+                && record.recognized() == Some(Kind::Group)
+                && record.text("name").is_some_and(is_default_resource_name)
+        };
+        let by_names = listing.iter().any(is_resource).then_some(Kind::Resource);
+        if let Some(kind) = [Kind::Node, Kind::Network].into_iter().find(|kind| fits(*kind)).or(by_names) {
+            listing.iter_mut().for_each(|record| record.hint = Some(kind));
         }
     }
-}
-
-fn tidy(text: &str) -> Vec<Line<'_>> {
-    let written: Vec<&str> = text.lines().collect();
-    let is_marked = |at: usize| written.get(at).is_some_and(|text| text.starts_with(['#', '>']));
-    let mut lines: Vec<Line<'_>> = (written.iter().enumerate())
-        .map(|(at, text)| {
-            // Alone among other rows, as in `#1 Shop`, the mark is part of a name.
-            let is_name = text.strip_prefix('#').is_some_and(|rest| rest.starts_with(char::is_numeric))
-                && !is_marked(at + 1)
-                && !at.checked_sub(1).is_some_and(is_marked);
-            let unquoted =
-                if is_name || text.starts_with("#TYPE") { text } else { text.trim_start_matches(['#', '>']) };
-            Line { number: at + 1, text: unquoted.trim_end_matches([' ', '\r']) }
-        })
-        .collect();
-    // Web pages put an empty line after every line.
-    if lines.windows(2).all(|pair| pair.iter().any(|line| line.text.is_empty())) {
-        let mut follows_text = false;
-        lines.retain(|line| !std::mem::replace(&mut follows_text, !line.text.is_empty()));
-    }
-    lines
-}
-
-/// What was typed, if the line is a prompt or a command. `#TYPE` of a CSV file says as much.
-fn command(line: &str) -> Option<&str> {
-    let line = line.trim_start().trim_start_matches('"');
-    let is_prompt = line.starts_with("PS ")
-        || line.starts_with("PS>")
-        || line.get(1..3) == Some(":\\")
-        || line.starts_with('[') && line.contains("]: PS ");
-    if is_prompt {
-        return line.split_once('>').map(|(_, typed)| typed.trim());
-    }
-    (after(line, "Get-").is_some() || line.starts_with("#TYPE")).then_some(line)
-}
-
-/// The value of `-Cluster`, unless it is a variable or this computer.
-fn asked_cluster(typed: &str) -> Option<&str> {
-    let mut words = typed
-        .split([' ', '|', ')'])
-        .filter(|word| !word.is_empty())
-        .skip_while(|word| !word.eq_ignore_ascii_case("-Cluster"));
-    Some(words.nth(1)?.trim_matches(['\'', '"']))
-        .filter(|name| name.starts_with(char::is_alphabetic) && !name.eq_ignore_ascii_case("localhost"))
-}
-
-/// What the last cmdlet of a pipeline prints.
-fn hint(typed: &str) -> Option<Kind> {
-    if typed.starts_with("#TYPE") {
-        return Kind::named(typed);
-    }
-    let mut cmdlets = typed.rsplit([' ', '|', '(', ')']).filter(|word| after(word, "Get-").is_some());
-    let last = cmdlets.next()?;
-    if !last.eq_ignore_ascii_case("Get-ClusterOwnerNode") {
-        return Kind::named(last);
-    }
-    let by_parameter = typed.split(' ').filter_map(|word| word.strip_prefix('-')).filter_map(Kind::named);
-    by_parameter.chain(cmdlets.filter_map(Kind::named)).find_map(|of| match of {
-        Kind::Group => Some(Kind::PreferredOwners),
-        Kind::Resource => Some(Kind::PossibleOwners),
-        _ => None,
-    })
 }
 
 /// Whether a table, a list or another listing begins with these lines.
 pub(super) fn begins_block(lines: &[Line<'_>]) -> bool {
     let [first, ..] = lines else { return true };
+    let words: Vec<&str> = first.text.split_whitespace().collect();
     table::is_underlined(lines)
-        || first.text.starts_with("Listing ")
-        || property(first.text).is_some_and(|(name, _)| name.len() > 1)
-        || first.text.split_whitespace().nth(1).is_some()
-            && first.text.split_whitespace().all(|word| is_heading(&[word, "Name"]) || column(word) == "name")
-}
-
-/// `Name : value`.
-fn property(line: &str) -> Option<(&str, &str)> {
-    let (name, value) = line.split_once(':')?;
-    let name = name.trim();
-    let is_word = name.starts_with(char::is_alphabetic)
-        && name.chars().all(|c| c.is_alphanumeric() || "-_".contains(c));
-    (is_word && (value.is_empty() || value.starts_with([' ', '\t']))).then_some((name, value.trim()))
-}
-
-/// One object of `Format-List`. Gives the number of its lines.
-fn list(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
-    let (first, _) = property(lines[0].text)?;
-    let colon = lines[0].text.find(':')?;
-    let mut found: Vec<(&str, String, usize)> = Vec::new();
-    let mut taken = 0;
-    for line in lines {
-        match (found.last_mut(), property(line.text)) {
-            (Some((_, value, _)), _) if line.text.len() - line.text.trim_start().len() > colon => {
-                // A value is wrapped at a blank, and inside a word only where it has none.
-                if value.ends_with(',') || value.chars().take(200).any(|c| c == ' ') {
-                    value.push(' ');
-                }
-                value.push_str(line.text.trim());
-            }
-            (_, Some((name, value))) if taken == 0 || name != first => {
-                found.push((name, value.to_owned(), line.number));
-            }
-            _ => break,
-        }
-        taken += 1;
-    }
-    let mut record = Record { line: lines[0].number, ..Record::default() };
-    found.into_iter().for_each(|(name, value, line)| record.put(name, Value::printed(&value), line));
-    export.records.push(record);
-    Some(taken)
+        || first.text.trim_start().starts_with("Listing ")
+        || cluster_exe::is_heading(first.text)
+        || list::property(first.text).is_some_and(|(name, _)| name.len() > 1)
+        || is_heading(&words)
+            && words.iter().all(|word| is_heading(&[word, "State"]) || column(word) == "state")
 }

@@ -1,8 +1,11 @@
 //! `Export-Csv`, also as a spreadsheet saves it again, and the rows of a query.
 
-use super::console::Line;
-use super::table::is_underlined;
-use crate::import::record::{Export, Record, Value, column, is_heading, is_state};
+use super::command::Command;
+use super::console::{Line, begins_block};
+use super::prose::is_sentence;
+use super::schema::{Layout, Schema};
+use crate::import::record::{Export, Record, Value, column, is_heading};
+use crate::import::states::is_state;
 
 /// A longer heading is none.
 const LONGEST_NAME: usize = 128;
@@ -17,7 +20,15 @@ fn separator(line: &str) -> Option<u8> {
 /// One heading with its rows. Gives the number of their lines.
 pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let delimiter = separator(lines.first()?.text)?;
-    let is_row = |at: &usize| separator(lines[*at].text).is_none() && !is_underlined(&lines[*at..]);
+    let mut is_inside_quotes = false;
+    let is_row = |at: &usize| {
+        let text = lines[*at].text;
+        let has_cells = text.contains(char::from(delimiter)) && !text.contains(" : ");
+        let is_row =
+            separator(text).is_none() && (is_inside_quotes || has_cells || !begins_block(&lines[*at..]));
+        is_inside_quotes ^= text.matches('"').count() % 2 == 1;
+        is_row
+    };
     let length = 1 + (1..lines.len()).take_while(is_row).count();
     let lines: Vec<&Line<'_>> = lines[..length].iter().filter(|line| !line.text.is_empty()).collect();
     let text = lines.iter().map(|line| line.text.trim_start_matches(' ')).collect::<Vec<_>>().join("\n");
@@ -31,21 +42,42 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
         .last()
         .map_or(0, |(at, _)| at + 1);
     let has_states = names.iter().any(|name| column(name) == "state");
-    for row in reader.records().map_while(Result::ok) {
-        let line =
-            row.position().and_then(|at| lines.get(at.line() as usize - 1)).unwrap_or(&lines[0]).number;
+    let schema = Schema::new(names.iter().map(|name| name.trim().to_owned()).collect(), &Command::default());
+    // A quote that is never closed shows that the file is cut off.
+    let has_open_quote = text.matches('"').count() % 2 == 1 && lines[0].text.contains('"');
+    let mut rows = reader.records().map_while(Result::ok).peekable();
+    while let Some(row) = rows.next() {
+        let Line { number: line, text } =
+            **row.position().and_then(|at| lines.get(at.line() as usize - 1)).unwrap_or(&lines[0]);
         if row.iter().all(|cell| cell.trim_matches([' ', '-', ':']).is_empty()) {
             continue;
         }
-        if row.len() < named || row.iter().skip(names.len()).any(|cell| !cell.trim().is_empty()) {
-            let is_row = row.iter().any(is_state) || !has_states && row.len() > 1;
-            export.skip_row(line, is_row, "a row with another number of cells than its heading");
+        // After a blank, quotes are left in the cell.
+        let cells: Vec<&str> = row
+            .iter()
+            .map(|cell| if cell.starts_with(" \"") { cell.trim().trim_matches('"') } else { cell.trim() })
+            .collect();
+        let could_be_sentence = (text.contains(", ") || text.contains("; ")) && !text.contains('"');
+        let layout = if could_be_sentence && is_sentence(text) { Layout::Running } else { Layout::Separated };
+        let is_cut_off = has_open_quote && rows.peek().is_none();
+        let problem = if is_cut_off
+            || cells.len() < named
+            || cells.iter().skip(names.len()).any(|cell| !cell.is_empty())
+        {
+            Some("a row with another number of cells than its heading")
+        } else {
+            (!schema.allows(&cells, layout)).then_some("a row that does not fit the columns of its table")
+        };
+        if let Some(problem) = problem {
+            let is_row = is_cut_off
+                || (cells.iter().any(|cell| is_state(cell))
+                    || cells.len() > 1 && (!has_states || schema.kind.is_some()))
+                    && !is_sentence(text);
+            export.skip_row(line, is_row, problem);
             continue;
         }
         let mut record = Record { line, ..Record::default() };
-        for (name, cell) in names.iter().zip(&row).filter(|(name, _)| !name.trim().is_empty()) {
-            // After a blank, quotes are left in the cell.
-            let cell = if cell.starts_with(" \"") { cell.trim().trim_matches('"') } else { cell };
+        for (name, cell) in names.iter().zip(cells).filter(|(name, _)| !name.trim().is_empty()) {
             record.put(name.trim(), Value::printed(cell), line);
         }
         export.records.push(record);

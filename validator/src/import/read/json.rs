@@ -11,7 +11,7 @@ use crate::syntax::json;
 pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Result<String, String> {
     let (mut others, mut rest, mut number) = (String::new(), text, 1);
     while let Some(line) = rest.split_inclusive('\n').next() {
-        let taken = if begins_value(line) {
+        let taken = if begins_value(line) && !begins_script_block(rest) {
             let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
             if let Some(Err(error)) = values.next() {
                 return Err(format!(
@@ -40,6 +40,12 @@ fn begins_value(line: &str) -> bool {
     let start: String =
         line.chars().take_while(|c| *c != '\n').filter(|c| !c.is_whitespace()).take(2).collect();
     ["{", "{\"", "[", "[{"].contains(&start.as_str())
+}
+
+/// Whether a brace on a line of its own belongs to a PowerShell script.
+fn begins_script_block(text: &str) -> bool {
+    let inside = text.trim_start().strip_prefix('{').map(str::trim_start);
+    inside.is_some_and(|inside| inside.starts_with(|c| c != '"' && c != '}'))
 }
 
 fn read(source: SourceId, text: &str, first_line: usize, export: &mut Export) -> Result<(), String> {

@@ -3,16 +3,28 @@
 mod clixml;
 mod cluster_exe;
 mod collected;
+mod command;
 mod console;
+mod cut;
 mod delimited;
 pub(super) mod directory;
+mod grid;
 mod json;
+mod known;
+mod list;
 pub(super) mod log;
+mod margin;
 mod objects;
+mod paste;
+mod prose;
 mod query;
 mod registry;
+mod rows;
+mod schema;
 mod security;
 mod table;
+mod words;
+mod wrap;
 
 use std::io::{BufRead, Read};
 
@@ -33,6 +45,13 @@ const OTHER_FILES: [(&str, &str); 7] = [
     ("TimeCreated", "a list of events"),
     ("# HELP ", "monitoring data"),
     ("<<<", "monitoring data"),
+];
+
+/// Files that can be read only from their first line, by a text that only they contain.
+const EMBEDDED_FILES: [(&str, &str); 3] = [
+    ("<DtsServiceConfiguration", "an SSIS configuration (MsDtsSrvr.ini.xml)"),
+    ("Windows Registry Editor Version", "a registry export"),
+    ("<Objs Version", "the output of Export-Clixml"),
 ];
 
 /// The first lines of a file of any size.
@@ -69,12 +88,14 @@ pub(super) fn is_export(start: &str) -> bool {
         {
             false
         }
-        FileFormat::Toml => {
-            let mut export = Export::default();
-            console::read(start, &mut export);
-            log::is_log(start) || export.records.iter().any(|record| record.recognized().is_some())
-        }
+        FileFormat::Toml => log::is_log(start) || has_listing(start),
     }
+}
+
+fn has_listing(text: &str) -> bool {
+    let mut export = Export::default();
+    console::read(text, &mut export);
+    export.records.iter().any(|record| record.recognized().is_some_and(|kind| kind != Kind::Other))
 }
 
 /// Reads one file. The error says why nothing of it could be read.
@@ -90,7 +111,11 @@ pub(super) fn file(
         let text: &mut dyn BufRead =
             &mut input::pieces(files, name, origin).map_err(|why| why.to_string())?;
         log::read(text, &mut export, history).map_err(|why| why.to_string())?;
-        return Ok(export);
+        // A post can quote a piece of the log between its tables.
+        if start.contains("[=== ") || !has_listing(&start) {
+            return Ok(export);
+        }
+        export.skipped.clear();
     }
     let bytes = input::bytes(files, name, origin).map_err(|why| why.to_string())?;
     if FileFormat::of("", &start) == FileFormat::Xml && is_configuration(&start) {
@@ -101,7 +126,7 @@ pub(super) fn file(
         );
         return Ok(export);
     }
-    let text = decoded(bytes, &mut export)?;
+    let (text, is_unicode) = decoded(bytes)?;
     let source = Sources::default().add("", "");
     match FileFormat::of("", text.trim_start_matches("#< CLIXML")) {
         FileFormat::Registry => registry::read(source, &text, &mut export),
@@ -109,11 +134,13 @@ pub(super) fn file(
             export.format = "CLIXML";
             objects::read(&clixml::parse(source, &text)?, &Lines::of(&text), &mut export);
         }
-        FileFormat::Xml => export.skip(1, "the whole file"),
+        FileFormat::Xml if !has_listing(&start) => export.skip(1, "the whole file"),
         FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
-        FileFormat::Json | FileFormat::Toml => {
+        FileFormat::Json | FileFormat::Toml | FileFormat::Xml => {
             export.format = "console output";
-            console::read(&json::take_out(source, &text, &mut export)?, &mut export);
+            let others = json::take_out(source, &text, &mut export)?;
+            console::read(&others, &mut export);
+            report_embedded_files(&others, &mut export);
         }
     }
     directory::normalize(&mut export);
@@ -125,17 +152,38 @@ pub(super) fn file(
         if origin == Origin::Typed {
             export.reports.push((1, format!("nothing was taken from it: it is {}", export.format)));
         }
+    } else if !is_unicode {
+        let text = "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8";
+        export.reports.insert(0, (1, text.to_owned()));
     }
     Ok(export)
 }
 
-/// Consoles and spreadsheets write a code page, and don't say which.
-fn decoded(bytes: Vec<u8>, export: &mut Export) -> Result<String, String> {
-    let text = if memchr::memchr(0, &bytes).is_none() && str::from_utf8(&bytes).is_err() {
-        export.reports.push((1, "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8".to_owned()));
-        encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned()
-    } else {
+fn report_embedded_files(text: &str, export: &mut Export) {
+    for (mark, what) in EMBEDDED_FILES {
+        if let Some(at) = text.find(mark) {
+            let advice = format!(
+                "it contains {what}, which was not read; save that as a file of its own, without the text around it"
+            );
+            export.reports.push((Lines::of(text).at(at), advice));
+        }
+    }
+}
+
+/// Returns the text, and whether it was Unicode. Consoles and spreadsheets write a code page, and don't say which.
+fn decoded(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
+    // A file that is cut off can end inside a character.
+    if let Err(error) = str::from_utf8(&bytes)
+        && error.error_len().is_none()
+        && !bytes[..error.valid_up_to()].is_ascii()
+    {
+        bytes.truncate(error.valid_up_to());
+    }
+    let is_unicode = memchr::memchr(0, &bytes).is_some() || str::from_utf8(&bytes).is_ok();
+    let text = if is_unicode {
         text::decode(bytes).map_err(|why| why.to_string())?.text
+    } else {
+        encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned()
     };
     // PowerShell 7 colors its headings, also in a transcript.
     let text: String = text
@@ -149,5 +197,5 @@ fn decoded(bytes: Vec<u8>, export: &mut Export) -> Result<String, String> {
         })
         .collect();
     let text = text.trim_end_matches(['\u{1a}', '\0']);
-    Ok(if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") })
+    Ok((if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") }, is_unicode))
 }

@@ -15,9 +15,10 @@ fn walk(tree: &Tree, hint: Option<Kind>, is_nested: bool, lines: &Lines, export:
     match &tree.node {
         Node::Array(items) => items.iter().for_each(|item| walk(item, hint, is_nested, lines, export)),
         Node::Table(entries) => {
-            let found = Record { hint, is_nested, ..record(tree, lines) };
+            let found = Record { hint, is_partial: is_nested, ..record(tree, lines) };
             let kind = found.recognized();
-            if kind.is_some() && (!is_nested || found.text("name").is_some()) {
+            let is_quorum = found.get("quorumtype").or(found.get("quorumresource")).is_some();
+            if kind.is_some() && (!is_nested || is_quorum || found.text("name").is_some()) {
                 export.records.push(found);
             }
             for (key, child) in entries.iter().filter(|(key, _)| !key.value.starts_with('$')) {
@@ -32,12 +33,31 @@ fn walk(tree: &Tree, hint: Option<Kind>, is_nested: bool, lines: &Lines, export:
                 };
                 let lists_all =
                     kind == Some(Kind::Cluster) && matches!(child.node, Node::Array(_)) && hint.is_some();
+                if let Some(listed) = hint.filter(|_| lists_all && !is_nested)
+                    && let Some(records) = bare_names(child, listed, lines)
+                {
+                    export.records.extend(records);
+                    continue;
+                }
                 walk(child, hint, is_nested || kind.is_some() && !lists_all, lines, export);
             }
         }
         _ if is_nested => {}
         _ => export.skip(lines.at(tree.place.span().start), "a value outside any known object"),
     }
+}
+
+/// Reads a list that has only the names of nodes, roles or networks.
+fn bare_names(list: &Tree, kind: Kind, lines: &Lines) -> Option<Vec<Record>> {
+    let (Node::Array(items), Kind::Node | Kind::Group | Kind::Network) = (&list.node, kind) else {
+        return None;
+    };
+    let record = |item: &Tree| {
+        let mut record = Record::new(kind, lines.at(item.place.span().start));
+        record.put("Name", Value::printed(item.text()?), record.line);
+        Some(record)
+    };
+    items.iter().map(record).collect()
 }
 
 /// An object with its own properties.
@@ -78,9 +98,11 @@ pub(super) fn value(tree: &Tree) -> Value {
             })
             .collect::<Option<_>>()
             .map_or(Value::Lost, Value::List),
-        Node::Table(_) => ["Name", "name", "String", PRINTED, "Value", "value", "ObjectIdentifier"]
-            .iter()
-            .find_map(|key| tree.get(key))
-            .map_or(Value::Lost, value),
+        Node::Table(_) => {
+            ["FriendlyVolumeName", "Name", "name", "String", PRINTED, "Value", "value", "ObjectIdentifier"]
+                .iter()
+                .find_map(|key| tree.get(key))
+                .map_or(Value::Lost, value)
+        }
     }
 }

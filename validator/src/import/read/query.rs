@@ -2,7 +2,7 @@
 
 use super::console::Line;
 use super::table::is_rule;
-use crate::import::record::{Export, Kind, Record, Value, plain};
+use crate::import::record::{Export, Kind, Record, Value, is_guid, plain};
 
 /// The columns of `query.sql`. Later releases of SQL Server add those of `g.*` at the end.
 const COLUMNS: [&str; 25] = [
@@ -82,10 +82,6 @@ pub(super) fn has_mode(text: &str) -> bool {
 
 fn is_mode(cell: &str) -> bool {
     ["SYNCHRONOUS_COMMIT", "ASYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"].contains(&cell)
-}
-
-fn is_guid(cell: &str) -> bool {
-    cell.trim_matches(['{', '}']).split('-').map(str::len).eq([8, 4, 4, 4, 12])
 }
 
 fn cells(text: &str, separator: u8) -> Vec<String> {

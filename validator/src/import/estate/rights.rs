@@ -1,0 +1,82 @@
+//! Translates the access rules that `Get-Acl` prints into the rights of an estate.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+const LIST_DIRECTORY: u32 = 0x1;
+const CREATE_FILES: u32 = 0x2;
+const EXECUTE: u32 = 0x20;
+const READ: u32 = 0x2_0089;
+const READ_AND_EXECUTE: u32 = 0x2_00a9;
+const WRITE: u32 = 0x116;
+const MODIFY: u32 = 0x3_01bf;
+const FULL_CONTROL: u32 = 0x1f_01ff;
+const SYNCHRONIZE: u32 = 0x10_0000;
+
+/// The members of the .NET enumeration `FileSystemRights`.
+const MASKS: [(&str, u32); 23] = [
+    ("ListDirectory", LIST_DIRECTORY),
+    ("ReadData", LIST_DIRECTORY),
+    ("CreateFiles", CREATE_FILES),
+    ("WriteData", CREATE_FILES),
+    ("CreateDirectories", 0x4),
+    ("AppendData", 0x4),
+    ("ReadExtendedAttributes", 0x8),
+    ("WriteExtendedAttributes", 0x10),
+    ("ExecuteFile", EXECUTE),
+    ("Traverse", EXECUTE),
+    ("DeleteSubdirectoriesAndFiles", 0x40),
+    ("ReadAttributes", 0x80),
+    ("WriteAttributes", 0x100),
+    ("Delete", 0x1_0000),
+    ("ReadPermissions", 0x2_0000),
+    ("ChangePermissions", 0x4_0000),
+    ("TakeOwnership", 0x8_0000),
+    ("Synchronize", SYNCHRONIZE),
+    ("Write", WRITE),
+    ("Read", READ),
+    ("ReadAndExecute", READ_AND_EXECUTE),
+    ("Modify", MODIFY),
+    ("FullControl", FULL_CONTROL),
+];
+
+/// `GENERIC_ALL`, `GENERIC_WRITE` and `GENERIC_READ`, with their meaning for files.
+const GENERIC: [(u32, u32); 3] = [(1 << 28, FULL_CONTROL), (1 << 30, WRITE), (1 << 31, READ)];
+
+/// Returns the rights of each account, from lines such as `Allow ALMA\Operators: Write, ReadAndExecute`.
+/// Returns `None` if a rule denies access, which an estate can't express.
+pub(super) fn grants(rules: &str) -> Option<BTreeMap<&str, BTreeSet<&'static str>>> {
+    let mut masks: BTreeMap<&str, u32> = BTreeMap::new();
+    for rule in rules.lines() {
+        let (to, rights) = rule.strip_prefix("Allow ")?.rsplit_once(": ")?;
+        *masks.entry(to).or_default() |= rights.split(", ").map(access_mask).fold(0, |all, mask| all | mask);
+    }
+    Some(
+        masks
+            .into_iter()
+            .map(|(to, mask)| (to, named_rights(mask)))
+            .filter(|(_, rights)| !rights.is_empty())
+            .collect(),
+    )
+}
+
+/// .NET prints a mask with generic rights as a signed number.
+fn access_mask(right: &str) -> u32 {
+    let Ok(number) = right.parse::<i64>() else {
+        return MASKS.iter().find(|(name, _)| *name == right).map_or(0, |(_, mask)| *mask);
+    };
+    let mask = number as u32;
+    GENERIC.iter().filter(|(bit, _)| mask & bit != 0).fold(mask, |all, (_, specific)| all | specific)
+}
+
+/// Permission to create files counts as Write: it is enough to save a package.
+fn named_rights(mask: u32) -> BTreeSet<&'static str> {
+    let has = |needed: u32| mask & needed == needed;
+    if has(FULL_CONTROL & !SYNCHRONIZE) {
+        return ["Full Control"].into();
+    }
+    if has(MODIFY & !EXECUTE) {
+        return ["Modify"].into();
+    }
+    let rights = [("List Folders", LIST_DIRECTORY), ("Read", READ), ("Write", CREATE_FILES)];
+    rights.into_iter().filter(|(_, needed)| has(*needed)).map(|(name, _)| name).collect()
+}

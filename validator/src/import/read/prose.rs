@@ -1,0 +1,65 @@
+//! Tells people's remarks from the names in a listing.
+
+/// Words that sentences have and names rarely do, in English, German, French, Spanish and Dutch.
+const FUNCTION_WORDS: &str = "a after again all also an any anybody anyone are as at be because been before both but by came can \
+    cannot comes could did do does else every everything for get gets go goes got had has have he here how if in is isn't it it's its \
+    just keeps looks me my never no not nothing now on only our please remains says see seems she should show showing shows since so \
+    stay stayed stays still that the their them then there these they this those to until was we went were what when where which while \
+    why will with would yes you your \
+    aber alle auch beide bitte bleibt das der ein eine ich ist jetzt nicht noch sind und wieder wir wird \
+    est je les mais nous pas reste sont une voici está están estoy hay los pero son una het niet zijn";
+
+/// Words that begin or end a post.
+const GREETINGS: &str = "cheers danke edit example gracias greetings hallo hello help hi merci note output regards result results \
+    sincerely thank thanks thx tia update";
+
+fn is_among(list: &str, word: &str) -> bool {
+    list.split(' ').any(|known| known == word)
+}
+
+/// Counts the function words. Capitals make a name of one (`IT`, `Site A`), except at the start of a sentence.
+fn function_words(text: &str) -> usize {
+    let words = text.split_whitespace().map(|word| word.trim_matches([',', '.', '?', '!', ':', '(', ')']));
+    let is_function_word = |(at, word): &(usize, &str)| {
+        let is_capitalized = word.len() > 1 && !word.chars().skip(1).any(char::is_uppercase);
+        match *at == 0 && text.contains(' ') {
+            true if *word == "I" => true,
+            true if is_capitalized => is_among(FUNCTION_WORDS, &word.to_lowercase()),
+            _ => !word.contains(char::is_numeric) && is_among(FUNCTION_WORDS, word),
+        }
+    };
+    words.enumerate().filter(is_function_word).count()
+}
+
+/// A drive letter (`Disk Q:`) and the dots of a truncated cell end no sentence.
+fn ends_like_sentence(text: &str) -> bool {
+    let last = text.split_whitespace().next_back().unwrap_or_default();
+    last.ends_with([',', '?', '!', '。', '：'])
+        || last.ends_with('.') && !last.ends_with("..")
+        || last.ends_with(':') && last.len() > 2
+}
+
+/// Whether a whole line is clearly a sentence or a greeting.
+pub(super) fn is_sentence(text: &str) -> bool {
+    let mut words = text.split_whitespace().map(str::to_lowercase);
+    let is_greeting = match (words.next(), words.next()) {
+        (Some(only), None) => is_among(GREETINGS, &only),
+        (Some(first), Some(second)) => {
+            ["hi", "hello", "thanks", "thank"].contains(&&*first) || ["regards", "thanks"].contains(&&*second)
+        }
+        _ => false,
+    };
+    is_greeting || ends_like_sentence(text) || function_words(text) >= 2
+}
+
+/// Whether a cell is more likely part of a sentence than a name.
+pub(super) fn is_prose(cell: &str) -> bool {
+    is_sentence(cell)
+        || function_words(cell) > 0
+        || cell.split(' ').filter(|word| is_plain_word(word)).count() > 3
+}
+
+/// Whether a text has only lower-case letters, unlike most names of computers.
+pub(super) fn is_plain_word(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(char::is_lowercase)
+}
