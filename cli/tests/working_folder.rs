@@ -176,3 +176,18 @@ fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
         "#,
     );
 }
+
+#[test]
+fn a_report_is_named_after_its_estate_and_replaces_only_a_page_of_its_own() {
+    holds(
+        r#"
+        cd ..; cp "$ESTATES/m2.toml" 'my cluster/prod.v2.toml'
+        ends 0 report 'my cluster/prod.v2.toml'; grep -q 'Wrote prod.v2.html' out
+        ends 0 report 'my cluster/prod.v2.toml'; grep -q '<h1>M2</h1>' prod.v2.html
+        echo '<p>mine' >m2.html
+        ends 2 report shipped:m2; grep -q 'not a report of callboard' err; grep -qx '<p>mine' m2.html
+        ends 0 report - <"$ESTATES/m2.toml"; test -s report.html
+        ends 2 report missing.toml; test ! -e missing.html
+    "#,
+    );
+}

@@ -1,27 +1,19 @@
 // Opens pages from disk in Chromium, and collects everything that a page must never do.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import axe from "axe-core";
 import { chromium } from "playwright-core";
 
+import { findChromium } from "./find-chromium.js";
+
 /** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {import("playwright-core").Page} Page */
 
-const PROGRAMS = ["chromium", "chromium-browser", "google-chrome", "chrome.exe", "msedge.exe"];
 const WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
 export const DESKTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 320, height: 640 };
-
-/** The browser that `CALLBOARD_CHROMIUM` names, or else the first on `PATH`. */
-export function findChromium() {
-  const folders = (process.env.PATH ?? "").split(delimiter);
-  const onPath = PROGRAMS.flatMap((program) => folders.map((folder) => join(folder, program)));
-  return process.env.CALLBOARD_CHROMIUM || onPath.find(existsSync);
-}
 
 export function launch() {
   const executablePath = findChromium();

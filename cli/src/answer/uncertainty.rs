@@ -50,7 +50,7 @@ pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option
 }
 
 /// Describes which result depends on a random choice, as a clause.
-pub(super) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -> String {
+pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -> String {
     let (count, roles) = (chance.roles.len(), list(chance.roles.iter().map(|one| role(estate, *one)), "and"));
     match (chance.site, count) {
         (Site::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),

@@ -9,7 +9,7 @@ use clap::ValueEnum;
 
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
-use super::{read_estate, sweep};
+use super::{sweep, with_or_without_cluster};
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, name_of};
 use crate::error::Error;
@@ -21,6 +21,7 @@ use crate::json::write_json;
 use crate::progress::Progress;
 use crate::render;
 use crate::render::layout::Layout;
+use crate::report::calls::CallsReportV1;
 use crate::report::estate::EstateReportV1;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
@@ -79,16 +80,17 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let file =
         args.destination(&paths[0]).map(|path| reserve_page(&path, args.output.is_some(), io)).transpose()?;
-    let report = match &paths[..] {
-        [path] if is_plan(path, io) => ReportV1::new(Vec::new(), Some(plan_report(path, io)?)),
+    let mut report = ReportV1::empty();
+    match &paths[..] {
+        [path] if is_plan(path, io) => report.plan = Some(plan_report(path, io)?),
         _ if paths.iter().any(|path| is_plan(path, io)) => {
             return Err(Error::Usage {
                 what: "report",
                 help: "a plan gets a page of its own; name it alone".to_owned(),
             });
         }
-        _ => ReportV1::new(paths.iter().map(|path| estate_report(path, io)).collect::<Result<_, _>>()?, None),
-    };
+        _ => paths.iter().try_for_each(|path| add_estate(&mut report, path, io))?,
+    }
     let (answer, mut bytes) = (report.answer(), Vec::new());
     match args.format() {
         Format::Html => bytes = report.to_html().into_bytes(),
@@ -141,12 +143,17 @@ fn is_plan(path: &Path, io: &Io<'_>) -> bool {
     !path.is_dir() && inputs::text(&name_of(path), Origin::Typed, io).is_ok_and(is_json_plan)
 }
 
-fn estate_report(path: &Path, io: &mut Io<'_>) -> Result<EstateReportV1, Error> {
+fn add_estate(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
     let name = inputs::estate(path, io)?;
-    let (estate, report) = read_estate(&name, io)?;
+    let (estate, report) = with_or_without_cluster(&name, io)?;
+    if estate.cluster.nodes.is_empty() {
+        page.without_cluster.push(CallsReportV1::of(name, &estate, &report));
+        return Ok(());
+    }
     let examined = sweep::examine(name, &estate, report, None, io)?;
     let _progress = Progress::start("simulating the replays", io);
-    Ok(EstateReportV1::of(&examined, &io.stop))
+    page.estates.push(EstateReportV1::of(&examined, &io.stop));
+    Ok(())
 }
 
 fn plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {

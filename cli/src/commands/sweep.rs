@@ -189,7 +189,11 @@ pub(super) fn examine(
     io: &mut Io<'_>,
 ) -> Result<Examined, Error> {
     let args = Args { faults, max_states: DEFAULT_MAX_STATES, ..Args::default() };
-    let sweep = search(&args, path, estate, &report, io)?;
+    let sweep = match search(&args, path.clone(), estate, &report, io) {
+        // Single faults need a far smaller list. Promises about more faults are then reported as unknown.
+        Err(Error::TooMany { .. }) => search(&Args { faults: Some(1), ..args }, path, estate, &report, io)?,
+        other => other?,
+    };
     let result = result(&sweep);
     Ok(Examined { answer: qualified_answer(&sweep, &result, &report), report, swept: sweep, result })
 }

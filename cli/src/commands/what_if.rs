@@ -160,8 +160,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (WhatIfFormat::Text, true) => render::what_if::differences(&chain, &requested, &outcome, &mut out)?,
         (WhatIfFormat::Html, _) => {
             let assessment = assessment.as_ref().expect("only `lines` needs no assessment");
-            let page =
-                crate::report::what_if_page(&chain, &outcome, assessment, args.seed, answer_of(assessment));
+            let page = crate::report::what_if_page(
+                &name,
+                &chain,
+                &outcome,
+                assessment,
+                args.seed,
+                answer_of(assessment),
+            );
             out.write_all(page.as_bytes())?;
         }
         _ => {}

@@ -109,7 +109,7 @@ pub(crate) fn checklist(plan: &PlanV1) -> String {
     blocks.join("\n\n") + "\n"
 }
 
-pub(crate) fn risk_lines(plan: &PlanV1) -> Vec<String> {
+fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.override_line().into_iter().chain(plan.gate.objections.iter().cloned());
     let older = plan.older_errors.iter().map(|one| format!("Older error {}", one.line()));
     let warnings = plan.warnings.iter().map(WarningV1::line).chain(older).map(|line| line.replace('`', "\""));

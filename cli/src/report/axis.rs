@@ -12,7 +12,7 @@ const LONG_WAIT: u64 = 45_000;
 const SHORTENED_WAIT: u64 = 15_000;
 /// Positions of the first and the last moment. The margins show the state before and after the run.
 const FIRST: u64 = 60;
-const LAST: u64 = 780;
+const LAST: u64 = 730;
 /// The position of the right edge.
 pub(super) const WIDTH: u64 = 1_000;
 /// Minimum distance between two labels.

@@ -6,7 +6,7 @@ use callboard_sim::verdict::availability::Downtime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::statements::Doubts;
+use super::survival::Doubts;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
 use crate::text::phrases::{list, name};

@@ -20,15 +20,18 @@ use super::data_loss::DataRiskV1;
 use super::drawing::DrawingV1;
 use super::failures::{self, Part};
 use super::findings::FindingGroupsV1;
+use super::first_action::FirstActionV1;
 use super::roles::{self, RoleSummaryV1};
-use super::statements::{self, Doubts, StatementV1, Survival};
+use super::statements::{self, StatementV1};
+use super::survival::{Doubts, Survival};
 use super::table::FailuresV1;
+use super::what_ifs;
 use crate::analysis::findings::suspect_roles;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, unknown, wording};
+use crate::answer::{self, unknown};
 use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
-use crate::text::phrases::{list, name};
+use crate::text::phrases::name;
 
 /// Up to this many faults, interchangeable parts are simulated one by one, so that each has its own row.
 const MAX_UNFOLDED_FAULTS: usize = 1_500;
@@ -47,7 +50,7 @@ pub(crate) struct Examined {
 pub(crate) struct EstateReportV1 {
     name: String,
     /// The estate's file.
-    path: String,
+    pub(super) path: String,
     windows_server: &'static str,
     sql_server: Option<u16>,
     node_count: usize,
@@ -69,15 +72,6 @@ pub(crate) struct EstateReportV1 {
     basis: BasisV1,
 }
 
-#[derive(Serialize, JsonSchema)]
-struct FirstActionV1 {
-    /// The goal, in words that need no knowledge of clusters.
-    goal: String,
-    /// The problem, if a rule found it.
-    problem: Option<String>,
-    action: String,
-}
-
 impl EstateReportV1 {
     pub(crate) fn of(examined: &Examined, stop: &AtomicBool) -> EstateReportV1 {
         let Examined { report, swept, result, answer } = examined;
@@ -85,7 +79,7 @@ impl EstateReportV1 {
         let world = World::new(&Scenario::of_nothing(estate.clone()));
         let found = single_faults(swept, stop);
         let mut parts = failures::parts(&swept.vocabulary, &found);
-        failures::add_replays(&mut parts, swept, report);
+        what_ifs::add_replays(&mut parts, swept, report);
         let mut verdict = reservations(swept, &found, &world);
         let doubts = doubts(examined, &found, &world);
         let roles = roles::listed(estate);
@@ -100,14 +94,19 @@ impl EstateReportV1 {
         let findings = FindingGroupsV1::of(estate, report, &parts);
         let unknown = unknown_facts(answer, &parts);
         EstateReportV1 {
-            name: estate.name.clone(),
+            name: super::display_name(estate, &swept.path),
             path: swept.path.clone(),
             windows_server: estate.cluster.windows.name(),
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
             role_count: roles.len(),
             data: DataRiskV1::of(swept, &doubts),
-            first: first_action(&findings, &verdict, unknown.first().filter(|_| doubts.is_general)),
+            first: FirstActionV1::choose(
+                estate,
+                &findings,
+                unknown.first().filter(|_| doubts.is_general),
+                &parts,
+            ),
             verdict,
             unknown,
             drawing: DrawingV1::of(estate, &world),
@@ -122,6 +121,19 @@ impl EstateReportV1 {
             connections: ConnectionsV1::of(&swept.path, estate),
             basis: BasisV1::of(swept, result, report),
         }
+    }
+
+    /// The first screen as sentences.
+    pub(super) fn answer(&self) -> AnswerV1 {
+        let mut answer = AnswerV1::new(format!("Would {} survive?", name(&self.name)));
+        for statement in &self.verdict {
+            answer.sentences.push(format!("{}.", statement.heading));
+            answer.sentences.extend(statement.details.iter().map(|detail| format!("- {detail}")));
+        }
+        answer.sentences.push(format!("Data: {}", self.data.sentences.join(" ")));
+        answer.to_do = self.first.as_ref().map(FirstActionV1::lines).unwrap_or_default();
+        answer.unknown.clone_from(&self.unknown);
+        answer
     }
 }
 
@@ -142,14 +154,17 @@ fn single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Explo
 fn doubts(Examined { report, swept, .. }: &Examined, found: &Exploration, world: &World) -> Doubts {
     let estate = &swept.vocabulary.estate;
     let services = estate.intended.iter().map(|intended| intended.resource);
-    let unread = services.filter(|service| ssis::gap_on_any_owner(estate, world, *service).is_some());
-    let resources = unread.chain(estate.unplaced_availability_groups.iter().copied());
+    let at_risk =
+        |one: &_| !estate.clients.is_empty() || ssis::gap_on_any_owner(estate, world, *one).is_some();
+    let resources = services.filter(at_risk).chain(estate.unplaced_availability_groups.iter().copied());
+    let called = estate.calls.services.iter().filter_map(|service| service.role);
     Doubts {
         is_general: swept.evidence.deciding_facts().next().is_some()
             || !found.is_complete()
             || lacks_quorum(estate),
         roles: resources
             .map(|one| estate.resources[one].group)
+            .chain(called)
             .chain(suspect_roles(estate, &report.findings))
             .collect(),
     }
@@ -189,60 +204,9 @@ fn unknown_facts(of_sweep: &AnswerV1, parts: &[Part<'_>]) -> Vec<String> {
     let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
     let open =
         replays.filter(|one| one.assessment.verdict == Verdict::Unknown && one.assessment.unread.is_empty());
-    let mut seen = BTreeSet::new();
-    let all = of_sweep.unknown.iter().chain(open.flat_map(|one| &one.replay.answer.unknown));
-    all.filter(|fact| seen.insert(*fact)).cloned().collect()
-}
-
-/// Chooses between an error, a fact that decides everything, a warning, and a failure that needs a person, in this order.
-fn first_action(
-    findings: &FindingGroupsV1,
-    verdict: &[StatementV1],
-    deciding_fact: Option<&String>,
-) -> Option<FirstActionV1> {
-    let of_finding =
-        findings.groups.iter().find(|group| group.is_urgent && group.fix.is_some()).map(|group| {
-            FirstActionV1 {
-                goal: match &group.related_failure {
-                    Some(failure) => format!("Fix what goes wrong if {}", failure.fault),
-                    None => format!("Fix finding {}", group.rule),
-                },
-                problem: Some(group.findings[0].message.clone()),
-                action: group.fix.clone().unwrap_or_default(),
-            }
-        });
-    let of_fact = deciding_fact.map(|fact| FirstActionV1 {
-        goal: "Get the missing facts, and make this report again".to_owned(),
-        problem: None,
-        action: format!("Begin with {fact}"),
-    });
-    let of_failure = verdict.iter().find_map(|statement| {
-        let goal = "Agree who acts when the cluster can't help itself, and practice it".to_owned();
-        Some(FirstActionV1 {
-            goal,
-            problem: Some(format!("{}.", statement.heading)),
-            action: statement.to_do.clone()?,
-        })
-    });
-    if findings.errors > 0 { of_finding.or(of_fact) } else { of_fact.or(of_finding) }.or(of_failure)
-}
-
-/// The first screens of some reports as one answer.
-pub(super) fn answer(reports: &[EstateReportV1]) -> AnswerV1 {
-    let mut answer = AnswerV1::new(String::new());
-    answer.sentences.clear();
-    for report in reports {
-        let prefix = if reports.len() > 1 { format!("{}: ", report.path) } else { String::new() };
-        answer.sentences.push(format!("{prefix}Would {} survive?", name(&report.name)));
-        let line =
-            |one: &StatementV1| format!("{}. {}", one.heading, one.details.join(" ")).trim_end().to_owned();
-        answer.sentences.extend(report.verdict.iter().map(line));
-        answer.sentences.push(format!("Data: {}", report.data.sentences.join(" ")));
-        answer
-            .to_do
-            .extend(report.first.iter().map(|first| format!("{prefix}{}. {}", first.goal, first.action)));
-        answer.unknown.extend(report.unknown.iter().map(|fact| format!("{prefix}{fact}")));
-    }
-    answer.basis = wording::simulated_from(&list(reports.iter().map(|report| report.path.clone()), "and"));
-    answer
+    // Both commands word a fact alike up to its first comma or semicolon.
+    let subject = |fact: &String| fact.split([',', ';']).next().map(str::to_owned);
+    let mut seen: BTreeSet<_> = of_sweep.unknown.iter().map(subject).collect();
+    let further = open.flat_map(|one| &one.replay.answer.unknown).filter(|fact| seen.insert(subject(fact)));
+    of_sweep.unknown.iter().chain(further).cloned().collect()
 }

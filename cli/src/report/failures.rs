@@ -1,44 +1,33 @@
-//! Groups the single faults of a sweep by the part that fails, and asks `what-if` about the most important of them.
+//! Groups the single faults of a sweep by the part that fails.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::chain::{Chain, Ends, Start, Turn};
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::sweep::Exploration;
 use callboard_sim::sweep::weak_points::WeakPoint;
 use callboard_sim::telling::object_name;
-use callboard_sim::verdict::{Assessment, Options};
-use callboard_validator::finding::Report;
+use callboard_sim::verdict::Assessment;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::replay::{ReplayV1, SimulatedRun};
-use crate::analysis::findings::suspect_roles;
-use crate::analysis::sweep::SweepResult;
-use crate::answer;
-
-/// Work budget for all replays, in nodes times resources.
-const REPLAY_BUDGET: usize = 40_000;
-const MIN_REPLAYS: usize = 6;
-const MAX_REPLAYS: usize = 24;
-/// The time that the cluster gets to become stable, as in `what-if`.
-const HORIZON: Millis = Millis::hours(24);
+use super::replay::ReplayV1;
 
 /// The kinds of parts that can fail, in the order of the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum PartKind {
+    /// A node that loses power or freezes.
     Server,
     Site,
-    /// A cluster network, the witness, DNS or the domain controllers.
+    /// A cluster network, the adapters of a node, the witness, DNS or the domain controllers.
     Network,
     Disk,
     Program,
@@ -82,7 +71,6 @@ pub(super) type Hits = BTreeMap<GroupId, Hit>;
 pub(super) struct Case<'a> {
     /// The first of them.
     pub(super) fault: &'a Action,
-    pub(super) faults: usize,
     pub(super) hits: Hits,
     pub(super) replay: Option<Replayed>,
 }
@@ -99,12 +87,31 @@ pub(super) struct Replayed {
 pub(super) struct Part<'a> {
     pub(super) kind: PartKind,
     pub(super) names: Vec<String>,
-    /// The number of their faults that interrupt a role.
-    pub(super) faults: usize,
+    /// Their faults that interrupt a role, each with the number of interchangeable faults that it stands for.
+    pub(super) faults: Vec<(&'a Action, usize)>,
     /// The worst effect on each role.
     pub(super) hits: Hits,
     /// The cases of the first name, the worst first. Never empty.
     pub(super) cases: Vec<Case<'a>>,
+}
+
+impl<'a> Part<'a> {
+    fn new(kind: PartKind, name: &str) -> Self {
+        Part { kind, names: vec![name.to_owned()], faults: Vec::new(), hits: Hits::new(), cases: Vec::new() }
+    }
+
+    fn add(&mut self, fault: &'a Action, alike: usize, hits: Hits) {
+        self.faults.extend((!hits.is_empty()).then_some((fault, alike)));
+        hits.iter().for_each(|(role, hit)| hit.clone().add_to(&mut self.hits, *role));
+        if self.cases.iter().all(|case| case.hits != hits) {
+            self.cases.push(Case { fault, hits, replay: None });
+        }
+    }
+
+    /// The number of faults that interrupt a role.
+    pub(super) fn fault_count(&self) -> usize {
+        self.faults.iter().map(|(_, alike)| alike).sum()
+    }
 }
 
 impl Hit {
@@ -147,7 +154,7 @@ pub(super) fn is_lasting(hits: &Hits) -> bool {
     worst(hits).0 > Some(Damage::Outage)
 }
 
-fn is_power_loss(fault: &Action) -> bool {
+pub(super) fn is_power_loss(fault: &Action) -> bool {
     matches!(fault, Action::NodePowerOff(_) | Action::SiteLoss(_))
 }
 
@@ -163,33 +170,35 @@ pub(super) fn parts<'a>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Pa
     let nodes_are_folded = by_fault
         .iter()
         .any(|(line, (alike, _))| *alike > 1 && is_power_loss(&vocabulary.script[*line].action));
-    let mut by_part: BTreeMap<(PartKind, String), Vec<Case<'a>>> = BTreeMap::new();
+    let mut by_part: BTreeMap<(PartKind, String), Part<'a>> = BTreeMap::new();
     for (line, ScriptStep { action: fault, .. }) in vocabulary.script.iter().enumerate() {
         let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, Hits::new()));
-        let Some((faults, hits)) = by_fault.remove(&line).or(harmless) else { continue };
-        let cases = by_part.entry(part_of(estate, fault)).or_default();
-        match cases.iter_mut().find(|case| case.hits == hits) {
-            Some(case) => case.faults += faults,
-            None => cases.push(Case { fault, faults, hits, replay: None }),
-        }
+        let Some((alike, hits)) = by_fault.remove(&line).or(harmless) else { continue };
+        let part =
+            by_part.entry(part_of(estate, fault)).or_insert_with_key(|(kind, name)| Part::new(*kind, name));
+        part.add(fault, alike, hits);
     }
-    let mut parts: Vec<Part<'a>> = Vec::new();
-    for ((kind, name), mut cases) in by_part {
-        cases.sort_by_key(|case| {
+    let mut parts = merge_alike(by_part.into_values());
+    parts.sort_by_key(|part| (part.kind, Reverse(worst(&part.hits))));
+    parts
+}
+
+/// Sorts the cases of each part, and merges the parts of one kind that do the same at worst. Servers and sites stay apart.
+fn merge_alike<'a>(separate: impl Iterator<Item = Part<'a>>) -> Vec<Part<'a>> {
+    let (mut parts, mut positions) = (Vec::<Part<'a>>::new(), BTreeMap::new());
+    for mut part in separate {
+        part.cases.sort_by_key(|case| {
             Reverse((worst(&case.hits).0, is_power_loss(case.fault), worst(&case.hits).1))
         });
-        let mut hits = Hits::new();
-        cases.iter().flat_map(|case| &case.hits).for_each(|(role, hit)| hit.clone().add_to(&mut hits, *role));
-        let faults = cases.iter().map(|case| case.faults).sum();
-        match parts.iter_mut().find(|part| part.kind == kind && !kind.has_nodes() && part.hits == hits) {
-            Some(part) => {
-                part.names.push(name);
-                part.faults += faults;
+        let first = *positions.entry((part.kind, part.hits.clone())).or_insert(parts.len());
+        match parts.get_mut(first).filter(|_| !part.kind.has_nodes()) {
+            Some(known) => {
+                known.names.append(&mut part.names);
+                known.faults.append(&mut part.faults);
             }
-            None => parts.push(Part { kind, names: vec![name], faults, hits, cases }),
+            None => parts.push(part),
         }
     }
-    parts.sort_by_key(|part| (part.kind, Reverse(worst(&part.hits))));
     parts
 }
 
@@ -202,6 +211,19 @@ fn part_of(estate: &Estate, fault: &Action) -> (PartKind, String) {
         (Action::WitnessLoss, _) => return (PartKind::Network, "Witness".to_owned()),
         (Action::Fault(Fault::DnsLoss), _) => return (PartKind::Network, "DNS".to_owned()),
         (Action::Fault(Fault::AdLoss), _) => return (PartKind::Network, "Domain controllers".to_owned()),
+        (Action::NetworkCut(_), Object::Node(_)) => {
+            return (PartKind::Network, format!("Network of {}", object_name(estate, target)));
+        }
+        (Action::ClusterServiceKill(_) | Action::Fault(Fault::ClusterServiceHang(_)), _) => {
+            return (PartKind::Program, format!("Cluster service of {}", object_name(estate, target)));
+        }
+        (_, Object::Service(service)) => {
+            let service = &estate.services[service];
+            return (
+                PartKind::Program,
+                format!("{} on {}", service.name, estate.cluster.nodes[service.node].name),
+            );
+        }
         (_, Object::Node(_)) => PartKind::Server,
         (Action::NetworkCut(_), _) => PartKind::Network,
         (_, Object::Resource(resource)) => match estate.resources[resource].kind {
@@ -212,54 +234,4 @@ fn part_of(estate: &Estate, fault: &Action) -> (PartKind, String) {
         _ => PartKind::Program,
     };
     (kind, object_name(estate, target))
-}
-
-/// Simulates as many cases as the budget allows. The worst parts of every kind come first, and servers get the largest share.
-pub(super) fn add_replays(parts: &mut [Part<'_>], swept: &SweepResult, report: &Report) {
-    let estate = &swept.vocabulary.estate;
-    let mut candidates = Vec::new();
-    for of_kind in parts.chunk_by_mut(|a, b| a.kind == b.kind) {
-        for (rank, part) in of_kind.iter_mut().enumerate() {
-            let (first, step) = match (part.kind.has_nodes(), is_lasting(&part.hits)) {
-                (true, _) => (rank / 3, 2),
-                (false, true) => (rank, 6),
-                (false, false) => (rank + 3, 6),
-            };
-            candidates.extend(
-                part.cases.iter_mut().enumerate().map(|(number, case)| (first + step * number, case)),
-            );
-        }
-    }
-    candidates.sort_by_key(|(priority, _)| *priority);
-    let size = (estate.cluster.nodes.len() * estate.resources.len()).max(1);
-    candidates.truncate((REPLAY_BUDGET / size).clamp(MIN_REPLAYS, MAX_REPLAYS));
-    let suspects = suspect_roles(estate, &report.findings);
-    let mut chain =
-        Chain { scenario: Scenario::of_nothing(estate.clone()), turns: Vec::new(), ends: Ends::AtRest };
-    for (number, (_, case)) in (1..).zip(candidates) {
-        set_fault(&mut chain, case.fault);
-        let (played, assessment) =
-            Assessment::simulate(&mut chain, Options { suspects: &suspects, skips_risks: false })
-                .expect("a single turn can't be overtaken");
-        let answer = answer::what_if::of(&swept.path, &chain, &played, &assessment, report, &[]);
-        let replay = ReplayV1::of(
-            &SimulatedRun { chain: &chain, played: &played, assessment: &assessment, seed: None },
-            answer,
-        );
-        case.replay = Some(Replayed { number, assessment, replay });
-    }
-}
-
-/// Gives a chain the script that `what-if` makes of a fault: an interruption is two lines.
-fn set_fault(chain: &mut Chain, fault: &Action) {
-    let step = |after: Millis, action: Action| ScriptStep { at: SimTime::START + after, action };
-    let (lasts, script) = match fault {
-        Action::Interruption { fault, lasts } => {
-            let end = fault.end().map(|end| step(*lasts, end));
-            (*lasts, [step(Millis::ZERO, Action::clone(fault))].into_iter().chain(end).collect())
-        }
-        _ => (Millis::ZERO, vec![step(Millis::ZERO, fault.clone())]),
-    };
-    chain.turns = vec![Turn { start: Start::At(SimTime::START), lines: (0..).take(script.len()).collect() }];
-    (chain.scenario.script, chain.scenario.horizon) = (script, SimTime::START + lasts + HORIZON);
 }

@@ -13,11 +13,13 @@ use super::failures::{Case, Part};
 use crate::analysis::findings::{concerns_roles, role_of};
 use crate::answer::actions;
 use crate::answer::findings::{label, sorted_findings};
-use crate::text::phrases::sentence;
+use crate::text::phrases::{name, sentence};
 
 /// The rule that reports a limit of the simulation, not a defect of the cluster.
 pub(super) const TYPE_NOT_SIMULATED: &str = "CLU010";
 const QUORUM_LOST: &str = "CLU007";
+/// The warnings that a role has no node, address or replica to fail over to.
+const NO_FAILOVER_TARGET: [&str; 7] = ["CLU003", "CLU018", "CLU021", "CLU028", "CLU042", "CLU043", "CLU044"];
 /// Maximum findings of one rule that are listed.
 const MAX_LISTED: usize = 3;
 
@@ -25,7 +27,7 @@ const MAX_LISTED: usize = 3;
 #[derive(Serialize, JsonSchema)]
 pub(super) struct FindingGroupsV1 {
     /// The counts of `validate`.
-    pub(super) errors: usize,
+    errors: usize,
     warnings: usize,
     notes: usize,
     /// The most urgent first. Limits of the simulation are in `basis`.
@@ -35,9 +37,9 @@ pub(super) struct FindingGroupsV1 {
 /// The findings of one rule and severity.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct FindingGroupV1 {
-    pub(super) rule: &'static str,
+    rule: &'static str,
     /// `error`, `warning` or `note`.
-    severity: &'static str,
+    pub(super) severity: &'static str,
     /// Whether it is an error or a warning.
     pub(super) is_urgent: bool,
     /// The first few findings.
@@ -63,6 +65,8 @@ pub(super) struct PlacedFindingV1 {
 
 #[derive(Serialize, JsonSchema)]
 pub(super) struct RelatedFailureV1 {
+    /// The thing that does not work afterwards, as a noun phrase.
+    pub(super) victim: String,
     /// The fault, as it follows an "if".
     pub(super) fault: String,
     /// The number of its replay.
@@ -120,19 +124,22 @@ impl FindingGroupV1 {
 fn related_failure(estate: &Estate, finding: &Finding, case: &Case<'_>) -> Option<RelatedFailureV1> {
     let replayed = case.replay.as_ref()?;
     let effects = &replayed.assessment.effects;
-    let starts_wrong =
-        |role| effects.aftermath.wrong_starts.keys().any(|one| estate.resources[*one].group == role);
-    let is_related = match (effects.cluster_stop, finding.severity) {
-        (stop, _) if finding.code == QUORUM_LOST => stop.is_some(),
-        (Some(_), _) | (_, Severity::Info) => false,
-        (None, severity) => {
-            effects.lost.iter().any(|lost| role_of(estate, finding) == Some(lost.impact.role))
-                || severity == Severity::Error
-                    && effects.is_wrong()
-                    && concerns_roles(estate, finding, &starts_wrong)
-        }
+    let is_error = finding.severity == Severity::Error;
+    let victim = if effects.cluster_stop.is_some() {
+        (finding.code == QUORUM_LOST).then(|| "the cluster".to_owned())
+    } else {
+        let mut lost = effects.lost.iter().map(|lost| lost.impact.role);
+        let lost = lost.find(|role| {
+            (is_error || NO_FAILOVER_TARGET.contains(&finding.code))
+                && role_of(estate, finding) == Some(*role)
+        });
+        let mut wrong = effects.aftermath.wrong_starts.keys().map(|one| &estate.resources[*one]);
+        let wrong =
+            wrong.find(|service| is_error && concerns_roles(estate, finding, &|role| role == service.group));
+        lost.map(|role| name(&estate.groups[role].name)).or_else(|| wrong.map(|service| name(&service.name)))
     };
-    is_related.then(|| RelatedFailureV1 {
+    Some(RelatedFailureV1 {
+        victim: victim?,
         fault: actions::describe_action(estate, case.fault),
         replay: replayed.number,
     })

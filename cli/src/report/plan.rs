@@ -8,9 +8,10 @@ use super::estate::EstateReportV1;
 use super::statements::StatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, WarningV1};
 use crate::plan::checklist;
 use crate::plan::planner::Plan;
+use crate::text::phrases::{agree, list};
 
 /// A rehearsed change.
 #[derive(Serialize, JsonSchema)]
@@ -27,8 +28,10 @@ pub(crate) struct PlanReportV1 {
     closed_because: Vec<String>,
     /// Each interruption as a sentence.
     outage: Vec<String>,
-    /// Warnings, and the failures that would cost more during the change than before it.
+    /// Accepted harm, and the failures that would cost more during the change than before it.
     risks: Vec<String>,
+    /// Warnings about the cluster after the change, and older errors that stay.
+    warnings: Vec<String>,
     way_back: Vec<String>,
     /// Work for a person before the first step.
     preparations: Vec<String>,
@@ -54,6 +57,8 @@ struct PlanStepV1 {
     no_way_back: Option<String>,
     /// The result of each failure that was simulated, and of the undo.
     failures: Vec<String>,
+    /// The errors, broken promises and refusals that the cluster has after it, and had not before the plan.
+    checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
 }
 
@@ -82,8 +87,7 @@ impl PlanReportV1 {
     ) -> PlanReportV1 {
         let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
         let is_open = made.gate.open;
-        let mut risks = answer::plan::risk_sentences(plan);
-        risks.extend(checklist::risk_lines(made));
+        let older_errors = made.older_errors.iter().map(|one| format!("Older error {}", one.line()));
         PlanReportV1 {
             path: path.to_owned(),
             title: made.title.clone(),
@@ -92,7 +96,8 @@ impl PlanReportV1 {
             hash: (is_open && !made.steps.is_empty()).then(|| made.hash.clone()),
             closed_because: made.gate.texts().filter(|_| !is_open).cloned().collect(),
             outage: made.interruption_lines(),
-            risks,
+            risks: risks(plan, made),
+            warnings: made.warnings.iter().map(WarningV1::line).chain(older_errors).collect(),
             way_back: checklist::undo_notes(made),
             preparations: made.preparations.clone(),
             not_included: made.not_included.clone(),
@@ -112,6 +117,27 @@ impl PlanReportV1 {
     pub(super) fn answer(&self) -> AnswerV1 {
         AnswerV1 { table: TableV1::default(), ..self.answer.clone() }
     }
+}
+
+fn risks(plan: &Plan, made: &PlanV1) -> Vec<String> {
+    let accepted = made
+        .override_line()
+        .into_iter()
+        .chain(made.gate.objections.iter().filter(|_| made.gate.open).cloned());
+    let mut risks: Vec<String> = accepted.chain(answer::plan::risk_sentences(plan)).collect();
+    let before_last = made.steps.split_last().map_or(&[][..], |(_, earlier)| earlier);
+    let unfinished: Vec<String> =
+        before_last.iter().filter(|step| !step.checks.is_empty()).map(|step| step.id.to_string()).collect();
+    if !unfinished.is_empty() {
+        risks.push(format!(
+            "After {} {} the setup is worse than before the change. Do not stop there: go on, or undo.",
+            agree(unfinished.len(), "step", "steps"),
+            list(unfinished, "and")
+        ));
+    }
+    risks.extend(made.not_simulated_line());
+    risks.push("A command or a node can fail during a step. Each step below says what follows.".to_owned());
+    risks
 }
 
 impl PlanStepV1 {
@@ -134,6 +160,7 @@ impl PlanStepV1 {
             undo: step.undo.clone(),
             no_way_back: step.no_way_back.clone(),
             failures: step.failures.clone(),
+            checks: step.checks.clone(),
             changes: step.changes.iter().map(change).collect(),
         }
     }

@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::failures::{Damage, Part, PartKind};
-use super::statements::{Doubts, Survival};
+use super::survival::{Doubts, Survival};
 use super::table::CellV1;
 use crate::text::phrases::{agree, host, list, name};
 
@@ -87,7 +87,6 @@ impl RoleSummaryV1 {
             takes_over: moved.filter(|one| one.offline_ms.is_some()).map(|one| one.node.clone()),
             effect: found.and_then(|(_, case)| CellV1::of(estate, role, &case.hits, case)),
             is_uncertain: doubts.is_general
-                || doubts.roles.contains(&role)
                 || found.is_none_or(|(part, _)| doubts.survival(part) == Survival::Unknown),
             excluded: excluded(estate, world, role),
             needs: (!needed.is_empty()).then(|| list(needed, "and")),

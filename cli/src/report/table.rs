@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::failures::{Case, Damage, Hit, Hits, Part, PartKind, is_lasting, worst};
 use super::replay::ReplayV1;
 use super::roles;
-use super::statements::{Doubts, Survival};
+use super::survival::{Doubts, Survival};
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, actions};
 use crate::text::phrases::sentence;
@@ -52,8 +52,10 @@ struct RowV1 {
     /// The names of the first few parts.
     names: Vec<String>,
     more_names: usize,
-    /// The number of their faults that interrupt a role.
-    faults: usize,
+    /// Their faults that interrupt a role, as `sweep/1` writes them.
+    faults: Vec<String>,
+    /// The number of those, with the interchangeable faults that they stand for.
+    fault_count: usize,
     survives: Survival,
     /// Whether the page shows it only on request, because other rows matter more.
     is_minor: bool,
@@ -100,7 +102,7 @@ impl FailuresV1 {
         let servers = parts.iter().filter(|part| part.kind == PartKind::Server);
         let server_outage = servers.map(|part| worst(&part.hits).1).max().unwrap_or(Millis::ZERO);
         let faults = swept.vocabulary.script.len() + swept.idle_paths;
-        let interrupting = parts.iter().map(|part| part.faults).sum();
+        let interrupting = parts.iter().map(Part::fault_count).sum();
         let mut rows: Vec<RowV1> = Vec::new();
         let mut left_out = 0;
         for part in parts {
@@ -108,7 +110,7 @@ impl FailuresV1 {
             let is_small =
                 !part.kind.has_nodes() && !is_lasting(&part.hits) && worst(&part.hits).1 <= server_outage;
             match rank {
-                MAX_ROWS.. => left_out += part.faults,
+                MAX_ROWS.. => left_out += part.fault_count(),
                 _ => rows.push(RowV1::of(swept, part, doubts, is_small || rank >= MAX_OPEN_ROWS)),
             }
         }
@@ -132,6 +134,7 @@ impl RowV1 {
         let survives = doubts.survival(&part);
         let (to_do, cells) =
             (part.to_do().filter(|_| survives != Survival::Yes), cells(&swept.vocabulary.estate, &part));
+        let fault_count = part.fault_count();
         let Part { kind, mut names, faults, hits, cases } = part;
         let shown =
             cases.into_iter().enumerate().filter(|(rank, case)| *rank < MAX_CASES || case.replay.is_some());
@@ -139,7 +142,8 @@ impl RowV1 {
             kind,
             more_names: names.split_off(names.len().min(MAX_NAMES)).len(),
             names,
-            faults,
+            faults: faults.iter().map(|(fault, _)| written::line(&swept.vocabulary.estate, fault)).collect(),
+            fault_count,
             survives,
             is_minor,
             more_cells: hits.len() - cells.len(),

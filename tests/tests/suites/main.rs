@@ -10,6 +10,7 @@ mod layers;
 mod manual;
 mod messages;
 mod output;
+mod report;
 mod rules;
 mod sampling;
 mod sweeps;

@@ -17,7 +17,7 @@ fn committed_schemas_are_fresh() {
     for name in callboard::commands::schema::SCHEMAS
         .map(|(name, _)| name)
         .into_iter()
-        .chain(["redact", "plan", "apply"])
+        .chain(["redact", "plan", "apply", "report"])
     {
         let said = callboard(&["schema", name]);
         let path = workspace().join(format!("docs/schemas/{name}.schema.json"));

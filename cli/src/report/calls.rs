@@ -1,0 +1,46 @@
+//! The report of an estate that has services and calls, and no cluster.
+
+use callboard_sim::model::estate::Estate;
+use callboard_validator::finding::Report;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::connections::ConnectionsV1;
+use super::display_name;
+use super::findings::FindingGroupsV1;
+use crate::json::answer::AnswerV1;
+
+/// The two sections that need no cluster.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct CallsReportV1 {
+    name: String,
+    /// The estate's file.
+    pub(super) path: String,
+    connections: ConnectionsV1,
+    findings: FindingGroupsV1,
+}
+
+impl CallsReportV1 {
+    pub(crate) fn of(path: String, estate: &Estate, report: &Report) -> CallsReportV1 {
+        CallsReportV1 {
+            name: display_name(estate, &path),
+            connections: ConnectionsV1::of(&path, estate),
+            findings: FindingGroupsV1::of(estate, report, &[]),
+            path,
+        }
+    }
+
+    /// The worst path, with its reason and its first fix.
+    pub(super) fn answer(&self) -> AnswerV1 {
+        let Some(worst) = self.connections.paths.first() else {
+            return AnswerV1::new(
+                "The estate has no cluster, and no chain of calls from a client.".to_owned(),
+            );
+        };
+        let mut answer = AnswerV1::new(worst.title.clone());
+        answer.sentences.extend(worst.reason.clone());
+        answer.to_do.extend(worst.fixes.first().map(|fix| fix.change.clone()));
+        answer.unknown.clone_from(&self.connections.unknown);
+        answer
+    }
+}

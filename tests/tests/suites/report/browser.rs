@@ -1,0 +1,58 @@
+//! The pages in a real Chromium. The checks are in `tests/browser`.
+
+use callboard_tests::{browser, callboard};
+
+use super::{CONTOSO, PARTIAL_EXPORT, edited_example, page, page_on, plan};
+
+fn what_if_page() -> String {
+    callboard(&["what-if", CONTOSO, "drain", "SQL2", "--format", "html"]).out
+}
+
+/// Two estates; the second has markup and a right-to-left override in its names.
+fn hostile_page() -> String {
+    let files = edited_example(&[
+        ("name = \"Contoso\"", "name = '</script><script>alert(1)</script>'"),
+        ("\"Finance\"", "'<img src=x onerror=alert(2)>'"),
+        ("\"Import service\"", "'\"><svg onload=alert(3)>'"),
+        ("\"Head office\"", "\"\\u202Eeciffo daeH\""),
+        ("\"DBA\"", "'</title></style><img src=y>'"),
+        ("for disasters only", "{{ 7 * 7 }} <!-- `<img src=z>`"),
+    ]);
+    page_on(files, &["scenarios/estates/k2.toml", CONTOSO])
+}
+
+#[test]
+fn names_from_files_are_never_markup() {
+    let page = hostile_page();
+    assert_eq!(page.matches("<script").count(), 1);
+    assert!(!["<img", "<svg onload", "<!--", "\u{202e}"].iter().any(|markup| page.contains(markup)));
+    assert!(
+        ["&lt;img src=x onerror=alert(2)&gt;", "{{ 7 * 7 }}", r"\u{202e}eciffo"]
+            .iter()
+            .all(|text| page.contains(text))
+    );
+}
+
+#[test]
+fn clicks_and_keys_work_without_a_request_or_a_script_error() {
+    let pages = [
+        ("report.html", page(&[CONTOSO])),
+        ("what-if.html", what_if_page()),
+        ("hostile.html", hostile_page()),
+    ];
+    browser::run("report.test.js", &pages);
+}
+
+#[test]
+#[ignore = "axe-core takes seconds for each page; .ci/run runs it"]
+fn slow_every_page_is_accessible_and_prints() {
+    let folder = tempfile::tempdir().unwrap();
+    let pages = [
+        ("report.html", page(&[CONTOSO])),
+        ("unknown.html", page(&PARTIAL_EXPORT)),
+        ("calls.html", page(&["shipped:iis-to-sql-server", "shipped:linked-server"])),
+        ("plan.html", page(&[&plan(&folder, &["shipped:k2-before", "shipped:k2"])])),
+        ("what-if.html", what_if_page()),
+    ];
+    browser::run("accessibility.test.js", &pages);
+}

@@ -1,0 +1,176 @@
+//! The content of the pages.
+
+use callboard_tests::{Overlay, callboard};
+
+use super::{
+    CONTOSO, PARTIAL_EXPORT, between, edited_example, items, json, page, page_on, plan, string, text,
+};
+
+fn first_screen(page: &str) -> String {
+    text(between(page, "<main>", "<figure"))
+}
+
+#[test]
+fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
+    let page = page(&[CONTOSO]);
+    for expected in [
+        "Yes, if server SQL2 or SQL3 fails, or the whole site \"Branch\" Everything runs again within 31.6 s",
+        "No, if server SQL1 fails Everything looks fine again within 47.6 s, but \"Import service\" runs with the wrong",
+        "No, if the whole site \"Head office\" fails All 3 roles stay offline until somebody acts.",
+        "Do this first Fix the setup of \"Import service\": it breaks if SQL1 loses power.",
+        "Data can be lost",
+    ] {
+        assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
+    }
+    assert!(page.len() < 300_000, "{} bytes", page.len());
+}
+
+#[test]
+fn the_correction_in_the_example_makes_it_survive_any_server() {
+    let corrected =
+        edited_example(&[("# [[checkpoint]]\n# resource", "[[checkpoint]]\nresource"), ("# key =", "key =")]);
+    let shown = first_screen(&page_on(corrected, &[CONTOSO]));
+    assert!(shown.contains("Yes, if any one server fails") && !shown.contains("wrong"), "{shown}");
+}
+
+#[test]
+fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
+    let page = page(&PARTIAL_EXPORT);
+    let shown = first_screen(&page);
+    assert!(
+        shown.contains("Unknown: facts about this cluster are missing")
+            && shown.contains("Data loss is unknown"),
+        "{shown}"
+    );
+    assert!(
+        !shown.contains("Yes")
+            && !text(between(&page, "<table class=\"failures\"", "class=\"replays\""))
+                .contains("not affected")
+    );
+}
+
+#[test]
+fn a_role_that_is_offline_today_goes_before_the_verdict() {
+    let stopped =
+        edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Offline\"")]);
+    let shown = text(between(&page_on(stopped, &[CONTOSO]), "<ul class=\"verdict\">", "</li>"));
+    assert!(
+        shown.contains("Not everything works today \"Documents file server\" is offline from the start."),
+        "{shown}"
+    );
+}
+
+/// Nodes, and as many services that each have a role of their own.
+fn uniform_estate(nodes: usize, roles: usize) -> Overlay {
+    let node = |number| format!("[[node]]\nname = 'N{number}'\n");
+    let role = |number: usize| {
+        let group = format!("[[group]]\nname = 'R{number}'\nowner-node = 'N{}'\n", number % nodes);
+        format!("{group}[[resource]]\nname = 'D{number}'\ntype = 'Physical Disk'\ngroup = 'R{number}'\n")
+    };
+    let tables: String = (0..nodes).map(node).chain((0..roles).map(role)).collect();
+    Overlay([("e.toml".to_owned(), format!("windows-server = '2022'\n{tables}").into_bytes())].into())
+}
+
+#[test]
+fn interchangeable_roles_are_all_named() {
+    let shown = first_screen(&page_on(uniform_estate(3, 4), &["e.toml"]));
+    assert!(
+        shown.contains("If one of 4 disks fails, \"R0\", \"R1\", \"R2\" or \"R3\" stays offline"),
+        "{shown}"
+    );
+}
+
+#[test]
+fn a_large_estate_gets_a_bounded_page_that_says_what_it_leaves_out() {
+    let page = page_on(uniform_estate(5, 70), &["e.toml"]);
+    let shown = text(between(&page, "<main>", "</main>"));
+    for expected in [
+        "Left out: 30 more roles.",
+        "and 8 more",
+        "Left out for lack of room:",
+        "Not drawn: 6 more interrupted roles.",
+    ] {
+        assert!(shown.contains(expected), "{expected}");
+    }
+    assert!(page.len() < 500_000, "{} bytes", page.len());
+}
+
+#[test]
+fn chains_are_drawn_with_the_verdict_of_hop() {
+    for estate in ["shipped:iis-to-sql-server", "shipped:listener-with-two-accounts"] {
+        let (page, chains) = (page(&[estate]), json(&["hop", estate])["chains"].take());
+        let broken = items(&chains).iter().find(|chain| !chain["failing_hop"].is_null()).unwrap();
+        let drawn = between(&page, "<ul class=\"paths\">", "</details>");
+        let arrows: Vec<&str> =
+            drawn.split("class=\"arrow ").skip(1).map(|rest| rest.split('"').next().unwrap()).collect();
+        assert_eq!(
+            arrows.iter().position(|arrow| *arrow == "refused").map(|index| index as u64 + 1),
+            broken["failing_hop"].as_u64()
+        );
+        assert!(
+            [&broken["summary"], &broken["message"]].iter().all(|said| text(drawn).contains(string(said))),
+            "{}",
+            text(drawn)
+        );
+    }
+    let shown = first_screen(&page(&["shipped:listener-with-two-accounts"]));
+    assert!(shown.contains("No, if server N1 fails"), "{shown}");
+}
+
+#[test]
+fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = plan(&folder, &["shipped:k2-before", "shipped:k2"]);
+    let stored: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+    assert_eq!(json(&["report", &path])["plan"]["answer"], stored["answer"]);
+    let shown = text(between(&page(&[&path]), "<main>", "</main>"));
+    let parts = [
+        "What changes",
+        "The outage Steps 6 to 9: SSIS is offline for 13 s.",
+        "The risk meanwhile",
+        "The way back",
+        string(&stored["hash"]),
+        "The steps",
+        "9. Bring SSIS online",
+        "Before and after",
+    ];
+    let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
+    assert!(positions.is_sorted(), "{shown}");
+
+    std::fs::write(&path, std::fs::read_to_string(&path).unwrap().replace("Bring SSIS online", "Do nothing"))
+        .unwrap();
+    let edited = callboard(&["report", &path, "-o", "-"]);
+    assert!(
+        edited.code == 2 && edited.out.is_empty() && edited.err.contains("it was edited"),
+        "{}",
+        edited.err
+    );
+}
+
+#[test]
+fn a_closed_gate_offers_no_hash() {
+    let folder = tempfile::tempdir().unwrap();
+    let desired = folder.path().join("desired.toml");
+    let estate = callboard_tests::fresh::read("scenarios/estates/k2.toml")
+        .replace("= \"k2/", "= \"shipped:estates/k2/");
+    std::fs::write(&desired, estate.replace(r#"["SQL Server", "Disk S"]"#, r#"["Disk S"]"#)).unwrap();
+    let shown = text(between(
+        &page(&[&plan(&folder, &["shipped:k2", desired.to_str().unwrap()])]),
+        "<main>",
+        "</main>",
+    ));
+    assert!(
+        shown.contains("Not ready") && shown.contains("Why not") && !shown.contains("Hash to approve"),
+        "{shown}"
+    );
+}
+
+#[test]
+fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
+    let question = ["what-if", "shipped:contoso", "patch", "SQL1", "--seed", "7", "--fail-on", "wrong"];
+    let (said, answer) =
+        (callboard(&[&question[..], &["--format", "html"]].concat()), json(&question)["answer"].take());
+    assert!(said.code == 1 && said.out.starts_with("<!doctype html>"));
+    assert!(items(&answer["sentences"]).iter().all(|sentence| text(&said.out).contains(string(sentence))));
+    assert!(said.out.contains("data-state=\"wrong\" data-label=\"wrong configuration\" data-node=\"SQL2\""));
+}
