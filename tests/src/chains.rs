@@ -9,9 +9,10 @@ pub const ESTATE: &str = "chains.toml";
 
 /// Builds an estate with one chain from a short description.
 ///
-/// `case.chain` lists the services. The n-th is named `Sn` and runs on `Cn` unless it says otherwise, and its `call`
-/// holds the keys of the call to it. `case.client` and `case.directory` add keys to the client Anna and to the
-/// directory, `case.accounts` maps account names to their keys, and `case.estate` adds tables at the top.
+/// `case.chain` lists the services. The n-th is named `Sn` and runs on `Cn` unless it says otherwise, and its
+/// `call` holds the keys of the call to it. `case.client` and `case.directory` add keys to the client Anna
+/// and to the directory, `case.accounts` maps account names to their keys, and `case.estate` adds tables at
+/// the top.
 pub fn estate(case: &Value) -> Value {
     let with = |mut table: Value, keys: &Value| {
         for (key, value) in keys.as_object().into_iter().flatten().filter(|(key, _)| *key != "call") {

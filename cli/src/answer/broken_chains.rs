@@ -104,11 +104,10 @@ pub(crate) fn add_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
     let worse = diff.chains.iter().filter(|chain| chain.direction == "worse").count();
     let count = diff.chains.len();
     let lead = format!(
-        "{} of chains of calls {} between {} and {}; {worse} {} worse.",
-        plural(count, "result"),
-        agree(count, "differs", "differ"),
+        "Chains of calls differ between {} and {} in {}, and {worse} {} worse.",
         diff.a,
         diff.b,
+        plural(count, "case"),
         agree(worse, "is", "are")
     );
     let lines = diff.chains.iter().take(MAX_CHAINS).map(|chain| format!("- {}", difference(chain)));

@@ -9,7 +9,6 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::chains::wording::{identifier, path};
 use crate::json::chains::{ChainHopV1, ChainV1, FixV1};
 use crate::text::phrases::{agree, argument, host, list, name};
-use crate::text::plural;
 
 const MAX_ROWS: usize = 10;
 const MAX_CAUSES: usize = 3;
@@ -83,7 +82,13 @@ fn overview(chains: &[ChainV1]) -> Option<String> {
         (unknown, agree(unknown, "has an unknown result", "have an unknown result")),
     ];
     let mut parts = parts.into_iter().filter(|(count, _)| *count > 0);
-    let Some((first, state)) = parts.next() else { return Some(format!("All {total} chains work.")) };
+    let Some((first, state)) = parts.next() else {
+        return Some(if total == 2 {
+            "Both chains work.".to_owned()
+        } else {
+            format!("All {total} chains work.")
+        });
+    };
     let parts = parts.map(|(count, state)| format!("{count} {state}"));
     Some(format!("{}.", list([format!("{first} of {total} chains {state}")].into_iter().chain(parts), "and")))
 }
@@ -92,10 +97,12 @@ fn effect_of_change(change: &str, chains: &[ChainV1]) -> String {
     let worked = |chain: &ChainV1| chain.before.as_ref().is_some_and(|before| !before.arrival.is_broken());
     let stops = count(chains, |chain| worked(chain) && chain.arrival.is_broken());
     let already = count(chains, |chain| !worked(chain) && chain.arrival.is_broken());
-    let total = plural(count(chains, |_| true), "chain");
-    let effect = match stops {
-        0 => format!("{change}, no chain stops working (of {total})."),
-        _ => format!("{change}, {stops} of {total} {} working.", agree(stops, "stops", "stop")),
+    let effect = match (stops, count(chains, |_| true)) {
+        (0, _) => format!("{change}, no chain stops working."),
+        (_, 1) => format!("{change}, the chain stops working."),
+        (_, total) => {
+            format!("{change}, {stops} of {total} chains {} working.", agree(stops, "stops", "stop"))
+        }
     };
     match already {
         0 => effect,

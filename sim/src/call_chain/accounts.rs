@@ -48,7 +48,8 @@ impl Accounts {
         accounts
     }
 
-    /// The part of the directory that can affect a chain. Lookups are linear, so a small directory keeps them fast.
+    /// The part of the directory that can affect a chain. Lookups are linear, so a small directory keeps them
+    /// fast.
     pub(super) fn about(&self, client: &Caller, legs: &[Leg], nodes: &[String]) -> Directory {
         let mut names = Vec::from_iter(client.user.account_on(&client.computer));
         let mut hosts: Vec<&str> = Vec::new();

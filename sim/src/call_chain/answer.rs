@@ -55,8 +55,8 @@ pub struct ChainAnswer {
     pub fixes: Option<Vec<Fix>>,
 }
 
-/// The distinct results of each selected chain, that of the stated placement first. `None` if that takes more than
-/// [`MAX_SIMULATIONS`].
+/// The distinct results of each selected chain, that of the stated placement first. `None` if that takes more
+/// than [`MAX_SIMULATIONS`].
 pub fn answers(estate: &Estate, query: Query<'_>) -> Option<Vec<ChainAnswer>> {
     let mut budget = MAX_SIMULATIONS;
     let mut chains = Vec::new();

@@ -1,6 +1,7 @@
 //! The defaults that can decide the result of a chain.
 
-/// A fact that the estate does not state. Clients and services are given by name, accounts by `sAMAccountName`.
+/// A fact that the estate does not state. Clients and services are given by name, accounts by
+/// `sAMAccountName`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the comment of each variant names its fields")]
 pub enum ChainAssumption {

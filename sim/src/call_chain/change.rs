@@ -11,8 +11,8 @@ use crate::delegation::spn;
 use crate::model::call::{ActsAs, Authentication, Call, CalledService, Identity};
 use crate::model::service_type::Accepts;
 
-/// One change to an account, a service, a call or a client. A change that names something outside a route leaves the
-/// route as it is, so the same change can be tried on every route of an estate.
+/// One change to an account, a service, a call or a client. A change that names something outside a route
+/// leaves the route as it is, so the same change can be tried on every route of an estate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
     /// A change to the account with this `sAMAccountName`.

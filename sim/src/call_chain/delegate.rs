@@ -135,8 +135,8 @@ impl Connection<'_> {
         Ok(Attempt { from, requester, user, credential, evidence })
     }
 
-    /// Whether only the service's own account may delegate to a share, with any protocol. Microsoft's page on SQL
-    /// Server says that this is enough, and KB2602377 says that it is not.
+    /// Whether only the service's own account may delegate to a share, with any protocol. Microsoft's page on
+    /// SQL Server says that this is enough, and KB2602377 says that it is not.
     fn sources_differ(&self, attempt: &Attempt<'_>, spn: &str) -> bool {
         let own = attempt.from.network_account().filter(|own| *own != attempt.requester);
         let Some(own) = own.and_then(|own| self.account(&own)) else { return false };

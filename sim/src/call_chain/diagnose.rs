@@ -1,5 +1,5 @@
-//! Finds every reason why constrained delegation fails. The domain controller reports only the first one, and gives
-//! most of them the same error code.
+//! Finds every reason why constrained delegation fails. The domain controller reports only the first one, and
+//! gives most of them the same error code.
 
 use super::connect::Connection;
 use super::delegate::Attempt;
@@ -12,7 +12,8 @@ use crate::delegation::s4u2proxy::{Policy, policy};
 use crate::delegation::s4u2self::{self, AUTHORIZATION_ACCESS_GROUP, Forwardable};
 
 impl Connection<'_> {
-    /// The causes in the order in which to repair them. Never empty if one of the last two arguments is given.
+    /// The causes in the order in which to repair them. Never empty if one of the last two arguments is
+    /// given.
     pub(super) fn diagnose(
         &self,
         attempt: &Attempt<'_>,

@@ -49,8 +49,8 @@ impl Endpoint<'_> {
             && !self.service.use_app_pool_credentials.unwrap_or(false)
     }
 
-    /// The account that must have its SPNs; `None` if it has no key. In a cluster, the computer object of the network
-    /// name takes the place of the computer (`delegation:D-36`).
+    /// The account that must have its SPNs; `None` if it has no key. In a cluster, the computer object of the
+    /// network name takes the place of the computer (`delegation:D-36`).
     pub fn key_account(&self) -> Option<String> {
         if self.row().key == TicketKey::Computer || self.decrypts_in_kernel() {
             return Some(computer_account(&self.service.host));
@@ -98,7 +98,8 @@ impl Endpoint<'_> {
         }
     }
 
-    /// The SPN of the browser service, which a call to a named instance without a port needs first (`chains:C-62`).
+    /// The SPN of the browser service, which a call to a named instance without a port needs first
+    /// (`chains:C-62`).
     pub(super) fn browser_spn(&self, call: &Call) -> Option<String> {
         let is_needed = self.service.instance.is_some() && self.service.port.is_none();
         Some(format!("{}/{}", self.row().browser_class.filter(|_| is_needed)?, self.spn_host(call)?))

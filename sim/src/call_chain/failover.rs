@@ -18,18 +18,18 @@ pub struct ChainChange {
     pub route: Route,
     /// The owner nodes of its roles afterwards.
     pub placement: Placement,
-    /// The roles whose owner has changed. Never empty.
+    /// The roles whose owner has changed; all of its roles if only a setting has. Never empty.
     pub moved: Vec<GroupId>,
     /// The result afterwards.
     pub outcome: ChainOutcome,
 }
 
 impl ChainChange {
-    /// `None` if the chain works in `placement`.
+    /// Simulates a route in `placement`, and returns `None` if it works there.
     fn of(route: &Route, before: &Placement, placement: Placement) -> Option<ChainChange> {
         let outcome = follow(route, &placement, Mode::Windows);
-        let moved =
-            placement.0.iter().filter(|owner| !before.0.contains(owner)).map(|(role, _)| *role).collect();
+        let moved = placement.0.iter().filter(|owner| !before.0.contains(owner));
+        let moved = if placement == *before { route.roles() } else { moved.map(|(role, _)| *role).collect() };
         (!outcome.verdict.works()).then(|| ChainChange { route: route.clone(), placement, moved, outcome })
     }
 
@@ -41,28 +41,39 @@ impl ChainChange {
     }
 }
 
-/// The chains that work in `before`, and not in `after` because a role has another owner. A chain whose service is
-/// offline is left out: that is an outage, not a matter of credentials.
+/// The chains that work in `before`, and not in `after` because a role has another owner. A chain whose
+/// service is offline is left out: that is an outage, not a matter of credentials.
 pub fn worse_after(estate: &Estate, before: &World, after: &World) -> Vec<ChainChange> {
-    let has_moved = |service: &CalledService| {
-        service.role.is_some_and(|role| before.groups[role].owner != after.groups[role].owner)
-    };
-    if !estate.calls.services.iter().any(has_moved) {
-        return Vec::new();
-    }
-    let change = |route: Route| {
-        let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
-        let is_online = resources.all(|resource| after.serving(estate, resource));
-        let [earlier, later] = [before, after].map(|world| {
-            Placement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect())
-        });
-        (is_online && works(&route, &earlier)).then(|| ChainChange::of(&route, &earlier, later))?
-    };
-    routes_where(estate, has_moved).into_iter().filter_map(change).collect()
+    worse_after_change((estate, before), (estate, after))
 }
 
-/// The distinct bad results, on other possible owners, of the chains that work as the estate states them. The flag is
-/// false if some chain has too many placements to try.
+/// The same as [`worse_after`], where a setting such as a service account may have changed as well. Both
+/// estates have the same services and calls.
+pub fn worse_after_change(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<ChainChange> {
+    let is_reconfigured = before.1.estate != after.1.estate;
+    let is_affected = |service: &CalledService| {
+        service
+            .role
+            .is_some_and(|role| is_reconfigured || before.1.groups[role].owner != after.1.groups[role].owner)
+    };
+    if !after.0.calls.services.iter().any(is_affected) {
+        return Vec::new();
+    }
+    let routes = routes_where(after.0, is_affected);
+    let earlier_routes = is_reconfigured.then(|| routes_where(before.0, is_affected));
+    let change = |(route, earlier_route): (&Route, &Route)| {
+        let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
+        let is_online = resources.all(|resource| after.1.serving(after.0, resource));
+        let [earlier, later] = [before.1, after.1].map(|world| {
+            Placement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect())
+        });
+        (is_online && works(earlier_route, &earlier)).then(|| ChainChange::of(route, &earlier, later))?
+    };
+    routes.iter().zip(earlier_routes.as_ref().unwrap_or(&routes)).filter_map(change).collect()
+}
+
+/// The distinct bad results, on other possible owners, of the chains that work as the estate states them. The
+/// flag is false if some chain has too many placements to try.
 pub fn worse_elsewhere(estate: &Estate) -> (Vec<ChainChange>, bool) {
     let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS);
     for route in routes_where(estate, |service| service.role.is_some()) {

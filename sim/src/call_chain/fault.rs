@@ -25,7 +25,8 @@ pub enum Fault {
     WrongKey { owner: String, key: String },
     /// The domain controller has no encryption type in common with `account`.
     NoEncryptionType { account: String, mismatch: Mismatch },
-    /// Neither the list of `account` nor the target allows the delegation. `has_list`: the list has other SPNs.
+    /// Neither the list of `account` nor the target allows the delegation. `has_list`: the list has other
+    /// SPNs.
     NotAllowedToDelegate { account: String, has_list: bool },
     /// `account` is trusted for unconstrained delegation, but gets no TGT from its caller.
     TgtWithheld { account: String, reason: Option<Withheld> },

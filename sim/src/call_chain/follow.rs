@@ -48,7 +48,8 @@ fn client_logon(route: &Route) -> Logon {
     }
 }
 
-/// A service that drops the user only by default is worth a remark. One that the estate sets up that way is not.
+/// A service that drops the user only by default is worth a remark. One that the estate sets up that way is
+/// not.
 fn lost_user(route: &Route, verdict: ChainVerdict) -> Vec<Cause> {
     let drops_by_default = |hop: &usize| {
         route.legs[*hop].call.acts_as.is_none()

@@ -1,4 +1,5 @@
-//! The state that travels along a chain: who is logged on at a service, and which credentials the service holds.
+//! The state that travels along a chain: who is logged on at a service, and which credentials the service
+//! holds.
 
 use super::fault::MissingTicket;
 use super::outcome::ChainVerdict;

@@ -101,9 +101,11 @@ pub struct ChainOutcome {
     pub hops: Vec<HopOutcome>,
     /// The hop at which the chain fails or becomes unknown.
     pub ends_at: Option<usize>,
-    /// The reasons why the user does not arrive, the first to repair first. Empty if the chain works as the estate states.
+    /// The reasons why the user does not arrive, the first to repair first. Empty if the chain works as the
+    /// estate states.
     pub causes: Vec<Cause>,
-    /// The error message that people see. If a service's account arrives, it appears only if that has no permission.
+    /// The error message that people see. If a service's account arrives, it appears only if that has no
+    /// permission.
     pub message: Option<String>,
     /// The defaults that decide the result.
     pub assumptions: Vec<ChainAssumption>,

@@ -1,7 +1,8 @@
 //! Searches for fixes: applies a remedy, simulates the chain again, and goes on until it works.
 //!
-//! The first fix takes the safest remedy at every step. Each further fix takes another approach at the first step that
-//! offers it, so the number of simulations grows with the length of the chain and not with the combinations.
+//! The first fix takes the safest remedy at every step. Each further fix takes another approach at the first
+//! step that offers it, so the number of simulations grows with the length of the chain and not with the
+//! combinations.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,8 @@ pub(super) fn fixes(
     working: &[WorkingChain<'_>],
     mode: Mode,
 ) -> Vec<Fix> {
-    let mut search = Search { placements, mode, offered: BTreeMap::new() };
+    let wants_user = follow(route, placements[0], mode).verdict.works();
+    let mut search = Search { placements, mode, wants_user, offered: BTreeMap::new() };
     let start = Draft { approach: Approach::Repair, changes: Vec::new(), route: route.clone() };
     let mut drafts = Vec::from_iter(search.complete(start, None));
     for (approach, draft) in std::mem::take(&mut search.offered) {
@@ -64,8 +66,8 @@ struct Draft {
 }
 
 impl Draft {
-    /// Applies the changes that were not made yet. `None` if there are none or one reverses an earlier change, because
-    /// the search then runs in a circle.
+    /// Applies the changes that were not made yet. `None` if there are none or one reverses an earlier
+    /// change, because the search then runs in a circle.
     fn with(mut self, approach: Approach, changes: &[Change]) -> Option<Draft> {
         let before = self.changes.len();
         for change in changes {
@@ -85,18 +87,24 @@ impl Draft {
 struct Search<'a> {
     placements: &'a [&'a Placement],
     mode: Mode,
+    /// Whether the chain works already, and the goal is that the user arrives instead of a service.
+    wants_user: bool,
     /// For each approach that the first fix passed over, the draft that takes it at the earliest step.
     offered: BTreeMap<Approach, Draft>,
 }
 
 impl Search<'_> {
-    /// Adds remedies until the route works everywhere, choosing `preferred` where it is offered. Each step adds a
-    /// change that was not made before, and a route has only so many, so this ends.
+    fn is_goal(&self, outcome: &ChainOutcome) -> bool {
+        if self.wants_user { outcome.causes.is_empty() } else { outcome.verdict.works() }
+    }
+
+    /// Adds remedies until the route works everywhere, choosing `preferred` where it is offered. Each step
+    /// adds a change that was not made before, and a route has only so many, so this ends.
     fn complete(&mut self, mut draft: Draft, preferred: Option<Approach>) -> Option<Draft> {
         loop {
             let outcome = |placement: &&Placement| follow(&draft.route, placement, self.mode);
             let mut outcomes = self.placements.iter().map(|placement| (*placement, outcome(placement)));
-            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !outcome.causes.is_empty()) else {
+            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.is_goal(outcome)) else {
                 return Some(draft);
             };
             let mut remedies = remedies(&draft.route, placement, &outcome);

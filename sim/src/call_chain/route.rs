@@ -109,7 +109,8 @@ impl Route {
         }
     }
 
-    /// The registered SPN that answers for `spn`, which is `spn` itself or its `HOST/` form, and the accounts that have it.
+    /// The registered SPN that answers for `spn`, which is `spn` itself or its `HOST/` form, and the accounts
+    /// that have it.
     pub fn owners_of(&self, spn: &str) -> (String, Vec<String>) {
         let owners = |wanted: &str| -> Vec<String> {
             let has_it = |account: &&Account| account.spns.iter().any(|known| spn::same(known, wanted));

@@ -1,4 +1,5 @@
-//! Carries out the exchanges of one connection and records them. The SSIS hop and chains of calls are both made of these.
+//! Carries out the exchanges of one connection and records them. The SSIS hop and chains of calls are both
+//! made of these.
 
 use super::ap_exchange::{ApReply, ap_exchange};
 use super::kdc::{Kdc, Reply};

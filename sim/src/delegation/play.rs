@@ -1,5 +1,5 @@
-//! Simulates a hop through one middle service: chooses the exchanges as Windows would. Each exchange is decided in its
-//! own module, and carried out by `exchanges`.
+//! Simulates a hop through one middle service: chooses the exchanges as Windows would. Each exchange is
+//! decided in its own module, and carried out by `exchanges`.
 
 use super::directory::Directory;
 use super::exchanges::Exchanges;
@@ -31,8 +31,8 @@ pub fn play_local(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     progress.finish(result.map(|is_local| if is_local { Arrival::As(user.clone()) } else { Arrival::Never }))
 }
 
-/// Simulates a single hop: the user's own credentials go from the user's computer to the service that `hop` has in
-/// front.
+/// Simulates a single hop: the user's own credentials go from the user's computer to the service that `hop`
+/// has in front.
 pub fn play_single(directory: &Directory, mode: Mode, hop: &Hop) -> Played {
     let mut progress = HopInProgress::new(directory, mode, hop);
     let result = progress.first_hop();
@@ -212,7 +212,8 @@ impl<'a> HopInProgress<'a> {
             Some(evidence) => {
                 self.exchanges.s4u2proxy(S4u2Proxy { own: &own, evidence, spn, resource_based })?
             }
-            // Without the user's ticket the request is an ordinary one, in the service's own name (`delegation:D-42`).
+            // Without the user's ticket the request is an ordinary one, in the service's own name
+            // (`delegation:D-42`).
             None => self.exchanges.service_ticket(StepKind::S4u2Proxy, &own.client, &own, spn)?,
         };
         self.arrive(&ticket)

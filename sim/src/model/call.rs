@@ -49,7 +49,8 @@ pub enum Identity {
         /// The NetBIOS name of its domain, if that was written with it.
         domain: Option<String>,
     },
-    /// LocalSystem, NETWORK SERVICE or a virtual account: other computers see the computer account (`chains:C-02`).
+    /// LocalSystem, NETWORK SERVICE or a virtual account: other computers see the computer account
+    /// (`chains:C-02`).
     Computer {
         /// The name that services on the same computer see, if it was written.
         local_name: Option<String>,

@@ -1,4 +1,5 @@
-//! The types of service that a chain of calls can pass through. All that differs between them is in one table.
+//! The types of service that a chain of calls can pass through. All that differs between them is in one
+//! table.
 
 /// The `kind` of a `[[service]]`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -120,7 +121,8 @@ pub struct ServiceTypeRow {
     pub browser_class: Option<&'static str>,
     /// The key that decrypts its tickets.
     pub key: TicketKey,
-    /// Whether the caller's computer account requests delegated tickets for it, whatever program calls (`chains:C-20`).
+    /// Whether the caller's computer account requests delegated tickets for it, whatever program calls
+    /// (`chains:C-20`).
     pub is_called_by_system: bool,
     /// Whether, in a cluster, it exists only under the network name of its role (`chains:C-23`).
     pub is_scoped_to_network_name: bool,
@@ -130,7 +132,8 @@ pub struct ServiceTypeRow {
     pub accepts_under_domain_account: Option<Accepts>,
     /// Whether it makes its own calls as its caller by default (`chains:C-16`).
     pub impersonates: bool,
-    /// Whether it connects anonymously when it gets no ticket for its caller (`delegation:D-41`, `chains:C-73`).
+    /// Whether it connects anonymously when it gets no ticket for its caller (`delegation:D-41`,
+    /// `chains:C-73`).
     pub falls_back_to_ntlm: bool,
     /// Whether it can be set up to make a call under its own account.
     pub can_call_as_itself: bool,
@@ -142,8 +145,8 @@ pub struct ServiceTypeRow {
     pub limits: &'static [(ServiceType, DelegationLimit)],
     /// The messages when it refuses a caller.
     pub messages: Messages,
-    /// The messages with which it reports that it could not act as its caller, by the type of the target. `None`
-    /// matches every type, and `{message}` stands for the message of the target.
+    /// The messages with which it reports that it could not act as its caller, by the type of the target.
+    /// `None` matches every type, and `{message}` stands for the message of the target.
     pub reports: &'static [(Option<ServiceType>, &'static str)],
     /// The part of it to restart after a change; `None` for the whole service.
     pub restart: Option<&'static str>,

@@ -25,7 +25,8 @@ pub struct ChainSweep {
     pub breaks: Vec<ChainBreak>,
     /// Whether the lists of faults may be incomplete, because the budget ran out or the search was stopped.
     pub has_untried_faults: bool,
-    /// Whether some chain has too many placements to try, so that `breaks` has only those that a fault led to.
+    /// Whether some chain has too many placements to try, so that `breaks` has only those that a fault led
+    /// to.
     pub has_untried_placements: bool,
 }
 
@@ -39,7 +40,8 @@ pub struct ChainBreak {
 }
 
 impl ChainSweep {
-    /// Tries every placement of the roles of each chain, and then each fault of `vocabulary` if one of them is bad.
+    /// Tries every placement of the roles of each chain, and then each fault of `vocabulary` if one of them
+    /// is bad.
     pub fn of(vocabulary: &Scenario, settings: &Settings, stop: &AtomicBool) -> ChainSweep {
         let estate = &vocabulary.estate;
         let (changes, is_complete) = worse_elsewhere(estate);
@@ -87,7 +89,8 @@ impl ChainSweep {
     }
 }
 
-/// The faults of nodes, sites and networks, and those of resources in the roles of a chain. Node losses come first.
+/// The faults of nodes, sites and networks, and those of resources in the roles of a chain. Node losses come
+/// first.
 fn relevant_faults(vocabulary: &Scenario) -> Vec<&Action> {
     let estate = &vocabulary.estate;
     let is_relevant = |fault: &&Action| match fault.target().0 {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::availability::AvailabilityEffects;
 use super::causes::{self, OfflineCause, ResourceFailure};
 use super::orders::{self, FailedOrder, OrderFailure};
-use crate::call_chain::{ChainChange, worse_after};
+use crate::call_chain::{ChainChange, worse_after_change};
 use crate::chain::ChainOutcome;
 use crate::decisions::clients::{self, Answer};
 use crate::decisions::quiescence::{self, Quiescence};
@@ -189,7 +189,10 @@ impl Effects {
             failed_orders: orders::failed(run, states),
             failed_attempts: failed_attempts(run, &roles),
             lost_access: Vec::new(),
-            chains: worse_after(run.estate(), run.before(), run.last()),
+            chains: worse_after_change(
+                (run.scenario.in_force(run.before().estate), run.before()),
+                (run.estate(), run.last()),
+            ),
             requests: requests(run),
             readdressed: run
                 .outages()

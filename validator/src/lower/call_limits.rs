@@ -1,4 +1,5 @@
-//! Refuses calls that form a circle, or more or longer chains than can be followed. The paths are counted, not listed.
+//! Refuses calls that form a circle, or more or longer chains than can be followed. The paths are counted,
+//! not listed.
 
 use callboard_sim::model::call::{CallGraph, MAX_CHAIN_LENGTH, MAX_CHAINS, Origin};
 

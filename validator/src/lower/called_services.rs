@@ -17,7 +17,7 @@ use crate::words::accounts::Account;
 use crate::words::names::DEFAULT_INSTANCE;
 
 impl Lowering<'_, '_> {
-    /// `None` after an error has been reported.
+    /// Lowers one service, or reports an error and returns `None`.
     pub(super) fn called_service(
         &mut self,
         service: &Located<CalledServiceDocument>,
@@ -68,7 +68,8 @@ impl Lowering<'_, '_> {
                 self.report_missing(name, service.place, "`computer`", help);
             }
         }
-        if let Some(account) = document.account.text() {
+        if let Some(account) = document.account.text().or_else(|| self.account_of_instance(&lowered, estate))
+        {
             (lowered.identities, lowered.identity_is_assumed) =
                 (vec![identity(account, &lowered.host)], false);
         }
@@ -143,7 +144,8 @@ impl Lowering<'_, '_> {
             .ids()
             .map(|node| self.account_on(node, index, id, instance, estate))
             .collect();
-        // The nodes of a failover cluster instance share one account; the replicas of an availability group need not.
+        // The nodes of a failover cluster instance share one account; the replicas of an availability group
+        // need not.
         let shared = accounts.iter().flatten().next().copied().filter(|_| !service.is_listener);
         let identities =
             accounts.iter().zip(estate.cluster.nodes.iter()).map(|(account, node)| {
@@ -187,7 +189,6 @@ impl Lowering<'_, '_> {
         if let Some(group) = estate.availability_group(id) {
             return estate.replicas[estate.replica_on(group, node)?].account.as_deref();
         }
-        let document = &self.survey.document;
         let is_its_engine =
             |service: &ServiceId| match (&estate.services[*service].kind, &estate.resources[id].kind) {
                 (
@@ -200,14 +201,27 @@ impl Lowering<'_, '_> {
                 }
                 _ => false,
             };
-        let of_node = || {
-            let service =
-                estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_its_engine))?;
-            let node = in_id_order(&self.ids.nodes)[node.index()];
-            let position = self.ids.services[node].iter().position(|known| *known == service)?;
-            document.node[node].value.service[position].value.account.text()
-        };
-        document.resource[index].value.service_account.text().or_else(of_node)
+        let service = estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_its_engine));
+        let of_resource = self.survey.document.resource[index].value.service_account.text();
+        of_resource.or_else(|| self.stated_account(node, service?))
+    }
+
+    /// The account of the `[[node.service]]` that a stand-alone SQL Server on a cluster node is.
+    fn account_of_instance(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
+        let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
+        let node = self.ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
+        let wanted = service.instance.as_deref().unwrap_or(DEFAULT_INSTANCE);
+        let installed = estate.instances_on(node).find(|one| {
+            matches!(&estate.services[*one].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
+        })?;
+        self.stated_account(node, installed)
+    }
+
+    /// The model fills in a default account, so the stated one is read from the document.
+    fn stated_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
+        let node = in_id_order(&self.ids.nodes)[node.index()];
+        let position = self.ids.services[node].iter().position(|known| *known == service)?;
+        self.survey.document.node[node].value.service[position].value.account.text()
     }
 }
 

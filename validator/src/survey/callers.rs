@@ -6,7 +6,8 @@ use super::{Survey, folded};
 use crate::document::estate::{ClientDocument, EstateDocument};
 use crate::syntax::field::Field;
 
-/// Whether an estate is meant to describe a cluster. One with only a directory, clients, services and calls is not.
+/// Whether an estate is meant to describe a cluster. One with only a directory, clients, services and calls
+/// is not.
 pub(super) fn has_cluster(document: &EstateDocument) -> bool {
     let has_parts = !(document.node.is_empty() && document.group.is_empty() && document.resource.is_empty());
     let has_calls = !(document.service.is_empty() && document.call.is_empty());
@@ -20,8 +21,8 @@ impl Survey {
         has_cluster(&self.document)
     }
 
-    /// Collects the clients that make calls, and removes those from `document` that do not use SSIS as well. Returns
-    /// the former positions of the remaining ones.
+    /// Collects the clients that make calls, and removes those from `document` that do not use SSIS as well.
+    /// Returns the former positions of the remaining ones.
     pub(super) fn extract_callers(&mut self, document: &mut EstateDocument) -> Vec<usize> {
         let name = |field: &Field<String>| field.text().map(folded);
         let calling: HashSet<String> =

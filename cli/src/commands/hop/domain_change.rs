@@ -56,7 +56,8 @@ impl DomainChange {
         (!parts.is_empty()).then(|| format!("With {}", parts.join(" and ")))
     }
 
-    /// The fact that decides whether the change to AES breaks a chain, if the estate leaves it to the default.
+    /// The fact that decides whether the change to AES breaks a chain, if the estate leaves it to the
+    /// default.
     pub(super) fn caveat(&self, estate: &Estate, before: DomainPolicy) -> Option<String> {
         let brings_aes = before.update() < KdcUpdate::AES_BY_DEFAULT
             && estate.domain.policy.update() >= KdcUpdate::AES_BY_DEFAULT;

@@ -119,6 +119,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         hops.assumed.clone_from(&answer.assumed);
     }
     write(args, &name, &hops, (of_chains, of_stores), io)?;
+    if hops.chains.is_empty() && !args.fail_on.is_empty() {
+        writeln!(io.err, "warning: --fail-on looks only at chains of calls, and there is none here")?;
+    }
     let fails = |chain: &ChainV1| match chain.arrival {
         arrival if arrival.works() => false,
         arrival => {

@@ -1,7 +1,9 @@
 //! The `chains` of `hops/1`: the typed results of `call_chain`, with their sentences and commands.
 
+mod causes;
 mod edits;
 mod fixes;
+mod steps;
 pub(crate) mod wording;
 
 use std::collections::BTreeMap;
@@ -26,11 +28,13 @@ use wording::Wording;
 pub struct ChainV1 {
     /// The names of the client and the services.
     pub path: Vec<String>,
-    /// Role to node: the first placement with this result, beginning with the stated one. Null if the chain uses no role.
+    /// Role to node: the first placement with this result, beginning with the stated one. Null if the chain
+    /// uses no role.
     pub placement: Option<BTreeMap<String, String>>,
     /// Whether the roles are on other nodes than the estate states.
     pub after_failover: bool,
-    /// Who arrives at the end: `as-user`, `as-service`, `as-stored-login`, `anonymous`, `refused` or `unknown`.
+    /// Who arrives at the end: `as-user`, `as-service`, `as-stored-login`, `anonymous`, `refused` or
+    /// `unknown`.
     pub verdict: &'static str,
     /// The first hop at which nobody or ANONYMOUS LOGON arrives; 1 is the first call.
     pub failing_hop: Option<usize>,
@@ -42,7 +46,8 @@ pub struct ChainV1 {
     pub causes: Vec<String>,
     /// One element for each call.
     pub hops: Vec<ChainHopV1>,
-    /// The error message that people see. With `as-service` they see it only if that account has no permission.
+    /// The error message that people see. With `as-service` they see it only if that account has no
+    /// permission.
     pub message: Option<String>,
     /// Changes that make the chain work, each simulated, the safest first.
     pub fixes: Vec<FixV1>,
@@ -103,7 +108,8 @@ pub struct ChainBeforeV1 {
 /// A chain that works today and not after a failover.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct BrokenChainV1 {
-    /// The single faults that can lead to it, as lines of a script. Empty if it takes a move or several faults.
+    /// The single faults that can lead to it, as lines of a script. Empty if it takes a move or several
+    /// faults.
     pub faults: Vec<String>,
     /// The chain after the failover. `hop` has its fixes.
     pub chain: ChainV1,

@@ -1,11 +1,13 @@
-//! Laws that hold for every chain of calls. They are checked on the cases of `chain_rules.toml` and on random chains.
+//! Laws that hold for every chain of calls. They are checked on the cases of `chain_rules.toml` and on random
+//! chains.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_sim::model::service_type::SERVICE_TYPES;
+use callboard_sim::sweep::coupling::Coupling;
 use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
 use callboard_tests::{Overlay, callboard_on, drawn};
-use callboard_validator::redact;
+use callboard_validator::{check, redact};
 use serde_json::{Value, json};
 
 const RANDOM_CHAINS: u64 = 150;
@@ -197,6 +199,47 @@ fn what_if_and_sweep_say_no_exactly_where_hop_finds_a_chain_broken_by_a_failover
         assert_eq!(sweep["broken_chains"].is_array(), breaks, "{}", case["rule"]);
     }
     assert!(broken >= 3);
+}
+
+#[test]
+fn another_service_account_without_the_spn_is_a_no() {
+    let mut case = rule_cases().into_iter().find(|case| case["cluster"] == "instance").unwrap();
+    case["chain"] = json!([{ "kind": "sql-server", "resource": "SQL" }]);
+    case["accounts"] =
+        json!({ "sql": { "service-principal-name": ["MSSQLSvc/SQLV1.contoso.example:1433"] } });
+    let set = [
+        "set",
+        "SQL",
+        "property=service-account",
+        r"value=CONTOSO\new",
+        "--then",
+        "online",
+        "Sales",
+        "--format",
+        "brief",
+    ];
+    let said = ask("what-if", &estate(&case), &set);
+    assert!(
+        said.out.starts_with("no: ") && said.out.contains("KRB_AP_ERR_MODIFIED"),
+        "{}{}",
+        said.out,
+        said.err
+    );
+}
+
+/// Two roles that are each fine on any node must still be tried on different ones.
+#[test]
+fn a_chain_couples_the_roles_on_it() {
+    let case =
+        rule_cases().into_iter().find(|case| case["rule"].as_str().unwrap().starts_with("D-02")).unwrap();
+    let mut unchained = estate(&case);
+    unchained["call"][1]["from"] = json!("Anna");
+    for (estate, are_coupled) in [(estate(&case), true), (unchained, false)] {
+        let files = Overlay([(ESTATE.to_owned(), text(&estate).into_bytes())].into());
+        let estate = check::estate(&files, ESTATE).estate.unwrap();
+        let role = |name: &str| estate.groups.find(|group| group.name == name).unwrap();
+        assert_eq!(Coupling::of(&estate).are_coupled(role("Sales"), role("Files")), are_coupled);
+    }
 }
 
 /// `layers` services in a row, `width` side by side, each calling all of the next layer.

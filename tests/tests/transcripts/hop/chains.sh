@@ -18,7 +18,7 @@ callboard hop fixed.toml --fail-on broken
 #> More: -v, or --show chains,fixes,exchanges
 #> Simulated from fixed.toml; nothing was changed.
 callboard diff fixed.toml my.toml | without_basis
-#> 1 result of chains of calls differs between fixed.toml and my.toml; 1 is worse.
+#> Chains of calls differ between fixed.toml and my.toml in 1 case, and 1 is worse.
 #> - worse: Anna > Orders > Stock: as user -> anonymous
 #> 1 setting differs:
 #> - directory, account svc-sql is removed
@@ -92,7 +92,7 @@ service = [{ name = "Shop", kind = "iis", computer = "WEB1" }, { name = "Wiki", 
 call = [{ from = "Anna", to = "Shop", host = "shop.contoso.example" }, { from = "Anna", to = "Wiki" }]
 END
 callboard hop my.toml | head -2
-#> All 2 chains work.
+#> Both chains work.
 #> The call to "Shop" uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.
 callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #> With NTLM blocked, 1 of 2 chains stops working.
@@ -115,16 +115,16 @@ callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 ## An update is compared with the state before April 2026, and says what it had to assume
 callboard explain shipped:aspnet-core-to-sql-server > my.toml
 callboard hop my.toml --kdc-update 2026-04 | head -2
-#> With the update of 2026-04 on the domain controllers, no chain stops working (of 1 chain).
+#> With the update of 2026-04 on the domain controllers, no chain stops working.
 #> Unknown: whether svc-sql has AES keys; that is assumed until you state `has-aes-keys`
 printf '[[directory.account]]\nname = "svc-sql"\nhas-aes-keys = false\n' >> my.toml
 callboard hop my.toml --kdc-update 2026-04 | head -6
-#> With the update of 2026-04 on the domain controllers, 1 of 1 chain stops working.
+#> With the update of 2026-04 on the domain controllers, the chain stops working.
 #> Anna does not reach "Orders": "Shop" cannot log on to "Orders".
 #> The account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP). Some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON.
-#> To do: Set the password of CONTOSO\svc-sql again, which creates its AES keys.
+#> To do: Set the password of CONTOSO\svc-sql again, which creates its AES keys. Its services need the password too.
 #>          Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
-#>        Let "Shop" impersonate its caller when it calls "Orders".
+#>        Then restart the application pool of "Shop", restart "Orders" and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
 
 ## A sweep names the faults after which a chain is broken
 callboard sweep shipped:listener-with-two-accounts | grep chain
