@@ -5,6 +5,7 @@
 //! same result.
 
 use crate::decisions::quiescence::{self, Quiescence};
+pub use crate::engine::start::InitialState;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Run, RunInProgress};
@@ -96,7 +97,16 @@ pub struct Overtaken {
 
 /// Simulates the turns of a chain in order.
 pub fn simulate(chain: &Chain, choices: &mut impl Choices) -> Result<ChainOutcome, Overtaken> {
-    let mut world = World::new(&chain.scenario);
+    simulate_from(InitialState::of(&chain.scenario), chain, choices)
+}
+
+/// Like [`simulate`], given the initial state of the chain's estate.
+pub fn simulate_from(
+    initial: InitialState,
+    chain: &Chain,
+    choices: &mut impl Choices,
+) -> Result<ChainOutcome, Overtaken> {
+    let mut world = initial.start(&chain.scenario);
     let waits =
         |line: u16| chain.turns.iter().any(|turn| turn.start == Start::Settled && turn.lines.contains(&line));
     world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if waits(line)));

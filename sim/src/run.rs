@@ -256,7 +256,9 @@ pub(crate) fn possibly_changed(estate: &Estate, world: &World, before: &ServingS
     let groups = groups.chain(on_nodes);
     let services = world.services.changed_since(&before.services);
     let by = services.filter_map(|service| world.services[service].or(before.services[service])?.by);
-    let mut resources: Vec<ResourceId> = world.resources.changed_since(&before.resources).collect();
+    let mut resources: Vec<ResourceId> = (world.resources.changed_since(&before.resources))
+        .filter(|resource| world.resources[*resource] != before.resources[*resource])
+        .collect();
     resources.extend(groups.flat_map(|group| &estate.groups[group].resources));
     resources.extend(by);
     resources.sort_unstable();

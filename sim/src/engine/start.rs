@@ -21,13 +21,30 @@ use crate::world::links::{Links, NetworkState};
 use crate::world::queue::Queue;
 use crate::world::*;
 
-impl World {
-    /// The initial state of a scenario, with every script step scheduled.
-    pub fn new(scenario: &Scenario) -> World {
-        let mut world = World::before_health_checks(scenario);
+/// The state that an estate describes, for callers that simulate it many times. Building it takes longer than a short
+/// run of a large cluster, and a copy is cheap.
+#[derive(Debug, Clone)]
+pub struct InitialState(World);
+
+impl InitialState {
+    /// Builds the state of a scenario's estate. The script is not read.
+    pub fn of(scenario: &Scenario) -> InitialState {
+        InitialState(World::before_health_checks(scenario))
+    }
+
+    /// Schedules the script of a scenario that has the same estate.
+    pub(crate) fn start(self, scenario: &Scenario) -> World {
+        let InitialState(mut world) = self;
         world.schedule_script(scenario);
         schedule_health_checks(&scenario.estate, &mut world);
         world
+    }
+}
+
+impl World {
+    /// The initial state of a scenario, with every script step scheduled.
+    pub fn new(scenario: &Scenario) -> World {
+        InitialState::of(scenario).start(scenario)
     }
 
     /// The initial state of a scenario, without scheduling its script. The caller schedules steps as needed.

@@ -6,6 +6,7 @@ use super::overload::{self, Overload};
 use super::risk::Risk;
 use super::roles::{is_used, wrong_configurations};
 use crate::decisions::ssis::{self, Effective, Gap};
+use crate::engine::start::InitialState;
 use crate::engine::step::step_into;
 use crate::history::record::{Detail, RecordKind, Step};
 use crate::judge::Judgement;
@@ -51,6 +52,7 @@ impl Aftermath {
     ///
     /// Also returns the state before each script step and each node boot, and the final state.
     pub(crate) fn observe(
+        initial: InitialState,
         scenario: &mut Scenario,
         run: &Run,
         choices: &mut impl Choices,
@@ -69,12 +71,12 @@ impl Aftermath {
             }
         }
         scenario.horizon = run.last.now;
-        let states = aftermath.replay(scenario, choices);
+        let states = aftermath.replay(initial.start(scenario), scenario, choices);
         (aftermath, states)
     }
 
-    fn replay(&mut self, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
-        let (mut world, mut output) = (World::new(scenario), Step::with_detail(Detail::Nothing));
+    fn replay(&mut self, mut world: World, scenario: &Scenario, choices: &mut impl Choices) -> Vec<World> {
+        let mut output = Step::with_detail(Detail::Nothing);
         let mut promises = PromiseWatch::of(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
         let mut unknown = gaps(&scenario.estate, &world);

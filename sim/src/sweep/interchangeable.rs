@@ -13,7 +13,7 @@ use super::sweep_run::FaultTiming;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::object::Object;
-use crate::model::scenario::Action;
+use crate::model::scenario::{Action, Scenario};
 use crate::world::World;
 
 mod groups;
@@ -34,6 +34,15 @@ impl InterchangeableParts {
         InterchangeableParts {
             nodes: nodes::representatives(estate),
             groups: groups::representatives(estate),
+        }
+    }
+
+    /// Finds those that the faults of a scenario can name. Groups are compared only if a fault names a resource.
+    pub(super) fn for_faults(scenario: &Scenario) -> InterchangeableParts {
+        if scenario.script.iter().any(|step| matches!(step.action.target().0, Object::Resource(_))) {
+            InterchangeableParts::of(&scenario.estate)
+        } else {
+            InterchangeableParts { nodes: nodes::representatives(&scenario.estate), groups: Vec::new() }
         }
     }
 

@@ -240,7 +240,7 @@ fn run_sweep(
         limits: limits::Limits::of(settings),
         watched: if wanted == ResultScope::Promises { Vec::new() } else { weak_points::watched(estate) },
         interchangeable: if settings.fold {
-            interchangeable::InterchangeableParts::of(estate)
+            interchangeable::InterchangeableParts::for_faults(scenario)
         } else {
             interchangeable::InterchangeableParts::default()
         },

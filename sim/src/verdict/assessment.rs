@@ -9,7 +9,7 @@ use super::outcomes::{self, Outcomes};
 use super::trial::{Trial, with_script};
 use super::unread::{self, Influence, Unread};
 use super::variants::{Variant, variants};
-use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
+use crate::chain::{self, Chain, ChainOutcome, Ends, InitialState, Start, Turn};
 use crate::impact::{Aftermath, Overload, Risk};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
@@ -99,14 +99,15 @@ impl Assessment {
         choices: &mut impl Choices,
         options: Options<'_>,
     ) -> Assessment {
-        let reported = Trial::of(chain, simulated, choices, options.suspects, true);
+        let initial = InitialState::of(&chain.scenario);
+        let reported = Trial::of(&initial, chain, simulated, choices, options.suspects, true);
         let mut comparison = Comparison::new(&reported, simulated, options);
         if comparison.wants_risks() {
             let search = reported.add_risks(&mut comparison.risks, &mut chain.scenario);
             comparison.assumptions.extend(search.assumptions);
         }
         if !simulated.run.given_up {
-            comparison.try_outcomes(chain);
+            comparison.try_outcomes(&initial, chain);
             comparison.try_variants(chain);
             comparison.try_share_site(chain);
         }
@@ -249,8 +250,14 @@ impl<'a> Comparison<'a> {
         !self.options.skips_risks && !self.simulated.run.given_up
     }
 
-    fn simulate(&self, chain: &mut Chain, choices: &mut outcomes::OutcomeChoices) -> Option<Trial> {
+    fn simulate(
+        &self,
+        initial: &InitialState,
+        chain: &mut Chain,
+        choices: &mut outcomes::OutcomeChoices,
+    ) -> Option<Trial> {
         Trial::simulate(
+            initial,
             chain,
             choices,
             self.options.suspects,
@@ -270,7 +277,7 @@ impl<'a> Comparison<'a> {
         (OUTCOME_BUDGET / self.work).clamp(self.simulated.before.nodes.len(), MAX_OUTCOMES)
     }
 
-    fn try_outcomes(&mut self, chain: &mut Chain) {
+    fn try_outcomes(&mut self, initial: &InitialState, chain: &mut Chain) {
         let varies_tie_break = outcomes::has_pick(&self.reported.decisions, ChoicePoint::TieBreakerVote)
             && outcomes::tie_break_may_decide(self.simulated);
         if !varies_tie_break && !outcomes::has_pick(&self.reported.decisions, ChoicePoint::Placement) {
@@ -279,7 +286,7 @@ impl<'a> Comparison<'a> {
         let nodes_differ = outcomes::nodes_differ(&chain.scenario.estate);
         let is_complete =
             Outcomes::of(&chain.scenario, varies_tie_break).for_each(self.max_runs(), |choices| {
-                let Some(other) = self.simulate(chain, choices) else { return };
+                let Some(other) = self.simulate(initial, chain, choices) else { return };
                 if other.decisions != self.reported.decisions && (varies_tie_break || nodes_differ) {
                     self.add_risks(&other, &mut chain.scenario);
                 }
@@ -392,9 +399,10 @@ impl<'a> Comparison<'a> {
             estate.cluster.sites.iter_mut().for_each(|site| site.has_witness = Some(true));
         }
         let (reported, mut is_worse) = (self.reported, false);
+        let initial = InitialState::of(&varied.scenario);
         Outcomes::of(&varied.scenario, true).for_each(self.max_runs(), |choices| {
             is_worse |= self
-                .simulate(&mut varied, choices)
+                .simulate(&initial, &mut varied, choices)
                 .is_some_and(|other| !other.harms.is_subset(&reported.harms));
         });
         self.missing_evidence.extend(is_worse.then_some(MissingEvidence::ShareSite));
@@ -404,8 +412,9 @@ impl<'a> Comparison<'a> {
         let mut trials = Vec::new();
         // The random choices of the varied estate count too, but the budget allows only one run per node.
         let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
+        let initial = InitialState::of(&chain.scenario);
         Outcomes::of(&chain.scenario, true)
-            .for_each(max_runs, |choices| trials.extend(self.simulate(&mut chain, choices)));
+            .for_each(max_runs, |choices| trials.extend(self.simulate(&initial, &mut chain, choices)));
         let reported = self.reported;
         for (number, other) in trials.iter().enumerate() {
             let is_possible_anyway =

@@ -6,7 +6,7 @@ use super::assessment::{Assessment, Options};
 use super::effects::{ClusterStop, Effects};
 use super::orders::{FailedOrder, OrderFailure};
 use super::trial::Trial;
-use crate::chain::{self, Chain, ChainOutcome, Ends, Start, Turn};
+use crate::chain::{self, Chain, ChainOutcome, Ends, InitialState, Start, Turn};
 use crate::decisions::placement;
 use crate::model::ids::{GroupId, NodeId};
 use crate::model::scenario::ScriptStep;
@@ -54,10 +54,12 @@ impl Takeover {
             Some((assessment, simulated.run.last.groups[role].owner))
         });
         let estate = chain.scenario.in_force(world.estate);
+        let initial = InitialState::of(&chain.scenario);
         let move_to = |node: NodeId| {
             let mut chain = with_extra_step(chain, Action::Move { group: role, to: Some(node) })?;
             let ran_before = !simulated.before.working_members().is_empty();
-            let effects = Trial::simulate(&mut chain, &mut choices.clone(), suspects, ran_before)?.effects;
+            let effects =
+                Trial::simulate(&initial, &mut chain, &mut choices.clone(), suspects, ran_before)?.effects;
             // A refused move says nothing about the node: a failover is never refused.
             let is_refused =
                 |order: &FailedOrder| matches!(order.failure, OrderFailure::Refused(Verb::Move, _));

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use super::effects::{CompletedRun, Effects, Harm};
 use super::next_failure::{self, RiskSearchStats};
-use crate::chain::{self, Chain, ChainOutcome};
+use crate::chain::{self, Chain, ChainOutcome, InitialState};
 use crate::impact::{Aftermath, Risk};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::decision::{ChoicePoint, Decision};
@@ -35,20 +35,22 @@ impl Trial {
     /// Simulates a chain; `None` if its turns overlap in this outcome, or if the cluster's initial up or down
     /// state differs from `ran_before`.
     pub(super) fn simulate(
+        initial: &InitialState,
         chain: &mut Chain,
         choices: &mut (impl Choices + Clone),
         suspects: &[GroupId],
         ran_before: bool,
     ) -> Option<Trial> {
         let mut again = choices.clone();
-        let simulated = chain::simulate(chain, choices).ok()?;
+        let simulated = chain::simulate_from(initial.clone(), chain, choices).ok()?;
         (simulated.before.working_members().is_empty() != ran_before)
-            .then(|| Trial::of(chain, &simulated, &mut again, suspects, false))
+            .then(|| Trial::of(initial, chain, &simulated, &mut again, suspects, false))
     }
 
     /// Evaluates a run, given choices equal to those that it was simulated with. With `waits`, the simulation
     /// continues afterwards to find what the cluster brings back by itself.
     pub(super) fn of(
+        initial: &InitialState,
         chain: &mut Chain,
         simulated: &ChainOutcome,
         choices: &mut impl Choices,
@@ -58,7 +60,8 @@ impl Trial {
         let script = chain.script(&simulated.starts);
         let mut choices = Recording::new(Borrowed(choices));
         let (effects, states) = with_script(&mut chain.scenario, script.clone(), |scenario| {
-            let (mut aftermath, states) = Aftermath::observe(scenario, &simulated.run, &mut choices);
+            let (mut aftermath, states) =
+                Aftermath::observe(initial.clone(), scenario, &simulated.run, &mut choices);
             if waits {
                 aftermath.wait(scenario, &simulated.run);
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::Chain;
+use callboard_sim::chain::{Chain, InitialState};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
@@ -88,6 +88,6 @@ pub fn idle(estate: Estate) -> Chain {
 
 /// Simulates one fault with typical times, and returns the end state.
 pub fn after(chain: &mut Chain, fault: Option<&Action>) -> EndState {
-    let end = outcomes::simulate(chain, fault, &mut Nominal);
+    let end = outcomes::simulate(InitialState::of(&chain.scenario), chain, fault, &mut Nominal);
     end.by_name(&chain.scenario.estate)
 }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{self, Chain, Ends, Start, Turn};
+use callboard_sim::chain::{self, Chain, Ends, InitialState, Start, Turn};
 use callboard_sim::choices::{Choices, Site};
 use callboard_sim::clients::{self, Verdict};
 use callboard_sim::model::availability_group::DataLoss;
@@ -108,12 +108,18 @@ pub(super) fn idle(estate: Estate) -> Chain {
 }
 
 /// Simulates one fault once, with the given random choices.
-pub(super) fn simulate(chain: &mut Chain, fault: Option<&Action>, choices: &mut impl Choices) -> RunEnd {
+pub(super) fn simulate(
+    initial: InitialState,
+    chain: &mut Chain,
+    fault: Option<&Action>,
+    choices: &mut impl Choices,
+) -> RunEnd {
     let at = SimTime::START;
     chain.scenario.script =
         fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
     chain.turns = fault.iter().map(|_| Turn { start: Start::At(at), lines: vec![0] }).collect();
-    let run = chain::play(chain, choices).expect("a single turn is overtaken by no other").run;
+    let run =
+        chain::simulate_from(initial, chain, choices).expect("a single turn is overtaken by no other").run;
     let (estate, world) = (&chain.scenario.estate, &run.last);
     let resources = world.resources.pairs().map(|(id, resource)| ResourceEnd {
         state: resource.state,
@@ -151,10 +157,16 @@ struct OutcomeRange {
 
 struct EstateSimulator {
     chain: Chain,
+    initial: InitialState,
     coupling: Coupling,
 }
 
 impl EstateSimulator {
+    fn new(estate: Estate) -> Self {
+        let (coupling, chain) = (Coupling::of(&estate), idle(estate));
+        Self { initial: InitialState::of(&chain.scenario), chain, coupling }
+    }
+
     fn simulate_fault(&mut self, fault: Option<&Action>) -> OutcomeRange {
         let estate = &self.chain.scenario.estate;
         let coupling =
@@ -168,7 +180,7 @@ impl EstateSimulator {
         };
         let mut ends: Option<(RunEnd, RunEnd)> = None;
         let tried = each_outcome(&coupling, sites, MAX_RUNS, |choices| {
-            let end = simulate(&mut self.chain, fault, choices);
+            let end = simulate(self.initial.clone(), &mut self.chain, fault, choices);
             match &mut ends {
                 None => ends = Some((end.clone(), end)),
                 Some((worst, best)) => {
@@ -211,8 +223,7 @@ impl EstatePair {
         EstatePair {
             resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
             nodes: nodes.collect(),
-            sides: [a, b]
-                .map(|estate| EstateSimulator { coupling: Coupling::of(&estate), chain: idle(estate) }),
+            sides: [a, b].map(EstateSimulator::new),
         }
     }
 

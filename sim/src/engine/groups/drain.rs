@@ -11,7 +11,7 @@ use crate::model::scenario::ResumeFailback;
 use crate::model::states::NodeStatus;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
-use crate::world::{ClusterService, Drain, Machine, MoveCause, ResourceState, UndrainableGroup};
+use crate::world::{ClusterService, Drain, GroupWorld, Machine, MoveCause, ResourceState, UndrainableGroup};
 
 fn refuse(cx: &mut StepContext<'_>, verb: Verb, node: NodeId, reason: Reason) {
     cx.record(Some(node), RecordKind::Refused { verb, object: Object::Node(node) }, reason);
@@ -94,8 +94,7 @@ fn begin(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
 }
 
 fn owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
-    let owned = cx.world.groups.ids().filter(|group| cx.world.groups[*group].owner == node).collect();
-    ownership::in_start_order(cx, owned)
+    ownership::in_start_order(cx, cx.world.groups_of(NodeSet::of(node)))
 }
 
 /// Continues every drain in progress. Returns whether a group moved.
@@ -230,13 +229,10 @@ pub(super) fn move_as_failed(cx: &mut StepContext<'_>, group: GroupId, to: NodeI
 }
 
 fn finish_when_empty(cx: &mut StepContext<'_>, node: NodeId) {
-    let leaves = |group: &GroupId| {
-        let state = &cx.world.groups[*group];
-        state.owner == node && (state.queued || state.moving.is_some())
-    };
+    let leaves = |group: &GroupWorld| group.owner == node && (group.queued || group.moving.is_some());
     let drain = cx.world.drains.get(node).copied();
     let Some(drain) = drain.filter(|drain| drain.stuck != UndrainableGroup::Stops) else { return };
-    if !cx.world.groups.ids().any(|group| leaves(&group)) {
+    if !cx.world.groups.iter().any(leaves) {
         cx.world.drains.take(node);
         let to = if drain.failed { NodeStatus::DrainFailed } else { NodeStatus::DrainCompleted };
         cx.set_node_status(node, to, Reason::DrainEnds);

@@ -82,6 +82,23 @@ fn coupled_estate(kind: usize, genes: &[u8]) -> String {
             text += pick(genes, &["retry-period-on-failure = '20s'\nrestart-period = '10s'\n", ""]);
         }
     }
+    let resource = |name: &str, kind: &str, role: &str, rest: &str| {
+        format!("[[resource]]\nname = '{name}'\ntype = '{kind}'\ngroup = '{role}'\n{rest}\n")
+    };
+    // Two roles with one address.
+    if kind == 6 {
+        text += &resource("A address", "IP Address", "A", "address = '192.0.2.9'");
+        text += &resource("B address", "IP Address", "B", "address = '192.0.2.9'");
+    }
+    // A role that serves the witness share.
+    if kind == 7 {
+        text +=
+            "[quorum]\nquorum-resource = 'Witness'\n[[group]]\nname = 'Cluster Group'\nowner-node = 'N2'\n";
+        text += &resource("Witness", "File Share Witness", "Cluster Group", r"share-path = '\\FS\witness'");
+        text += &resource("A address", "IP Address", "A", "address = '192.0.2.9'");
+        text += &resource("FS", "Network Name", "A", "dns-name = 'FS'\ndepends-on = ['A address']");
+        text += &resource("Shares", "File Server", "A", "depends-on = ['FS', 'A disk']");
+    }
     if kind == 2 {
         let rule = pick(genes, &["SameNode", "DifferentNode"]);
         text += &format!("[[affinity-rule]]\nname = 'R'\ntype = '{rule}'\ngroups = ['A', 'C']\n");
@@ -131,7 +148,7 @@ fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
 
 #[test]
 fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling() {
-    for kind in 0..6 {
+    for kind in 0..8 {
         let shorter = Cell::new(0);
         proptest!(cases(30), |(genes in proptest::collection::vec(any::<u8>(), 40))| {
             let text = coupled_estate(kind, &genes);
