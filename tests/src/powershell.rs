@@ -1,4 +1,4 @@
-//! A real PowerShell: that of `PATH`, or else the packed one of the reference material.
+//! A real PowerShell: the one on `PATH`, or else a packed one beside the repository.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -12,21 +12,16 @@ pub fn command() -> Result<Command, &'static str> {
     PROGRAM.clone().map(|program| quiet(&program))
 }
 
-/// The same where a test can do nothing without it, and needs these files of the reference material. A skip is said aloud.
-pub fn or_skip(test: &str, needs: &[&str]) -> Option<Command> {
+/// Like [`command`], but prints that the test is skipped where there is no PowerShell.
+pub fn or_skip(test: &str) -> Option<Command> {
     use std::io::Write;
-    let found = if needs.iter().all(|file| shared().join(file).exists()) {
-        command()
-    } else {
-        Err("the reference material is not at hand")
-    };
     // The test runner hides what `eprintln!` prints.
-    found.inspect_err(|why| drop(writeln!(std::io::stderr(), "skipped: {test}: {why}"))).ok()
+    command().inspect_err(|why| drop(writeln!(std::io::stderr(), "skipped: {test}: {why}"))).ok()
 }
 
-/// Where the reference material lies.
-pub fn shared() -> PathBuf {
-    workspace().join("../shared")
+/// The path of a file below `tests/tests/powershell`.
+pub fn file(name: &str) -> PathBuf {
+    workspace().join("tests/tests/powershell").join(name)
 }
 
 fn quiet(program: &Path) -> Command {
@@ -50,7 +45,7 @@ fn find() -> Result<PathBuf, &'static str> {
         || !succeeds(
             Command::new("tar")
                 .arg("-xJf")
-                .arg(shared().join("pwsh/pwsh-linux-x64.tar.xz"))
+                .arg(workspace().join("../shared/pwsh/pwsh-linux-x64.tar.xz"))
                 .current_dir(&folder),
         )
     {

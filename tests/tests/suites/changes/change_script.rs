@@ -32,7 +32,7 @@ fn assert_arrived(change: &Change) -> usize {
 #[ignore = "slow: in .ci/run"]
 fn slow_killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
     let change = clustering_ssis().handed_over("");
-    if !holds(&change, &[], "Test-EveryKill; Test-Checklist") {
+    if !holds(&change, "Test-EveryKill; Test-Checklist") {
         return;
     }
     assert_eq!(assert_arrived(&change), 2 * (17 + 12) + 3);
@@ -58,7 +58,7 @@ fn slow_everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
     let script = changes.iter().map(|(name, change)| {
         format!("Write-Host '{name}'; Open-Folder '{}'; Test-ThereAndBack\n", change.0.path().display())
     });
-    if holds(&changes[0].1, &[], &script.collect::<String>()) {
+    if holds(&changes[0].1, &script.collect::<String>()) {
         for (name, change) in &changes {
             println!("{name}");
             assert_eq!(assert_arrived(change), 4);
@@ -71,7 +71,7 @@ fn slow_everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
 fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
     for (name, change) in everyday() {
         let change = change.handed_over("");
-        if holds(&change, &[], "Test-EveryKill") {
+        if holds(&change, "Test-EveryKill") {
             println!("{name}: {} kills", assert_arrived(&change) / 2);
         }
     }
@@ -81,7 +81,7 @@ fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     let change = clustering_ssis().handed_over("");
-    let Some(mut first) = session(&change, &[]) else { return };
+    let Some(mut first) = session(&change) else { return };
     let dies =
         "function Add-ClusterCheckpoint { [Diagnostics.Process]::GetCurrentProcess().Kill() }; ./apply.ps1";
     assert_eq!(
@@ -96,7 +96,6 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     );
     holds(
         &change,
-        &[],
         "Open-Cluster on-killed.state; Assert-Same (Invoke-Apply 0 '^DONE').steps[6, 7].outcome 'already done'",
     );
     assert_eq!(assert_arrived(&change), 1);
@@ -107,7 +106,6 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
 fn slow_the_script_refuses_previews_stops_and_says_why() {
     holds(
         &clustering_ssis().handed_over("--override CHG4711"),
-        &[],
         include_str!("../../powershell/refusals.ps1"),
     );
 }
@@ -116,7 +114,6 @@ fn slow_the_script_refuses_previews_stops_and_says_why() {
 fn nodes_are_patched_in_turns_with_a_person() {
     holds(
         &Change::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
-        &[],
         "
         Open-Cluster
         Invoke-Apply 3010 'Install the updates on N2'; Invoke-Apply 3010 'on N2'; Restart-Computer N2 -Wait
@@ -130,7 +127,6 @@ fn nodes_are_patched_in_turns_with_a_person() {
     );
     holds(
         &Change::of("k2", "", "").handed_over("--change patch --update kb5031989"),
-        &[],
         "
         Open-Cluster
         Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }
@@ -145,7 +141,7 @@ fn nodes_are_patched_in_turns_with_a_person() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
     let desired = estate("k2d", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
-    holds(&Change::between(&estate("k2", &[]), &desired).handed_over(""), &[], "
+    holds(&Change::between(&estate("k2", &[]), &desired).handed_over(""), "
         $env:CALLBOARD_SPARE = 'desired.toml'; Open-Cluster
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
@@ -187,7 +183,7 @@ fn assert_names_stay_data(names: &[String]) {
         Assert-Same $plan.Count 2
         Assert-Same $plan.Right.FindAll({ $args[0].GetType().Name -match '^(Expandable|SubExpr|Variable|Member|InvokeMember)' -and $args[0].Extent.Text -ne '$true' }, $true) ''
         Test-ThereAndBack";
-    assert!(!holds(&change, &[], script) || assert_arrived(&change) == 4);
+    assert!(!holds(&change, script) || assert_arrived(&change) == 4);
 }
 
 #[test]
@@ -210,12 +206,12 @@ fn no_name_is_code() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn no_name_of_the_reference_is_code() {
-    const NAMES: &str = "design/apply/hostile-names.json";
-    if powershell::or_skip("hostile names", &[NAMES]).is_none() {
+    if powershell::or_skip("hostile names").is_none() {
         return;
     }
     let all: serde_json::Value =
-        serde_json::from_slice(&std::fs::read(powershell::shared().join(NAMES)).unwrap()).unwrap();
+        serde_json::from_slice(&std::fs::read(powershell::file("reference/hostile-names.json")).unwrap())
+            .unwrap();
     let names: Vec<String> = all["names"]
         .as_array()
         .unwrap()
@@ -243,11 +239,7 @@ fn the_runner_is_the_same_in_every_script_and_names_are_legible() {
 fn holds_in_german(script: &str) {
     let functions =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/everyday.ps1")];
-    holds(
-        &Change::between(include_str!("../../powershell/german.toml"), ""),
-        &[],
-        &(functions.concat() + script),
-    );
+    holds(&Change::between(include_str!("../../powershell/german.toml"), ""), &(functions.concat() + script));
 }
 
 #[test]
@@ -277,9 +269,8 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
     holds(
         &change,
-        &["design/apply/tests/compat.ps1"],
         r#"
-        . "$env:SHARED/design/apply/tests/compat.ps1"
+        . "$env:TESTS/checker/compat.ps1"
         Assert-Same (Find-Incompatible (Get-Content -Raw apply.ps1)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }
@@ -287,7 +278,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
 #[test]
 fn the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result() {
     let change = clustering_ssis().handed_over("");
-    let Some(session) = session(&change, &[]) else { return };
+    let Some(session) = session(&change) else { return };
     let apply = |powershell: &std::ffi::OsStr, switches: &str, code, says: &str| {
         let output = std::process::Command::new(callboard_tests::program())
             .current_dir(change.0.path())
@@ -318,6 +309,6 @@ fn the_script_reads_drawn_changes_as_they_were_rehearsed() {
         // Each run has to find its place again.
         let script =
             "Open-Cluster on-stepwise.state; while ((Invoke-Apply 0 -Step).message -cnotmatch '^DONE') { }";
-        assert!(!holds(&change, &[], script) || assert_arrived(&change) == 1);
+        assert!(!holds(&change, script) || assert_arrived(&change) == 1);
     }
 }

@@ -14,9 +14,6 @@ use callboard_tests::{callboard, chains, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
 
-/// The folder with the checker and a packed PowerShell, relative to the project.
-const TOOLS: &str = "../shared/pwsh";
-
 /// Windows programs that the checker does not know.
 const ACCEPTED: [&str; 3] = ["winrm", "findstr", "dsacls"];
 
@@ -170,10 +167,7 @@ fn variants(snippet: &Snippet) -> Vec<Value> {
 
 /// What the checker finds, or why it cannot run here.
 fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
-    let checker = workspace().join(TOOLS).join("check-commands.ps1");
-    if !checker.exists() {
-        return Err("check-commands.ps1 is missing");
-    }
+    let checker = powershell::file("checker/check-commands.ps1");
     let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
 
     let input = scratch.path().join("snippets.json");

@@ -4,13 +4,13 @@
 use std::process::Command;
 
 use callboard_tests::changes::Change;
-use callboard_tests::{powershell, workspace};
+use callboard_tests::powershell;
 use serde_json::{Value, json};
 
 /// A PowerShell in the folder of a change, whose cluster is `current.toml`.
-pub(crate) fn session(change: &Change, needs: &[&str]) -> Option<Command> {
-    let mut command = powershell::or_skip(std::thread::current().name().unwrap_or("a script"), needs)
-        .filter(|_| cfg!(unix))?;
+pub(crate) fn session(change: &Change) -> Option<Command> {
+    let mut command =
+        powershell::or_skip(std::thread::current().name().unwrap_or("a script")).filter(|_| cfg!(unix))?;
     assert_eq!(change.run("serve --module @modules").code, 0);
     let program = command.get_program().to_owned();
     command.env("PWSH", program).current_dir(change.0.path()).env_remove("COMPUTERNAME").envs([
@@ -18,21 +18,18 @@ pub(crate) fn session(change: &Change, needs: &[&str]) -> Option<Command> {
         ("CALLBOARD_PROGRAM", callboard_tests::program()),
         ("CALLBOARD_CLUSTER", "current.toml"),
         ("XDG_CACHE_HOME", env!("CARGO_TARGET_TMPDIR")),
-        ("SHARED", powershell::shared().to_str().unwrap()),
+        ("TESTS", powershell::file("").to_str().unwrap()),
         ("NO_COLOR", "1"),
     ]);
     Some(command)
 }
 
 /// Runs a script that must not fail, with `harness.ps1`. Tells whether there was a PowerShell.
-pub(crate) fn holds(change: &Change, needs: &[&str], script: &str) -> bool {
-    let Some(mut command) = session(change, needs) else { return false };
+pub(crate) fn holds(change: &Change, script: &str) -> bool {
+    let Some(mut command) = session(change) else { return false };
     change.write("test.ps1", &format!(". $env:HARNESS; $null = . {{ {script}\n}}"));
-    let output = command
-        .env("HARNESS", workspace().join("tests/tests/powershell/harness.ps1"))
-        .args(["-File", "test.ps1"])
-        .output()
-        .unwrap();
+    let output =
+        command.env("HARNESS", powershell::file("harness.ps1")).args(["-File", "test.ps1"]).output().unwrap();
     assert!(
         output.status.success(),
         "{}{}",
@@ -69,10 +66,9 @@ fn a_property_that_is_not_simulated_reads_as_it_was_set() {
 fn slow_the_module_behaves_like_the_real_one() {
     holds(
         &Change::between("", ""),
-        &["pwsh/standin/FailoverClusters.Tests.ps1"],
         r#"
         $ErrorActionPreference = 'Continue'; $env:STANDIN_MODULE = "$PWD/modules/FailoverClusters"
-        $run = Invoke-Pester "$env:SHARED/pwsh/standin/FailoverClusters.Tests.ps1" -PassThru
+        $run = Invoke-Pester "$env:TESTS/module/FailoverClusters.Tests.ps1" -PassThru
         Assert-Same ($run.FailedCount, ($run.PassedCount -ge 100)) '0 True'"#,
     );
 }
@@ -80,24 +76,19 @@ fn slow_the_module_behaves_like_the_real_one() {
 /// github.com/knandu/control-plane-experiment, docs/day-05.6.md.
 #[test]
 fn checkpoints_do_what_was_measured_on_a_live_cluster() {
-    holds(
-        &Change::of("m3", "windows-server = '2025'", ""),
-        &[],
-        include_str!("../../powershell/checkpoints.ps1"),
-    );
+    holds(&Change::of("m3", "windows-server = '2025'", ""), include_str!("../../powershell/checkpoints.ps1"));
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_node_has_drives_a_registry_services_and_a_log() {
-    holds(&Change::of("k2", "", ""), &[], include_str!("../../powershell/node.ps1"));
+    holds(&Change::of("k2", "", ""), include_str!("../../powershell/node.ps1"));
 }
 
 #[test]
 fn microsofts_order_ends_online_with_the_old_configuration() {
     holds(
         &Change::of("k2-before", "", ""),
-        &[],
         r"
         Open-Cluster
         $key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'

@@ -388,16 +388,25 @@ fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_clus
 }
 
 #[test]
+#[ignore = "long: in .ci/full"]
+fn the_collector_only_reads_and_reports_what_it_cannot() {
+    let Some(mut shell) = powershell::or_skip("collect.Tests.ps1") else { return };
+    let script = "$run = Invoke-Pester $env:SUITE -PassThru; exit [int]($run.Result -ne 'Passed' -or $run.PassedCount -lt 50)";
+    let suite = powershell::file("collector/collect.Tests.ps1");
+    let output = shell.args(["-Command", script]).env("SUITE", suite).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
+
+#[test]
 fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
-    const STAND_INS: &str = "design/import/tests/Alma.ps1";
-    let Some(mut shell) = powershell::or_skip("collect.ps1", &[STAND_INS]) else { return };
+    let Some(mut shell) = powershell::or_skip("collect.ps1") else { return };
     let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     assert_eq!(callboard(&["import", "--collector", "-o", &path("collect.ps1")]).code, 0);
     let script = "$ProgressPreference = 'SilentlyContinue'; . $env:STAND_INS; Start-Alma ALMA2; & \"$env:HERE/collect.ps1\" -Folder $env:HERE";
     let output = shell
         .args(["-Command", script])
-        .env("STAND_INS", powershell::shared().join(STAND_INS))
+        .env("STAND_INS", powershell::file("collector/Alma.ps1"))
         .env("HERE", scratch.path())
         .output()
         .unwrap();
