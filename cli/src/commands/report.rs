@@ -119,7 +119,7 @@ fn default_file(input: &Path) -> PathBuf {
 }
 
 /// Makes sure, before any work, that the result replaces only an earlier report, or a page that the user named.
-fn reserve_page(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
+pub(super) fn reserve_page(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
     let (file, name) = (prepare_output_file(path, io)?, name_of(path));
     let is_report = |old: &[u8]| {
         html::is_own_page(old)

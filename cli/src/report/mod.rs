@@ -15,6 +15,7 @@ mod failures;
 mod findings;
 mod first_action;
 pub(crate) mod html;
+pub(crate) mod lab;
 mod lanes;
 mod paths;
 pub(crate) mod plan;

@@ -260,6 +260,8 @@ fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Repo
     let scenario = lowered.map(|(estate, _)| Scenario::of_nothing(estate));
     rehearsal::check(&survey, &script, scenario.as_ref(), &mut reader);
     let without_cluster = lower::without_cluster(&survey, &mut reader).map(Box::new);
+    let model = scenario.as_ref().map(|scenario| &scenario.estate).or(without_cluster.as_deref());
+    rehearsal::check_calls(&survey, model, &mut reader);
     Report { without_cluster, ..report(reader, Some(&survey), scenario.map(|scenario| scenario.estate)) }
 }
 

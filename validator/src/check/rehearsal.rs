@@ -1,6 +1,7 @@
 //! Runs the rules that need a simulation. They share one run with typical values.
 
 use callboard_sim::choices::Nominal;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::run;
 use callboard_sim::world::World;
@@ -23,6 +24,26 @@ pub(super) fn check(survey: &Survey, script: &Script, scenario: Option<&Scenario
             if let Check::Rehearsal(check) = check {
                 check(
                     &rehearsed,
+                    &mut Findings::new(
+                        rule.finding_defaults(),
+                        &mut reader.findings,
+                        &mut reader.not_checked,
+                    ),
+                );
+            }
+        }
+    }
+}
+
+/// Runs the rules about services and calls.
+pub(super) fn check_calls(survey: &Survey, estate: Option<&Estate>, reader: &mut Reader<'_>) {
+    let Some(estate) = estate.filter(|estate| !estate.calls.services.is_empty()) else { return };
+    for rule in RULES {
+        for check in rule.checks {
+            if let Check::Calls(check) = check {
+                check(
+                    survey,
+                    estate,
                     &mut Findings::new(
                         rule.finding_defaults(),
                         &mut reader.findings,

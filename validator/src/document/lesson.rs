@@ -57,6 +57,10 @@ pub struct QuestionDocument {
     pub table: Field<String>,
     /// The id of the case in `table`.
     pub case: Field<String>,
+    /// An estate with one chain of calls to simulate instead, relative to this file.
+    pub estate: Field<String>,
+    /// TOML text that is laid over `estate`.
+    pub change: Field<String>,
     /// Asks for the result of this client's last request.
     pub client: Field<String>,
     /// Asks for the state of this node, group or resource.

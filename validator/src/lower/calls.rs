@@ -3,9 +3,7 @@
 use std::collections::HashMap;
 use std::net::IpAddr;
 
-use callboard_sim::model::call::{
-    ActsAs, Authentication, Call, CallGraph, Caller, Identity, Origin, short_name,
-};
+use callboard_sim::model::call::{ActsAs, Authentication, Call, CallGraph, Caller, Identity, Origin};
 use callboard_sim::model::estate::Estate;
 
 use super::Lowering;
@@ -13,7 +11,6 @@ use super::call_limits;
 use super::called_services::identity;
 use crate::document::call::CallDocument;
 use crate::document::estate::ClientDocument;
-use crate::finding::Severity;
 use crate::reader::names::unknown_name;
 use crate::source::{Located, Place};
 use crate::survey::{folded, same_name};
@@ -56,7 +53,6 @@ impl Lowering<'_, '_> {
         graph.calls.sort_by_key(|call| (call.from, call.to, call.position));
         graph.netbios_name = netbios_name(&graph, estate.domain.dns_name.as_deref());
         call_limits::check(&graph, &survey.document.call, self.reader);
-        self.warn_of_missing_dollar(&graph);
         graph
     }
 
@@ -188,24 +184,6 @@ impl Lowering<'_, '_> {
     pub(super) fn stated_word<T: Copy>(&mut self, field: &Field<String>, words: &[(&str, T)]) -> Option<T> {
         let words: Vec<(&str, Option<T>)> = words.iter().map(|(word, value)| (*word, Some(*value))).collect();
         self.word(field, &words, None)
-    }
-
-    /// The settings of `WEB1` would silently miss the computer account `WEB1$`.
-    fn warn_of_missing_dollar(&mut self, graph: &CallGraph) {
-        let hosts: HashMap<String, &str> = graph
-            .services
-            .iter()
-            .map(|service| short_name(&service.host))
-            .map(|host| (folded(host), host))
-            .collect();
-        for name in self.survey.document.directory.account.iter().filter_map(|one| one.value.name.located()) {
-            if let Some(host) = hosts.get(&folded(Account::of(name.value).name)) {
-                let message =
-                    format!("`{}` is read as a user account, not as the computer {host}", name.value);
-                let finding = self.reader.report("SYN006", name.value, name.place, message);
-                finding.severity(Severity::Warning).help(format!("did you mean `{host}$`?"));
-            }
-        }
     }
 }
 

@@ -84,6 +84,13 @@ pub enum Asks {
         /// The id of the case in that file.
         case: String,
     },
+    /// The verdict of the only chain of calls in an estate.
+    Chain {
+        /// The path of the estate.
+        estate: String,
+        /// TOML text that is laid over the estate; may be empty.
+        change: String,
+    },
 }
 
 /// One possible answer to a question.
@@ -205,6 +212,10 @@ impl LessonReader<'_> {
         let beside = |file: &str| resolve(self.name, file);
         let at = question.at.value().and_then(|at| at.time(Unit::Milliseconds)).map(|at| SimTime(at.0));
         let QuestionDocument { scenario, table, case, client, state_of, .. } = question;
+        if let (Some(estate), None, None) = (question.estate.text(), scenario.text(), table.text()) {
+            let change = question.change.text().unwrap_or_default().to_owned();
+            return Asks::Chain { estate: beside(estate), change };
+        }
         match (scenario.text(), table.text(), case.text(), client.text(), state_of.text()) {
             (Some(scenario), None, None, Some(client), None) if question.at.value().is_none() => {
                 Asks::Client { scenario: beside(scenario), client: client.to_owned() }

@@ -1,5 +1,6 @@
 //! The types that describe a validation rule and its check functions.
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
@@ -138,6 +139,8 @@ pub enum Check {
     State(fn(&Survey, &mut Findings<'_>)),
     /// The rule is reported by the importer, when exports are validated instead of an estate.
     Import,
+    /// The function checks the services and calls of an estate, with or without a cluster.
+    Calls(fn(&Survey, &Estate, &mut Findings<'_>)),
 }
 
 impl Finding {

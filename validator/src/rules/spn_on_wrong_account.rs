@@ -1,15 +1,18 @@
 //! DEL005: an SPN must be registered on the account that runs its service.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::call_chain::Endpoint;
 use callboard_sim::delegation::spn::Parts;
-use callboard_sim::model::service::NetworkIdentity;
+use callboard_sim::model::call::{CalledService, Identity};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::service_type::Accepts;
 
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{Finding, Findings, Grade, Severity};
 use crate::rules::rule::{Check, Harm, Rule};
 use crate::survey::directory::StatedSpn;
-use crate::survey::{ResourceType, Survey, folded, same_name};
-use crate::words::names::after;
+use crate::survey::sql_hosts::{self, SqlHost};
+use crate::survey::{Survey, folded, same_name};
 
 pub(super) static RULE: Rule = Rule {
     code: "DEL005",
@@ -20,54 +23,110 @@ pub(super) static RULE: Rule = Rule {
     sources: &["delegation:D-32", "delegation:D-35"],
     page: include_str!("spn_on_wrong_account.md"),
     harm: Harm::None("`callboard hop` shows the connections that are refused"),
-    checks: &[Check::Estate(check)],
+    checks: &[Check::Estate(check_sql_servers), Check::Calls(check_services)],
 };
 
-/// A SQL Server that clients reach under a host name.
-struct Server {
-    /// The server's name in a message, with its kind.
-    description: String,
-    /// The instance, if other instances may share the host name.
-    instance: Option<String>,
-    /// The accounts that it runs as, depending on the node.
-    accounts: Vec<String>,
-}
-
-impl Server {
-    /// Whether clients ask for it with this port or instance name. The port of a named instance is not known.
-    fn answers_at(&self, endpoint: Option<&str>) -> bool {
-        match (self.instance.as_deref(), endpoint) {
-            (None, _) => true,
-            (Some(instance), None | Some("1433")) => same_name(instance, DEFAULT_INSTANCE),
-            (Some(instance), Some(endpoint)) => same_name(instance, endpoint),
-        }
-    }
-}
-
-const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
-
-fn check(survey: &Survey, findings: &mut Findings<'_>) {
+fn check_sql_servers(survey: &Survey, findings: &mut Findings<'_>) {
     let stated = unique_spns(survey);
-    if stated.is_empty() {
-        return;
+    for (entry, description, account) in misplaced_sql_spns(survey, &stated) {
+        report(entry, &format!("{description} runs as `{account}`"), findings).help(advice(entry, &account));
     }
-    let mut servers: BTreeMap<String, Vec<Server>> = BTreeMap::new();
-    for (host, server) in clustered_instances(survey).chain(listeners(survey)).chain(local_instances(survey))
-    {
+}
+
+/// The SPNs of the cluster's SQL Servers that are on another account, each with its server and the right account.
+fn misplaced_sql_spns<'a>(
+    survey: &Survey,
+    stated: &'a [StatedSpn<'a>],
+) -> Vec<(&'a StatedSpn<'a>, String, String)> {
+    if stated.is_empty() {
+        return Vec::new();
+    }
+    let mut servers: BTreeMap<String, Vec<SqlHost>> = BTreeMap::new();
+    for (host, server) in sql_hosts::all(survey) {
         servers.entry(folded(&host)).or_default().push(server);
     }
     let domain = survey.document.directory.domain.text();
-    for entry in &stated {
-        let is_ours = |parts: &Parts<'_>| same_name(parts.class, "MSSQLSvc") && parts.is_in_domain(domain);
-        let Some(parts) = Parts::of(entry.spn.value).filter(is_ours) else { continue };
-        let mut on_host = servers.get(&folded(parts.short_host())).into_iter().flatten();
-        let Some(server) = on_host.find(|server| server.answers_at(parts.endpoint)) else { continue };
-        if let [account, ..] = server.accounts.as_slice()
-            && !server.accounts.iter().any(|account| same_name(account, &entry.owner))
-        {
-            report(entry, &server.description, account, findings);
+    let misplaced = |entry: &'a StatedSpn<'a>| {
+        let parts = Parts::of(entry.spn.value)
+            .filter(|parts| same_name(parts.class, "MSSQLSvc") && parts.is_in_domain(domain))?;
+        let server = servers
+            .get(&folded(parts.short_host()))?
+            .iter()
+            .find(|server| server.answers_at(parts.endpoint))?;
+        let is_right = server.accounts.iter().any(|account| same_name(account, &entry.owner));
+        Some((entry, server.description.clone(), server.accounts.first().filter(|_| !is_right)?.clone()))
+    };
+    stated.iter().filter_map(misplaced).collect()
+}
+
+/// Checks the SPNs that calls ask for, and the default SPN of each service that nobody calls.
+fn check_services(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>) {
+    let stated = unique_spns(survey);
+    let reported: BTreeSet<&str> =
+        misplaced_sql_spns(survey, &stated).iter().map(|(entry, ..)| entry.spn.value).collect();
+    let users = services_by_spn(estate);
+    for entry in stated.iter().filter(|entry| !reported.contains(entry.spn.value)) {
+        let Some(services) = users.get(&folded(entry.spn.value)) else { continue };
+        let fits = |service: &&CalledService| {
+            key_accounts(estate, service).iter().any(|key| same_name(key, &entry.owner))
+        };
+        let (right, wrong): (Vec<&CalledService>, Vec<&CalledService>) =
+            services.iter().copied().partition(fits);
+        for service in wrong {
+            let Some(key) = key_accounts(estate, service).into_iter().next() else { continue };
+            let help = match right.first() {
+                Some(other) => format!(
+                    "`{}` needs it there: give one of the two services a host name of its own",
+                    other.name
+                ),
+                None if service.identity_is_assumed => {
+                    format!("{}; or state the `account` of the service", advice(entry, &key))
+                }
+                None => advice(entry, &key),
+            };
+            report(entry, &format!("service `{}` uses the key of `{key}`", service.name), findings)
+                .help(help);
         }
     }
+}
+
+/// The services that each folded SPN is used for.
+fn services_by_spn(estate: &Estate) -> BTreeMap<String, Vec<&CalledService>> {
+    let graph = &estate.calls;
+    let mut asked: Vec<BTreeSet<String>> = vec![BTreeSet::new(); graph.services.len()];
+    for call in &graph.calls {
+        asked[call.to]
+            .extend(endpoints(estate, &graph.services[call.to]).take(1).filter_map(|one| one.spn(call)));
+    }
+    let mut users: BTreeMap<String, Vec<&CalledService>> = BTreeMap::new();
+    for (service, mut spns) in graph.services.iter().zip(asked) {
+        if spns.is_empty() {
+            spns.extend(endpoints(estate, service).take(1).map(|one| one.spn_by_name()));
+        }
+        for spn in spns {
+            users.entry(folded(&spn)).or_default().push(service);
+        }
+    }
+    users
+}
+
+/// The service under each of its accounts.
+fn endpoints<'a>(estate: &'a Estate, service: &'a CalledService) -> impl Iterator<Item = Endpoint<'a>> {
+    let dns_name = estate.domain.dns_name.as_deref();
+    service.identities.iter().map(move |identity| Endpoint {
+        service,
+        computer: &service.host,
+        identity,
+        dns_name,
+    })
+}
+
+/// The accounts whose tickets the service can decrypt on some node. Empty if that is not known, or if it takes no tickets.
+fn key_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
+    let takes_tickets = |endpoint: &Endpoint<'_>| {
+        !matches!(endpoint.identity, Identity::NotStated(_)) && endpoint.accepts() != Accepts::None
+    };
+    endpoints(estate, service).filter(takes_tickets).filter_map(|endpoint| endpoint.key_account()).collect()
 }
 
 /// The stated SPNs without the duplicates, which DEL004 reports and for which no ticket is issued.
@@ -81,60 +140,18 @@ fn unique_spns(survey: &Survey) -> Vec<StatedSpn<'_>> {
     by_spn.into_values().filter(has_one_owner).filter_map(|entries| entries.into_iter().next()).collect()
 }
 
-fn report(entry: &StatedSpn<'_>, service: &str, account: &str, findings: &mut Findings<'_>) {
+/// `fact` says which account the service has.
+fn report<'f>(entry: &StatedSpn<'_>, fact: &str, findings: &'f mut Findings<'_>) -> &'f mut Finding {
     let (spn, owner) = (entry.spn.value, &entry.owner);
     let message = format!(
-        "the SPN `{spn}` is registered on `{owner}`, but {service} runs as `{account}`, so it cannot decrypt the tickets of its clients"
+        "the SPN `{spn}` is registered on `{owner}`, but {fact}, so it cannot decrypt the tickets of its clients"
     );
-    let help =
-        format!("delete it from `{owner}` with `setspn -D`, and register it on `{account}` with `setspn -S`");
-    findings.report(spn, entry.spn.place, message).help(help);
+    findings.report(spn, entry.spn.place, message)
 }
 
-fn clustered_instances(survey: &Survey) -> impl Iterator<Item = (String, Server)> {
-    survey.sql_servers().iter().filter_map(|(resource, host, instance)| {
-        let identity = NetworkIdentity::of(survey.clustered_sql_account(*resource, instance)?);
-        // A built-in account uses the key of the network name or of the owner node.
-        let nodes = survey.resources[*resource].owners.iter().map(|node| &survey.nodes[*node].name.value);
-        let accounts = [host].into_iter().chain(nodes).map(|computer| identity.on(computer)).collect();
-        Some((
-            host.clone(),
-            Server { description: format!("SQL Server on `{host}`"), instance: None, accounts },
-        ))
-    })
-}
-
-/// Replicas under different accounts are left to CLU045, and a group with an unknown account is skipped.
-fn listeners(survey: &Survey) -> impl Iterator<Item = (String, Server)> {
-    let names =
-        survey.of_kind(ResourceType::NetworkName).chain(survey.of_kind(ResourceType::DistributedNetworkName));
-    names.filter_map(|name| {
-        let group = survey.availability_group_in(survey.resources[name].group?)?;
-        let dns_name = survey.document.resource[name].value.dns_name.text();
-        let host = dns_name.unwrap_or(&survey.resources[name].name.value).to_owned();
-        let accounts = survey.replicas_of(group).map(|replica| {
-            let node = &survey.nodes[survey.replica_node(replica)?].name.value;
-            Some(NetworkIdentity::of(&replica.account.as_ref()?.value).on(node))
-        });
-        let description = format!("SQL Server behind the listener `{host}`");
-        Some((host, Server { description, instance: None, accounts: accounts.collect::<Option<_>>()? }))
-    })
-}
-
-/// The SQL Server services of the nodes. That of a failover cluster instance does not answer under a node's name.
-fn local_instances(survey: &Survey) -> impl Iterator<Item = (String, Server)> {
-    survey.document.node.iter().flat_map(move |node| {
-        node.value.service.iter().filter_map(move |service| {
-            let (host, name) = (node.value.name.text()?, service.value.name.text()?);
-            let instance = if same_name(name, DEFAULT_INSTANCE) { name } else { after(name, "MSSQL$")? };
-            let is_clustered =
-                survey.sql_servers().iter().any(|(.., clustered)| same_name(clustered, instance));
-            let server = Server {
-                description: format!("`{name}` on `{host}`"),
-                instance: Some(instance.to_owned()),
-                accounts: vec![NetworkIdentity::of(service.value.account.text()?).on(host)],
-            };
-            (!is_clustered).then(|| (host.to_owned(), server))
-        })
-    })
+fn advice(entry: &StatedSpn<'_>, account: &str) -> String {
+    format!(
+        "delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
+        entry.owner
+    )
 }

@@ -48,13 +48,16 @@ impl Survey {
         let nodes = self.nodes.iter().map(|node| node.name.value.clone());
         let network_names = self.of_kind(ResourceType::NetworkName).filter_map(|name| self.dns_name(name));
         let workstations = self.clients.iter().map(|client| client.computer.clone());
-        let computers = nodes.chain(network_names).chain(workstations);
+        let servers =
+            document.service.iter().filter_map(|service| service.value.computer.text()).map(str::to_owned);
+        let computers = nodes.chain(network_names).chain(workstations).chain(servers);
         let computers = computers.map(|name| format!("{}$", name.split('.').next().unwrap_or(&name)));
         let services =
             document.node.iter().flat_map(|node| &node.value.service).map(|one| &one.value.account);
         let services = services
             .chain(document.resource.iter().map(|resource| &resource.value.service_account))
-            .chain(document.replica.iter().map(|replica| &replica.value.account));
+            .chain(document.replica.iter().map(|replica| &replica.value.account))
+            .chain(document.service.iter().map(|service| &service.value.account));
         let users = self.clients.iter().map(|client| client.user.as_str());
         let logons = services.filter_map(|account| account.text()).chain(users).map(without_domain);
         let stated = document.directory.account.iter().filter_map(|account| exact_name(&account.value));

@@ -25,6 +25,7 @@ pub mod script;
 pub mod server_names;
 pub mod services;
 mod sites;
+pub(crate) mod sql_hosts;
 pub mod ssis;
 pub mod stores;
 pub(crate) mod unknown;

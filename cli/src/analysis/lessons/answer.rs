@@ -49,12 +49,12 @@ impl fmt::Display for Disagreement {
 }
 
 /// What was simulated, before the predictions are compared with it.
-struct SimulatedQuestion {
-    result: String,
-    played: String,
-    title: String,
-    stage: Situation,
-    timeline: Vec<Fact>,
+pub(super) struct SimulatedQuestion {
+    pub(super) result: String,
+    pub(super) played: String,
+    pub(super) title: String,
+    pub(super) stage: Situation,
+    pub(super) timeline: Vec<Fact>,
 }
 
 /// Simulates and compares.
@@ -63,6 +63,9 @@ pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, Disagree
         Asks::Client { scenario, client } => of_client(files, scenario, client, question)?,
         Asks::State { scenario, object, at } => of_state(files, scenario, object, *at, question)?,
         Asks::Arrival { table, case } => of_case(files, table, case)?,
+        Asks::Chain { estate, change } => super::chain::simulate(files, estate, change).ok_or_else(|| {
+            Disagreement(format!("`{estate}` does not have exactly one chain that can be simulated"))
+        })?,
     };
     let SimulatedQuestion { result, played, title, stage, timeline } = outcome;
     let chosen = question.choices.iter().position(|choice| choice.means == result);
@@ -101,7 +104,7 @@ impl SimulatedScenario {
         let (until, client) = match &question.asks {
             Asks::State { at, .. } => (*at, None),
             Asks::Client { client, .. } => (None, Some(client.as_str())),
-            Asks::Arrival { .. } => (None, None),
+            Asks::Arrival { .. } | Asks::Chain { .. } => (None, None),
         };
         let estate = &self.scenario.estate;
         let shown = self.run.trace.iter().filter(|record| until.is_none_or(|until| record.at <= until));

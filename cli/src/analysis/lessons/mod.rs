@@ -1,8 +1,10 @@
 //! The lessons of the library: found, read, and answered by the simulator.
 
 mod answer;
+mod chain;
 mod cited;
 mod facts;
+pub(crate) mod narration;
 
 use std::fmt;
 

@@ -8,3 +8,4 @@ mod delegation_laws;
 mod hop_estate;
 mod hop_programs;
 mod hop_verify;
+mod lab;

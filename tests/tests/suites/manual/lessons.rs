@@ -40,10 +40,15 @@ fn flat(text: &str) -> String {
 
 /// The program on a terminal at which this is typed.
 fn typed(input: &[u8], arguments: &[&str]) -> Said {
+    typed_on(None, input, arguments)
+}
+
+/// The same on a terminal with this many columns.
+fn typed_on(width: Option<usize>, input: &[u8], arguments: &[&str]) -> Said {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = {
         let asked = Some(Box::new(Cursor::new(input.to_vec())) as Box<dyn std::io::BufRead>);
-        let mut io = Io { asked, ..Io::captured(&mut out, &mut err) };
+        let mut io = Io { asked, width, ..Io::captured(&mut out, &mut err) };
         let arguments = std::iter::once("callboard").chain(arguments.iter().copied());
         callboard::run(arguments.map(Into::into), &mut io).code()
     };
@@ -105,9 +110,32 @@ fn the_four_seats_are_those_of_s03() {
     let expected =
         [("C1", "allowed"), ("C1", "denied-double-hop"), ("Seat-N2", "allowed"), ("Seat-N1", "allowed")];
     assert_eq!(seats, expected.map(|(client, result)| (client.to_owned(), result.to_owned())));
-    let words = ["SQL Server", "SSIS service", "client", "role", "virtual server", "to delegate credentials"];
+}
+
+#[test]
+fn the_double_hop_defines_each_term_before_it_uses_it_and_begins_without_ssis() {
+    let lesson = lessons::named("double-hop").unwrap().unwrap();
     let terms: Vec<&str> = lesson.terms.iter().map(|(name, _)| name.as_str()).collect();
-    assert!(words.iter().all(|word| terms.contains(word)), "{terms:?}");
+    assert!(["SPN", "ticket", "delegation"].iter().all(|word| terms.contains(word)), "{terms:?}");
+    for (at, (name, says)) in lesson.terms.iter().enumerate() {
+        assert!(terms[at + 1..].iter().all(|later| !says.contains(later)), "{name}: {says}");
+    }
+    let text = callboard(&["lesson", "double-hop"]).out;
+    assert_eq!(text.split_once("SSIS").unwrap().0.matches("Question:").count(), 4);
+}
+
+#[test]
+fn a_lesson_fits_a_terminal_of_80_by_24() {
+    for name in lessons::names() {
+        let said = typed_on(Some(80), "a\n".repeat(40).as_bytes(), &["lesson", name]);
+        assert!(said.out.ends_with(" correct.\n") && !said.out.contains("Lesson stopped"), "{}", said.out);
+        // Nothing echoes the line break that ends each reply here.
+        let screen = said.out.replace("(q to quit): ", "(q to quit):\n");
+        assert_eq!(screen.lines().find(|line| line.chars().count() > 80), None, "{name}");
+        let unanswered = said.out.split("(q to quit): ").filter(|page| !page.contains("+--"));
+        let tallest = unanswered.map(|page| page.lines().count()).max().unwrap();
+        assert!(name != "double-hop" || tallest <= 24, "{tallest} lines without a pause");
+    }
 }
 
 #[test]
@@ -131,7 +159,7 @@ fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
 #[test]
 fn another_estate_changes_the_answer() {
     let lesson = lessons::named("double-hop").unwrap().unwrap();
-    let question = questions(&lesson).nth(1).unwrap();
+    let question = questions(&lesson).nth(5).unwrap();
     assert_eq!(answer(&Library, question).unwrap().result, "denied-double-hop");
     let path = "scenarios/ssis/client-access/s03b-third-computer-different-group.toml";
     let text = std::fs::read_to_string(workspace().join(path)).unwrap().replace("k2d.toml", "k2.toml");
@@ -151,6 +179,7 @@ fn what_is_asked_for_must_be_there() {
         Asks::Client { scenario: "scenarios/none.toml".to_owned(), client: "C1".to_owned() },
         Asks::State { scenario, object: "C9".to_owned(), at: None },
         Asks::Arrival { table, case: "none".to_owned() },
+        Asks::Chain { estate: "scenarios/estates/k2.toml".to_owned(), change: String::new() },
         Asks::Arrival { table: "scenarios/none.json".to_owned(), case: "listed".to_owned() },
     ] {
         assert!(answer(&Library, &Question { asks: asks.clone(), ..question.clone() }).is_err(), "{asks:?}");
@@ -252,11 +281,11 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
         .collect();
     let said = typed(right.as_bytes(), &["lesson", "double-hop"]);
     assert_eq!(said.code, 0);
-    assert!(said.out.ends_with("6 of 6 correct.\n"), "{}", said.out);
+    assert!(said.out.ends_with("9 of 9 correct.\n"), "{}", said.out);
     assert!(!said.out.contains("Not quite."));
-    let said = typed(b"a\na\na\na\na\na\n", &["lesson", "double-hop"]);
-    assert_eq!(said.out.matches("Not quite.").count(), 2);
-    assert!(said.out.ends_with("4 of 6 correct.\n"), "{}", said.out);
+    let said = typed(&b"a\n".repeat(9), &["lesson", "double-hop"]);
+    assert_eq!(said.out.matches("Not quite.").count(), 3);
+    assert!(said.out.ends_with("6 of 9 correct.\n"), "{}", said.out);
 }
 
 #[test]
@@ -286,7 +315,7 @@ fn what_is_no_letter_is_asked_again_and_the_end_of_input_ends_the_lesson() {
         let said = typed(input, &["lesson", "double-hop"]);
         assert_eq!(said.code, 0);
         assert_eq!(said.out.matches("Type a letter").count(), hints, "{}", input.len());
-        assert!(said.out.ends_with("Lesson stopped. 1 of 1 correct.\n"), "{}", said.out);
+        assert!(said.out.ends_with("Lesson stopped. 0 of 1 correct.\n"), "{}", said.out);
     }
     for leaving in [&b""[..], b"q\n", b"Quit\n"] {
         let said = typed(leaving, &["lesson", "double-hop"]);

@@ -10,6 +10,7 @@ callboard lesson
 #> no-failover       Why the availability group did not fail over
 #>
 #> To start one: callboard lesson NAME
+#> For the lab in a browser: callboard lesson double-hop --format html -o lab.html
 
 ## A question shows who is where and what is done, and its answer only what is watched
 callboard lesson owners --answers > page

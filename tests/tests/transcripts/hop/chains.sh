@@ -79,10 +79,10 @@ callboard validate my.toml | grep -E '^error|fix '
 #> error   SYN003   my.toml:3: the calls form a circle: A > B > A
 #>         fix      remove one of these calls; for a call back, add the service again under another name
 
-## A computer account without its dollar sign is pointed out
+## A computer account without its dollar sign means the computer
 callboard explain shipped:iis-to-sql-server | sed 's/^# \(\[\[directory\|ms-ds\)/\1/; s/^# name = .*/name = "WEB1"/' > my.toml
-callboard hop my.toml | grep warning
-#> warning: my.toml:38: `WEB1` is read as a user account, not as the computer WEB1; did you mean `WEB1$`?
+callboard hop my.toml | head -1
+#> Anna reaches "Orders" as CONTOSO\anna.
 
 ## Blocking NTLM lists only what changes
 cat > my.toml <<'END'

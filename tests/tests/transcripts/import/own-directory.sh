@@ -144,6 +144,7 @@ PrincipalsAllowedToDelegateToAccount     : {CN=svc-ssis,OU=Services,DC=corp,DC=e
 
 SamAccountName                           : svc-web
 msDS-AllowedToActOnBehalfOfOtherIdentity : {System.Security.AccessControl.RawSecurityDescriptor}
+PrincipalsAllowedToDelegateToAccount     : {}
 END
 callboard import ad.txt | grep -c Finding
 grep -e ^name -e ^ms-ds imported/estate.toml
@@ -160,3 +161,22 @@ callboard import all.csv -o shop > /dev/null; grep ^name shop/estate.toml
 #> name = "Anna"
 #> name = "svc-web"
 #> name = "user7"
+
+## An imported SPN on another account is found for a service, whose computer may be written without its dollar sign
+mkdir shop
+cat > shop/estate.toml <<'END'
+directory = { domain = "corp.example", account = [{ name = "WEB1", ms-ds-allowed-to-delegate-to = ["MSSQLSvc/DB1.corp.example:1433"] }] }
+client = [{ name = "Anna", computer = "WS1", user = 'CORP\anna' }]
+service = [{ name = "Shop", kind = "iis", computer = "WEB1" }, { name = "Orders", kind = "sql-server", computer = "DB1", account = 'CORP\svc-sql' }]
+call = [{ from = "Anna", to = "Shop" }, { from = "Shop", to = "Orders" }]
+END
+callboard hop shop/estate.toml | head -1
+printf 'setspn -L svc-old\nRegistered ServicePrincipalNames for CN=Old,DC=corp,DC=example:\n\tMSSQLSvc/db1.corp.example:1433\n\tMSSQLSvc/db1.corp.example:1500\n' > setspn.txt
+callboard import setspn.txt -o shop | head -1
+callboard validate shop/estate.toml | grep -e '^warning' -e '^No errors'
+callboard hop shop/estate.toml | head -1
+#> Anna reaches "Orders" as CORP\anna.
+#> Imported 1 account into shop/estate.toml.
+#> No errors. 1 warning, 0 notes in shop/estate.toml.
+#> warning DEL005   shop/estate.toml:14: the SPN `MSSQLSvc/db1.corp.example:1433` is registered on `svc-old`, but service `Orders` uses the key of `svc-sql`, so it cannot decrypt the tickets of its clients
+#> Anna does not reach "Orders": "Shop" cannot log on to "Orders".

@@ -1,0 +1,91 @@
+// The double-hop lab, as a learner and a trainer use it.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, test } from "node:test";
+
+import { launch, withPage } from "./browser.js";
+
+const LAB = join(process.env.PAGES, "lab.html");
+const browser = await launch();
+after(() => browser.close());
+
+const shown = (page, selector) => page.locator(`.bench:not([hidden]) ${selector}`);
+const predict = (page, name) => page.getByRole("button", { name }).click();
+const openSettings = (page) => shown(page, "fieldset:enabled legend").allTextContents();
+
+test("two clicks lead from each chain and each message to a refused ticket", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    const links = page.locator("#start a");
+    assert.equal(await links.count(), 9);
+    for (const link of await links.all()) {
+      const [text, isMessage] = await link.evaluate((one) => [one.textContent, Boolean(one.closest(".messages"))]);
+      await link.click();
+      await predict(page, "Nobody: it works");
+      assert.ok(await shown(page, ".exchanges .refused").first().isVisible(), text);
+      assert.match(await shown(page, ".grade").textContent(), /^Not quite/);
+      if (isMessage) assert.equal(await shown(page, ".message blockquote").textContent(), text);
+      await page.goBack();
+    }
+  }));
+
+test("every state shows its own result, and nothing of it before the prediction", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    const wrong = await page.evaluate(() => {
+      const data = JSON.parse(document.querySelector("#data").textContent);
+      return data.experiments.flatMap(({ id, states }) =>
+        Object.keys(states).filter((key) => {
+          history.replaceState(null, "", `#${id}/${key}`);
+          dispatchEvent(new Event("hashchange"));
+          const part = (selector) => document.querySelector(`.bench:not([hidden]) ${selector}`);
+          const { summary, failing_hop } = data.outcomes[states[key].outcome];
+          if (part(".exchanges li") || part('[data-phase="result"]:not([hidden])')) return true;
+          part(`[data-prediction="${failing_hop ?? ""}"]`).click();
+          part("tbody").replaceChildren();
+          const isRight = part(".summary .text").textContent === summary && part(".grade").textContent.startsWith("Correct");
+          return !isRight || part(".exchanges").children.length !== states[key].exchanges.length;
+        }),
+      );
+    });
+    assert.deepEqual(wrong, []);
+  }));
+
+test("the keyboard alone changes one setting at a time", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    const press = async (...keys) => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    await press("Tab", "Tab", "Enter");
+    await shown(page, ".notes").waitFor();
+    assert.deepEqual(await openSettings(page), []);
+    await press("Tab", "Tab", "Enter");
+    assert.equal(await shown(page, ".grade").textContent(), "Correct: Orders refuses at hop 2.");
+    assert.equal((await openSettings(page)).length, 4);
+
+    await press("Shift+Tab", "Shift+Tab", "ArrowDown");
+    assert.deepEqual(await openSettings(page), ["Delegation"]);
+    await press("ArrowUp");
+    assert.equal((await openSettings(page)).length, 4, "putting the setting back opens the others");
+    await press("ArrowDown", "Tab", "Tab", "Tab", "Enter");
+    assert.equal(await shown(page, ".grade").textContent(), "Correct: nobody refuses.");
+    assert.equal(await shown(page, "tbody tr:visible").count(), 2);
+    assert.ok(page.url().endsWith("#web/WS1.computer.constrained.none"));
+  }));
+
+test("step by step, the ticket moves and then waits for the trainer", () =>
+  withPage(browser, LAB, { reducedMotion: "no-preference" }, async (page) => {
+    await page.getByRole("link", { name: "Web site" }).first().click();
+    await page.getByRole("checkbox").check();
+    await predict(page, "Shop, at hop 1");
+    assert.equal(await page.evaluate(() => document.getAnimations().length), 1);
+    await shown(page, ".current").getByText("logs on").waitFor();
+    assert.equal(await shown(page, ".exchanges li").count(), 1);
+    await page.getByRole("button", { name: "Next step" }).click();
+    assert.equal(await shown(page, ".exchanges li").count(), 2);
+    await page.getByRole("button", { name: "Skip to the result" }).click();
+    assert.equal(await shown(page, ".exchanges li").count(), 5);
+  }));
+
+test("without scripts the page says what to use instead", () =>
+  withPage(browser, LAB, { javaScriptEnabled: false }, async (page) => {
+    assert.ok(await page.locator("noscript code").isVisible());
+  }));
