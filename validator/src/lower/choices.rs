@@ -18,7 +18,7 @@ fn lower_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Op
         (document.number.value(), document.what.located(), document.takes.value())
     else {
         let message = "a choice needs `number`, `what` and `takes`";
-        reader.report("SYN005", "choice", choice.place, message).help("see docs/format.md");
+        reader.report("SYN005", "choice", choice.place, message).help("see docs/scenario.md");
         return None;
     };
     let Some((_, site)) = Site::NAMED.iter().find(|(name, _)| name == what.value) else {

@@ -116,7 +116,7 @@ impl ExpectationReader<'_, '_> {
 
     fn report_missing(&mut self, what: &str, place: crate::source::Place, keys: &str) {
         let message = format!("an expectation of `{what}` needs {keys}");
-        self.reader.report("SYN005", what, place, message).help("see docs/format.md");
+        self.reader.report("SYN005", what, place, message).help("see docs/scenario.md");
     }
 
     fn lower_state(

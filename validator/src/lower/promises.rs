@@ -61,7 +61,7 @@ impl Lowering<'_, '_> {
 
     fn report_missing_keys(&mut self, keys: &str, place: Place) {
         let message = format!("a promise needs {keys}");
-        self.reader.report("SYN005", "promise", place, message).help("see docs/format.md");
+        self.reader.report("SYN005", "promise", place, message).help("see docs/sweep.md");
     }
 
     /// Parses a promise's condition on a role or resource. `Some(None)` if it has none, and `None` after an

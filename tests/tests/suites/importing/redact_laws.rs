@@ -8,8 +8,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::ScriptStep;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::run::run;
-use callboard_tests::format::{EXAMPLE, K2, Page};
 use callboard_tests::hostile::PIECES;
+use callboard_tests::manual::{EXAMPLE, K2, Manual};
 use callboard_tests::pages::{as_estate, examples, laid_over};
 use callboard_tests::{Overlay, callboard_on, drawn, estates, workspace};
 use callboard_validator::check;
@@ -88,10 +88,10 @@ fn drawn_estates_have_the_same_findings_and_runs() {
     }
 }
 
-/// The page has every key of the format, so a new key whose value must stay fails here.
+/// The examples use the keys of the format, so a new key whose value must stay fails here.
 #[test]
 fn the_examples_of_the_format_have_the_same_findings_and_runs() {
-    let page = Page::read();
+    let page = Manual::with_rare_keys();
     let base = std::fs::read_to_string(workspace().join(K2)).unwrap().replace("\"k2/", "\"estates/k2/");
     for block in page.examples(&["estate", "patch"]) {
         let text =

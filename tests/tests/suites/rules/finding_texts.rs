@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard::disk::files_below;
-use callboard_tests::format::{EXAMPLE, K2, Page};
 use callboard_tests::fresh::{assert_golden, read};
+use callboard_tests::manual::{EXAMPLE, K2, Manual};
 use callboard_tests::pages::{as_estate, as_scenario, base_of, examples, laid_over};
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check::check;
@@ -145,12 +145,12 @@ fn with_one_mistake(path: &str, value: &Value, seen: &mut BTreeSet<String>) -> V
 
 #[test]
 fn one_mistake_in_each_key_reads_as_its_golden() {
-    let page = Page::read();
+    let page = Manual::with_rare_keys();
     let k2 = read(K2).replace("\"k2/", "\"estates/k2/");
     let estates = page.examples(&["patch"]).map(|block| laid_over(&k2, &block.text).unwrap());
     let lessons = ["double-hop", "quorum"].map(|name| read(&format!("scenarios/lessons/{name}.toml")));
     let (mut catalog, mut seen) = (Catalog::default(), BTreeSet::from([" table".to_owned()]));
-    for text in estates.chain(page.played().map(|(text, _)| text)).chain(lessons) {
+    for text in estates.chain(page.scenario_files().map(|(text, _)| text)).chain(lessons) {
         let said = |file: &Value| lines(&check(&page.files(toml::to_string(file).unwrap()), EXAMPLE));
         let file: Value = toml::from_str(&text).unwrap();
         let before = said(&file);

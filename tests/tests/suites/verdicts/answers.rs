@@ -224,14 +224,3 @@ fn completions_and_the_man_page_know_the_commands() {
     assert!(callboard(&["man"]).out.contains(".TH callboard 1"));
     assert!(callboard(&["man", "sweep"]).out.contains(r"max\-states"));
 }
-
-#[test]
-fn the_examples_of_the_manual_are_real_output() {
-    for page in ["README.md", "docs/commands.md"].map(read) {
-        assert!(page.contains("```text\n$ callboard "));
-        for example in page.split("```text\n$ callboard ").skip(1) {
-            let (line, output) = example.split("```").next().unwrap().split_once('\n').unwrap();
-            assert_eq!(ask(line).out, output, "{line}");
-        }
-    }
-}

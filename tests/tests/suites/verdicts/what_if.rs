@@ -8,8 +8,8 @@ use callboard::disk::files_below;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::VERBS;
 use callboard_tests::cases::cases;
-use callboard_tests::format::{EXAMPLE, Page};
 use callboard_tests::fresh::assert_golden;
+use callboard_tests::manual::{EXAMPLE, Manual};
 use callboard_tests::pages::laid_over;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, estates, twin, workspace};
 use callboard_validator::check;
@@ -56,8 +56,10 @@ fn assert_twins(files: &Overlay, scenario: &str, estate: &str, arguments: &[Stri
 
 /// Every scenario there is, with the files it needs: the library, and the examples of the format's page.
 fn scenarios() -> Vec<(String, String, Overlay)> {
-    let mut all: Vec<(String, String, Overlay)> =
-        Page::read().played().map(|(text, files)| (EXAMPLE.to_owned(), text, files)).collect();
+    let mut all: Vec<(String, String, Overlay)> = Manual::with_rare_keys()
+        .scenario_files()
+        .map(|(text, files)| (EXAMPLE.to_owned(), text, files))
+        .collect();
     let removed = Overlay([(SCENARIO.to_owned(), REMOVED.as_bytes().to_vec())].into());
     all.push((SCENARIO.to_owned(), REMOVED.to_owned(), removed));
     for path in files_below(&workspace().join("scenarios"), &["toml"]) {
@@ -297,10 +299,10 @@ fn unquoted(text: &str) -> (String, &str) {
     panic!("no end: {text}");
 }
 
-/// The lines of the page are what a shell makes of them.
+/// The page shows these commands without their output.
 #[test]
-fn every_line_on_the_page_of_the_formats_can_be_played() {
-    let page = std::fs::read_to_string(workspace().join("docs/format.md")).unwrap();
+fn every_command_on_the_page_of_verbs_can_be_simulated() {
+    let page = std::fs::read_to_string(workspace().join("docs/verbs.md")).unwrap();
     let lines = page.lines().filter_map(|line| line.strip_prefix("callboard what-if "));
     let mut played = 0;
     for line in lines {

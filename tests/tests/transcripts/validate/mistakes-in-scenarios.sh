@@ -154,7 +154,7 @@ expect.never = [
 ]
 END
 #> error   SYN005   s.toml:4: an expectation of `never` needs an `object` and a `state`
-#>         fix      see docs/format.md
+#>         fix      see docs/scenario.md
 #> error   SYN006   s.toml:5: no node, role or resource is named `SQLH`
 #>         fix      did you mean `SQLG`?
 #> error   SYN003   s.toml:6: `Up` is not a valid state for this object
@@ -215,7 +215,7 @@ callboard run s.toml | head -1
 ## A choice needs all its keys and a known kind
 check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number = 1, what = 'placment', takes = 0 }]"
 #> error   SYN005   s.toml:3: a choice needs `number`, `what` and `takes`
-#>         fix      see docs/format.md
+#>         fix      see docs/scenario.md
 #> error   SYN003   s.toml:3: no random choice is named `placment`
 #>         fix      did you mean `placement`?
 

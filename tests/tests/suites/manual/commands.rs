@@ -1,0 +1,148 @@
+//! Each `$ callboard ...` in a code block of the README and of `docs/` prints the lines below it.
+//!
+//! The commands of a page run in order, in a temporary folder that has links to the folders of the workspace
+//! and the files of the page's `file=NAME` blocks. A line `...` stands for any number of lines. `UPDATE=1`
+//! rewrites the output that differs. Pages show the path of the temporary folder as `/path/to`.
+
+#![cfg(unix)]
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::cmp::Reverse;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use callboard_tests::fresh::read;
+use callboard_tests::manual::{Manual, all_pages};
+use callboard_tests::{program, workspace};
+use tempfile::TempDir;
+
+const SKIP: &str = "...";
+
+/// Whether the output consists of the shown lines, with any lines in place of each `...`.
+fn fits(shown: &[&str], output: &[&str]) -> bool {
+    match shown.split_first() {
+        None => output.is_empty(),
+        Some((&SKIP, rest)) => (0..=output.len()).any(|skipped| fits(rest, &output[skipped..])),
+        Some((line, rest)) => output.first() == Some(line) && fits(rest, &output[1..]),
+    }
+}
+
+/// Returns the lines of the output that a page should show. Each excerpt between `...` lines keeps its
+/// length, and begins at the line that is most like its old first line.
+fn refreshed<'a>(shown: &[&'a str], output: &[&'a str]) -> Vec<&'a str> {
+    if fits(shown, output) {
+        return shown.to_vec();
+    }
+    let excerpts: Vec<&[&str]> = shown.split(|line| *line == SKIP).collect();
+    let (mut lines, mut rest) = (Vec::new(), output);
+    for (index, excerpt) in excerpts.iter().enumerate() {
+        let is_last = index + 1 == excerpts.len();
+        let start = match excerpt.first() {
+            _ if index == 0 => 0,
+            None => rest.len(),
+            Some(first) => {
+                let shared = |line: &str| line.bytes().zip(first.bytes()).take_while(|(a, b)| a == b).count();
+                (0..rest.len()).min_by_key(|at| Reverse(shared(rest[*at]))).unwrap_or(0)
+            }
+        };
+        let end = if is_last { rest.len() } else { rest.len().min(start + excerpt.len()) };
+        lines.extend_from_slice(&rest[start..end]);
+        lines.extend((!is_last).then_some(SKIP));
+        rest = &rest[end..];
+    }
+    lines
+}
+
+/// Creates the working folder for the commands of a page.
+fn working_folder(page: &str) -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    for block in &Manual::parse(page).blocks {
+        let Some(path) = block.file().map(|name| folder.path().join(name)) else { continue };
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, &block.text).unwrap();
+    }
+    // Only folders, so that a file that somebody left in the workspace cannot change a result.
+    for name in ["benches", "cli", "docs", "scenarios", "sim", "tests", "validator"] {
+        std::os::unix::fs::symlink(workspace().join(name), folder.path().join(name)).unwrap();
+    }
+    folder
+}
+
+/// Runs a shell command, and returns standard output and standard error as a terminal shows them.
+fn output_of(command: &str, folder: &Path) -> String {
+    let output = Command::new("sh")
+        .args(["-c", &format!("exec 2>&1\ncallboard() {{ \"$PROGRAM\" \"$@\"; }}\n{command}")])
+        .current_dir(folder)
+        .env_clear()
+        .envs([("PATH", "/usr/bin:/bin"), ("LC_ALL", "C.UTF-8"), ("PROGRAM", program())])
+        .stdin(Stdio::null())
+        .output()
+        .unwrap();
+    String::from_utf8_lossy(&output.stdout)
+        .replace(folder.canonicalize().unwrap().to_str().unwrap(), "/path/to")
+}
+
+/// Returns the page with the output that its commands print now, and the number of commands.
+fn with_real_output(page: &str) -> (String, usize) {
+    let folder = working_folder(page);
+    let lines: Vec<&str> = page.lines().collect();
+    let (mut fresh, mut commands) = (String::new(), 0);
+    for part in lines.chunk_by(|_, next| !next.starts_with("$ ") && !next.starts_with("```")) {
+        let Some(command) = part[0].strip_prefix("$ ").filter(|command| command.starts_with("callboard "))
+        else {
+            fresh += &(part.join("\n") + "\n");
+            continue;
+        };
+        let blank = part.iter().rev().take_while(|line| line.is_empty()).count();
+        let (shown, gap) = part[1..].split_at(part.len() - 1 - blank);
+        let output = output_of(command, folder.path());
+        let printed: Vec<&str> = output.trim_end().lines().map(str::trim_end).collect();
+        // A page must not skip the message of a command that fails.
+        let hides_error = output.starts_with("error:") && shown.first() == Some(&SKIP);
+        let now = if hides_error { printed } else { refreshed(shown, &printed) };
+        fresh += &([&part[..1], &now[..], gap].concat().join("\n") + "\n");
+        commands += 1;
+    }
+    (fresh, commands)
+}
+
+#[test]
+fn every_command_prints_what_its_page_shows() {
+    let (mut differences, mut total) = (String::new(), 0);
+    for name in all_pages().into_iter().chain(["README.md".to_owned()]) {
+        let page = read(&name);
+        let (fresh, commands) = with_real_output(&page);
+        total += commands;
+        if fresh.lines().eq(page.lines()) {
+            continue;
+        }
+        if std::env::var_os("UPDATE").is_some() {
+            std::fs::write(workspace().join(&name), fresh).unwrap();
+        } else {
+            let diff = similar::TextDiff::from_lines(&page, &fresh);
+            differences += &diff.unified_diff().header(&name, "callboard").to_string();
+        }
+    }
+    assert!(differences.is_empty(), "{differences}\nIf the new output is right, run the tests with UPDATE=1");
+    assert!(total >= 20, "only {total} commands were found");
+}
+
+#[test]
+fn dots_skip_lines_and_nothing_else_does() {
+    let output = ["a", "b", "c", "d"];
+    for shown in [&output[..], &["..."], &["a", "...", "d"], &["...", "b", "...", "c", "..."]] {
+        assert!(fits(shown, &output), "{shown:?}");
+    }
+    for shown in [&output[..0], &output[..3], &output[1..], &["...", "c"], &["...", "c", "...", "b", "..."]] {
+        assert!(!fits(shown, &output), "{shown:?}");
+        assert!(fits(&refreshed(shown, &output), &output), "{shown:?}");
+    }
+}
+
+#[test]
+fn a_refresh_keeps_the_excerpts() {
+    let output = ["offline for 9 s", "a", "N1: 9 s", "b", "Assumed: 2"];
+    let shown = ["offline for 5 s", "...", "N1: 5 s", "...", "Assumed: 1"];
+    assert_eq!(refreshed(&shown, &output), ["offline for 9 s", "...", "N1: 9 s", "...", "Assumed: 2"]);
+    assert_eq!(refreshed(&["old"], &output), output);
+}

@@ -1,0 +1,259 @@
+//! Generates `docs/keys.md` from the table of keys and from the descriptions in the JSON Schemas.
+
+use std::collections::BTreeSet;
+
+use callboard_tests::callboard;
+use callboard_tests::fresh::assert_fresh;
+use callboard_tests::manual::Manual;
+use callboard_validator::keys::{
+    ChangedBy, DefaultValue, Effect, Form, Key, Listing, Meaning, NOT_SET, Row, TableKind, UNKNOWN,
+};
+use serde_json::Value;
+
+const INTRODUCTION: &str = r#"# All keys
+
+Every key of an [estate](#keys-of-an-estate) and of a [scenario](#keys-of-a-scenario), and
+[how each setting is read and changed](#how-settings-are-read-and-changed). For examples, start with [estate.md](estate.md) or
+[scenario.md](scenario.md).
+
+This page is generated from the table that callboard itself reads, and from the JSON Schemas. With a schema, your editor shows the
+same descriptions as you type:
+
+```sh
+callboard schema estate --output estate.schema.json
+```
+
+A duration is a number in the unit shown, or a text such as `"15min"`. Where 4294967295 has a meaning of its own, you can write
+it as -1. Several tables also take [`unknown`](format.md#facts-that-were-not-read), the list of their keys that nobody has read.
+"#;
+
+const CHANGES: &str = "
+## How settings are read and changed
+
+* **Changed by.** [`plan`](plan.md) puts a *script* change into `apply.ps1`, and makes a *person* change a step that somebody
+  confirms. The *cluster* maintains a key by itself. The other keys are not settings of Windows, or change with their table.
+* **Takes effect.** *At next start*: `plan` and `what-if set` restart the resource. *Not simulated*: callboard does not know what
+  the change interrupts, and the verdict is `unknown`.
+* **Read by.** The command whose output [`import`](import.md) reads. `collect.ps1` runs all cmdlets that are named here.
+";
+
+fn schema(name: &str) -> Value {
+    serde_json::from_str(&callboard(&["schema", name]).out).expect("a schema is JSON")
+}
+
+/// Returns the definition of the table, or list of tables, that a property holds.
+fn nested<'a>(schema: &'a Value, property: &Value) -> Option<&'a Value> {
+    let reference = property["$ref"].as_str().or_else(|| property["items"]["$ref"].as_str())?;
+    schema.pointer(reference.trim_start_matches('#')).filter(|table| table["properties"].is_object())
+}
+
+/// Returns the description of a property as the text of one table cell.
+fn description(property: &Value) -> String {
+    let text = property["description"].as_str().expect("every key has a doc comment");
+    text.split_whitespace().collect::<Vec<_>>().join(" ").replace('|', r"\|")
+}
+
+/// Lists the dotted names under which a table can occur, such as `node.service`.
+fn headers(table: TableKind) -> Vec<String> {
+    let holders = Key::ALL.iter().filter(|key| key.row().form == Form::Table(table));
+    holders
+        .flat_map(|key| match headers(key.row().table) {
+            outer if outer.is_empty() => vec![key.to_string()],
+            outer => outer.iter().map(|header| format!("{header}.{key}")).collect(),
+        })
+        .collect()
+}
+
+fn noun(meaning: Meaning) -> &'static str {
+    match meaning {
+        Meaning::Node => "node",
+        Meaning::Role => "role",
+        Meaning::Resource => "resource",
+        Meaning::Network => "network",
+        Meaning::Name | Meaning::Site | Meaning::Instance | Meaning::Service | Meaning::Package => "name",
+        Meaning::Host | Meaning::NetworkName | Meaning::Endpoint | Meaning::Domain => "name",
+        Meaning::ResourceType => "resource type",
+        Meaning::IpAddress => "IP address",
+        Meaning::SubnetMask => "subnet mask",
+        Meaning::Account | Meaning::Accounts => "account",
+        Meaning::AccountFlag => "flag",
+        Meaning::Right => "right",
+        Meaning::Path | Meaning::Volume => "path",
+        Meaning::RegistryKey => "registry key",
+        Meaning::RegistryFile | Meaning::ConfigurationFile => "file beside the estate",
+        Meaning::WindowsRelease | Meaning::SqlRelease => "release",
+        Meaning::Verb => "verb",
+        Meaning::Secret => "text that is never shown",
+        Meaning::Prose | Meaning::ServiceClass | Meaning::Other => "text",
+    }
+}
+
+fn values(row: &Row) -> String {
+    let range = |min, max| if max == u32::MAX { format!("{min} or more") } else { format!("{min} to {max}") };
+    let plain = match row.form {
+        Form::Flag => "0 or 1".to_owned(),
+        Form::Number(min, max) => range(min, max),
+        Form::Time(unit, min, max) => format!("{} {}", range(min, max), unit.name()),
+        Form::Coded(codes) => {
+            let word =
+                |words: &[&'static str]| words.iter().copied().find(|word| word.parse::<u32>().is_err());
+            let all =
+                codes.iter().map(|(code, words)| format!("{code} ({})", word(words).unwrap_or_default()));
+            all.collect::<Vec<_>>().join(", ")
+        }
+        Form::Word(synonyms) => synonyms.iter().map(|words| words[0]).collect::<Vec<_>>().join(", "),
+        Form::Hour => "0 to 23".to_owned(),
+        Form::NodeId => "NodeID".to_owned(),
+        Form::Spread(unit) => format!("duration or distribution, in {}", unit.name()),
+        Form::Amount => "amount".to_owned(),
+        Form::Text(meaning) => noun(meaning).to_owned(),
+        Form::Set(meaning) => format!("list: {}", noun(meaning)),
+        Form::Sequence(meaning) => format!("ordered list: {}", noun(meaning)),
+        Form::Dependencies => "dependency expression".to_owned(),
+        Form::Table(_) | Form::Entries => "table".to_owned(),
+    };
+    row.not_set.map_or(plain.clone(), |meaning| format!("{plain}; {NOT_SET} is \"{meaning}\""))
+}
+
+/// Completes the description of a key by its first release and its default, unless it states them.
+fn meaning(row: &Row, property: &Value) -> String {
+    let mut text = description(property);
+    if let Some(release) = row.since.filter(|release| !text.contains(&release.to_string())) {
+        text += &format!(" Windows Server {release} and later.");
+    }
+    let default = match row.default {
+        DefaultValue::Unstated | DefaultValue::Needed | DefaultValue::Empty => None,
+        DefaultValue::Number(number) => Some(number.to_string()),
+        DefaultValue::Word(text)
+        | DefaultValue::Derived(text)
+        | DefaultValue::OfCluster(text, _)
+        | DefaultValue::OfResource(text, _) => Some(text.to_owned()),
+    };
+    if let Some(default) = default.filter(|_| !text.to_lowercase().contains("default")) {
+        text += &format!(" Default: {default}.");
+    }
+    text
+}
+
+/// Returns the cells that say how a key is read and changed, or `None` if all would be empty.
+fn change_cells(row: &Row) -> Option<[String; 5]> {
+    let who = match row.changed_by {
+        ChangedBy::Property | ChangedBy::Command => "script",
+        ChangedBy::Person => "person",
+        ChangedBy::Cluster => "cluster",
+        ChangedBy::Nobody | ChangedBy::Table => "",
+    };
+    let effect = match row.effect {
+        _ if matches!(who, "" | "cluster") => "",
+        Effect::AtOnce => "at once",
+        Effect::NextStart => "at next start",
+        Effect::StopsResource => "stops the resource",
+        Effect::NotSimulated => "not simulated",
+    };
+    let command = row.read_by.map(|listing| match listing.command().strip_suffix(" | Format-List *") {
+        Some(cmdlets) => format!("`{}`", cmdlets.replace('|', r"\|")),
+        None if listing == Listing::Replicas => "`import --query`".to_owned(),
+        None if row.not_collected.is_some() => String::new(),
+        None => "`collect.ps1`".to_owned(),
+    });
+    let command = command.unwrap_or_default();
+    let name = format!("`{}`", row.name);
+    let cells = [name.as_str(), row.windows.unwrap_or_default(), who, effect, command.as_str()];
+    cells[1..].iter().any(|cell| !cell.is_empty()).then(|| cells.map(str::to_owned))
+}
+
+/// Formats a heading and a table. Without rows, there is neither.
+fn section<const N: usize>(
+    title: &str,
+    columns: [&str; N],
+    rows: impl Iterator<Item = [String; N]>,
+) -> String {
+    let body: String = rows.map(|cells| format!("| {} |\n", cells.join(" | "))).collect();
+    if body.is_empty() {
+        return body;
+    }
+    format!("\n### {title}\n\n| {} |\n{}|\n{body}", columns.join(" | "), "| --- ".repeat(N))
+}
+
+fn title(table: TableKind) -> String {
+    let headers: Vec<String> = headers(table).iter().map(|header| format!("`{header}`")).collect();
+    if headers.is_empty() { "Top of an estate".to_owned() } else { headers.join(", ") }
+}
+
+fn estate_section(schema: &Value, table: TableKind) -> String {
+    let header = headers(table).into_iter().next().unwrap_or_default();
+    let definition = header.split_terminator('.').fold(schema, |outer, name| {
+        nested(schema, &outer["properties"][name]).expect("the schema has the table")
+    });
+    let rows = table.keys().map(Key::row).map(|row| {
+        [format!("`{}`", row.name), values(row), meaning(row, &definition["properties"][row.name])]
+    });
+    // Other spellings of a key are in the schema, but have no row of their own.
+    let spellings = definition["properties"]
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| *name != UNKNOWN && table.keys().all(|key| key.name() != *name))
+        .map(|(name, property)| [format!("`{name}`"), String::new(), description(property)]);
+    section(&title(table), ["Key", "Values", "Meaning"], rows.chain(spellings))
+}
+
+/// Formats a table of the scenario schema, and then the tables within it.
+fn scenario_sections(schema: &Value, table: &Value, header: &str) -> String {
+    let properties = table["properties"].as_object().expect("a table has properties");
+    let title = if header.is_empty() { "Top of a scenario".to_owned() } else { format!("`{header}`") };
+    let rows = properties.iter().map(|(name, property)| [format!("`{name}`"), description(property)]);
+    let mut text = section(&title, ["Key", "Meaning"], rows);
+    for (name, property) in properties {
+        if let Some(inner) = nested(schema, property) {
+            text += &scenario_sections(schema, inner, format!("{header}.{name}").trim_start_matches('.'));
+        }
+    }
+    text
+}
+
+fn exceptions(title: &str, reason: fn(&Row) -> Option<&'static str>) -> String {
+    let mut by_reason: Vec<(&str, Vec<String>)> = Vec::new();
+    for (key, why) in Key::ALL.iter().filter_map(|key| Some((key, reason(key.row())?))) {
+        let name = format!("`{}`", key.row().windows.unwrap_or(key.name()));
+        match by_reason.iter_mut().find(|(known, _)| *known == why) {
+            Some((_, names)) => names.push(name),
+            None => by_reason.push((why, vec![name])),
+        }
+    }
+    by_reason.iter().fold(format!("\n### {title}\n\n"), |text, (why, names)| {
+        text + &format!("* {}: {why}.\n", names.join(", "))
+    })
+}
+
+fn page() -> String {
+    let (estate, scenario) = (schema("estate"), schema("scenario"));
+    let mut page = format!("{INTRODUCTION}\n## Keys of an estate\n");
+    page.extend(TableKind::ALL.iter().map(|table| estate_section(&estate, *table)));
+    page += "\n## Keys of a scenario\n";
+    page += &scenario_sections(&scenario, &scenario, "");
+    page += CHANGES;
+    for table in TableKind::ALL {
+        let columns = ["Key", "In Windows", "Changed by", "Takes effect", "Read by"];
+        page += &section(&title(*table), columns, table.keys().filter_map(|key| change_cells(key.row())));
+    }
+    page += &exceptions("Not in the file of `collect.ps1`", |row| row.not_collected);
+    page + &exceptions("Not in the simulated cluster of `serve`", |row| row.not_served)
+}
+
+#[test]
+fn the_page_of_keys_is_fresh() {
+    assert_fresh("docs/keys.md", &page());
+}
+
+#[test]
+fn every_key_of_both_schemas_is_on_the_page() {
+    let mut keys = BTreeSet::new();
+    for schema in ["estate", "scenario"].map(schema) {
+        let definitions = schema["$defs"].as_object().expect("the schema has definitions").values();
+        let tables = definitions.chain([&schema]).filter_map(|table| table["properties"].as_object());
+        keys.extend(tables.flat_map(|properties| properties.keys().cloned()));
+    }
+    assert!(keys.len() > 200, "{keys:?}");
+    assert_eq!(Manual::parse(&page()).lacks(keys.iter().map(String::as_str)), [""; 0]);
+}
