@@ -1,4 +1,4 @@
-//! What the directory holds of an account that matters to delegation.
+//! The attributes of a directory account that affect delegation.
 
 use super::encryption::{Cipher, EncTypes};
 use super::mode::Mode;
@@ -22,7 +22,7 @@ impl UserAccountControl {
     pub const TRUSTED_FOR_DELEGATION: Self = Self(0x0008_0000);
     /// "Account is sensitive and cannot be delegated" (`delegation:D-05`, `D-15`).
     pub const NOT_DELEGATED: Self = Self(0x0010_0000);
-    /// Without meaning here.
+    /// Kerberos pre-authentication is not required. This does not affect delegation.
     pub const DONT_REQUIRE_PREAUTH: Self = Self(0x0040_0000);
     /// Protocol transition (`delegation:D-15`, `D-25`).
     pub const TRUSTED_TO_AUTH_FOR_DELEGATION: Self = Self(0x0100_0000);
@@ -55,20 +55,20 @@ impl UserAccountControl {
         self.0 & flag.0 == flag.0
     }
 
-    /// With the bits of `flag` too.
+    /// Returns a copy with the bits of `flag` set.
     #[must_use]
     pub fn with(self, flag: Self) -> Self {
         Self(self.0 | flag.0)
     }
 
-    /// Without the bits of `flag`.
+    /// Returns a copy with the bits of `flag` cleared.
     #[must_use]
     pub fn without(self, flag: Self) -> Self {
         Self(self.0 & !flag.0)
     }
 }
 
-/// What an account is.
+/// The type of a directory account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum AccountKind {
     /// A person, or a domain account that a service runs under.
@@ -94,7 +94,7 @@ impl AccountKind {
 pub struct Account {
     /// `sAMAccountName`; computers end in `$`.
     pub name: String,
-    /// What it is.
+    /// The type of the account.
     pub kind: AccountKind,
     /// `userAccountControl`.
     pub flags: UserAccountControl,

@@ -3,12 +3,12 @@
 use super::refusal::{KrbError, Refusal};
 use super::ticket::Ticket;
 
-/// What happened to a ticket at a service.
+/// The result of presenting a ticket to a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ApReply {
-    /// One of the service's keys opens it.
+    /// The key of this account decrypts the ticket.
     OpenedWith(String),
-    /// None does: the SPN is on another account (`delegation:D-32`).
+    /// No key of the service decrypts the ticket, because the SPN is on another account (`delegation:D-32`).
     Refused(Refusal),
 }
 

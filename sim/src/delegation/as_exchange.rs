@@ -9,7 +9,7 @@ use super::ticket::{Target, Ticket, TicketFlags};
 /// Whether a TGT is forwardable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forwardable {
-    /// It is.
+    /// The TGT is forwardable.
     Yes,
     /// The client did not ask.
     NotAsked,
@@ -30,7 +30,8 @@ impl Forwardable {
     }
 }
 
-/// `delegation:D-05`. The domain functionality is taken to be 2012 R2, from which on Protected Users counts; Samba
+/// Decides whether a TGT is forwardable (`delegation:D-05`). The domain is assumed to be at functional level
+/// 2012 R2 or later, which Windows needs to enforce Protected Users. Samba
 /// counts it always.
 pub fn forwardable(client: &Account, asks: bool) -> Forwardable {
     match (asks, client.is_sensitive(), client.protected) {

@@ -11,14 +11,14 @@ pub struct Directory {
     pub accounts: Vec<Account>,
 }
 
-/// Who owns a name that tickets can be issued for.
+/// The result of looking up the account that owns an SPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Owner<'a> {
-    /// Nobody (`delegation:D-30`).
+    /// No account has the SPN (`delegation:D-30`).
     Nobody,
-    /// One account has it, as it stands.
+    /// Exactly one account has the SPN.
     One(&'a Account),
-    /// One computer answers for it by its `HOST/` (`delegation:D-34`).
+    /// The `HOST/` SPN of exactly one computer covers it (`delegation:D-34`).
     ByHost(&'a Account),
     /// More than one: the KDC will not choose (`delegation:D-33`).
     Several,
@@ -63,7 +63,7 @@ impl Directory {
         Directory { accounts: self.accounts.iter().filter(matters).cloned().collect() }
     }
 
-    /// Who owns an SPN, or the name of a service's account in the place of one.
+    /// Looks up the owner of an SPN. A name without a slash is taken as the name of a service account.
     pub fn owner(&self, name: &str, mode: Mode) -> Owner<'_> {
         if !name.contains('/') {
             let computer = || self.account(&format!("{name}$"));

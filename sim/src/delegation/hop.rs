@@ -3,18 +3,18 @@
 use super::forwarded_tgt::Forwarding;
 use super::policy::DomainPolicy;
 
-/// How the client comes to the front service.
+/// The protocol with which the client logs on to the middle service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FirstHop {
-    /// With Kerberos; without a ticket it does not come at all.
+    /// Kerberos only. Without a ticket the logon fails.
     Kerberos,
-    /// It has come by NTLM, however that was.
+    /// The client has logged on with NTLM.
     Ntlm,
-    /// As Windows clients do: Kerberos, and NTLM when the KDC knows no such service (`delegation:D-40`).
+    /// The Windows default: Kerberos, with a fallback to NTLM if the KDC does not know the SPN (`delegation:D-40`).
     Negotiate,
 }
 
-/// What a DCOM client lets the server do with its identity (`delegation:D-50`).
+/// The level at which a DCOM client allows the server to use its identity (`delegation:D-50`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the words are DCOM's")]
 pub enum ImpersonationLevel {
@@ -31,13 +31,13 @@ pub enum ImpersonationLevel {
 pub struct Client {
     /// The user's account.
     pub user: String,
-    /// How it comes.
+    /// The protocol of the first hop.
     pub first_hop: FirstHop,
     /// Whether it asks for a forwardable TGT (`delegation:D-05`). Windows does.
     pub asks_forwardable: bool,
     /// Whether it asks for a forwardable ticket to the front service; without a word, as the TGT is.
     pub asks_forwardable_ticket: Option<bool>,
-    /// What it lets the service do.
+    /// The impersonation level that the client grants.
     pub level: ImpersonationLevel,
     /// Whether Credential Guard is on (`delegation:D-62`).
     pub credential_guard: bool,
@@ -72,7 +72,7 @@ pub struct MiddleService {
     pub keys: Vec<String>,
     /// The account whose TGT it uses for the next connection.
     pub acts_as: String,
-    /// What it asks for in S4U2Self; without a word, itself.
+    /// The name that it requests in S4U2Self; `None` for its own account name.
     pub s4u2self_spn: Option<String>,
     /// Whether it announces resource-based delegation (`delegation:D-24`).
     pub resource_based: bool,
@@ -110,12 +110,12 @@ impl MiddleService {
     }
 }
 
-/// How a connection within one machine is made (`delegation:D-01`, `D-03`, `D-61`).
+/// The details of a connection within one computer (`delegation:D-01`, `D-03`, `D-61`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct SameMachine {
-    /// Over a protocol that never leaves the machine, such as shared memory.
+    /// Whether it uses a protocol that never leaves the computer, such as shared memory.
     pub local_protocol: bool,
-    /// To a name of the machine's own, not to a network name or an alias.
+    /// Whether it uses the computer's own name, and not a network name or an alias.
     pub own_name: bool,
     /// Whether the loopback check refuses NTLM to names that are not the machine's own: it is on, and the name is not
     /// in `BackConnectionHostNames`.
@@ -147,16 +147,16 @@ impl TargetService {
     }
 }
 
-/// How the middle service delegates.
+/// The mechanism by which the middle service delegates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Mechanism {
-    /// With the TGT the client sent.
+    /// The service uses the TGT that the client forwarded.
     ForwardedTgt,
-    /// With the client's service ticket.
+    /// The service exchanges the client's service ticket.
     S4u2Proxy,
-    /// With a ticket from S4U2Self.
+    /// The service gets a ticket by S4U2Self and exchanges that.
     S4u2SelfS4u2Proxy,
-    /// It stops at the ticket to itself.
+    /// The service only requests a ticket to itself.
     S4u2Self,
 }
 
@@ -165,7 +165,7 @@ impl Mechanism {
     pub const ALL: [Mechanism; 4] =
         [Mechanism::ForwardedTgt, Mechanism::S4u2Proxy, Mechanism::S4u2SelfS4u2Proxy, Mechanism::S4u2Self];
 
-    /// Its name in files and outputs.
+    /// The name that files and outputs use.
     pub fn name(self) -> &'static str {
         match self {
             Mechanism::ForwardedTgt => "forwarded-tgt",
@@ -184,13 +184,13 @@ impl Mechanism {
 /// A double hop.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hop {
-    /// Who comes.
+    /// The user and the settings of the client program.
     pub client: Client,
-    /// Over what.
+    /// The service in the middle.
     pub front: MiddleService,
-    /// To what.
+    /// The service at the end.
     pub back: TargetService,
-    /// How the middle service delegates; by default, as Windows would.
+    /// The delegation mechanism; `None` chooses the one that Windows would.
     pub method: Option<Mechanism>,
     /// Whether NTLM is used where Windows would use it, however the client comes (`delegation:D-41`, `D-64`). Recorded
     /// cases simulate the exchanges alone.
@@ -200,7 +200,7 @@ pub struct Hop {
 }
 
 impl Hop {
-    /// As Windows makes it.
+    /// Creates a hop with the behavior of Windows and the default domain policy.
     pub fn new(client: Client, front: MiddleService, back: TargetService) -> Self {
         Hop { client, front, back, method: None, negotiates: true, policy: DomainPolicy::default() }
     }

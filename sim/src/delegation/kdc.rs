@@ -23,7 +23,7 @@ pub struct Kdc<'a> {
 pub enum Reply {
     /// A ticket.
     Ticket {
-        /// What was issued.
+        /// The issued ticket.
         ticket: Ticket,
         /// The rules that gave it these flags.
         rules: Vec<&'static str>,

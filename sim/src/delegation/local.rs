@@ -5,7 +5,7 @@ use super::hop::{SameMachine, TargetService};
 use super::mode::Mode;
 use super::refusal::{ErrorCode, Refusal};
 
-/// What a connection within the machine is.
+/// The result of a connection within one computer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Local {
     /// The token of a network logon is good on the machine that holds it.

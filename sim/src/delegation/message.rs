@@ -1,4 +1,4 @@
-//! What people see of a refusal, and where (section 10 of the sheet).
+//! The error messages and log entries that a refused hop produces.
 
 use super::played::{Arrival, Played};
 use super::refusal::{ErrorCode, KrbError};
@@ -7,9 +7,9 @@ use super::step::{HopStep, StepKind};
 /// A message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message {
-    /// Who sees it, or in which log it is.
+    /// The program or log that shows the message.
     pub at: &'static str,
-    /// Its text.
+    /// The text as Windows or SQL Server prints it.
     pub text: String,
     /// The rules behind it.
     pub rules: &'static [&'static str],
@@ -19,12 +19,12 @@ const SSMS: &str = "Management Studio";
 const SYSTEM_LOG: &str = "System log of the SSIS node";
 const DC_LOG: &str = "System log of the domain controller";
 
-/// What is seen of a hop that failed: what the user sees first, then the logs.
+/// Lists the messages of a failed hop: the user's error first, then the log entries.
 pub fn messages(played: &Played) -> Vec<Message> {
     messages_of_release(played, None)
 }
 
-/// The same as [`messages`], in the words of a release of SQL Server, given by its year.
+/// Like [`messages`], with the wording of the SQL Server release of this year.
 pub fn messages_of_release(played: &Played, release: Option<u16>) -> Vec<Message> {
     let Some(step) = played.failed() else { return Vec::new() };
     let Some(refusal) = step.refusal() else { return Vec::new() };
@@ -51,13 +51,13 @@ pub fn messages_of_release(played: &Played, release: Option<u16>) -> Vec<Message
     seen
 }
 
-/// What is seen where DCOM does not let the user in (`delegation:D-54`).
+/// The error of a user who has no DCOM access (`delegation:D-54`).
 pub fn access_denied() -> Message {
     let text = "Connecting to the Integration Services service on the computer failed with the following error: \"Access is denied.\"";
     Message { at: SSMS, text: text.to_owned(), rules: &["delegation:D-54"] }
 }
 
-/// What is seen where nothing answers.
+/// The error of a user whose server does not answer.
 pub fn server_unavailable() -> Message {
     let text = "The RPC server is unavailable. (0x800706BA)";
     Message { at: SSMS, text: text.to_owned(), rules: &["ssis:M-5"] }
@@ -96,13 +96,13 @@ fn at_the_user(played: &Played, kind: StepKind, error: ErrorCode, release: Optio
     }
 }
 
-/// The same as [`access_denied`].
+/// The former name of [`access_denied`].
 #[deprecated(note = "renamed: `access_denied`")]
 pub fn of_a_locked_door() -> Message {
     access_denied()
 }
 
-/// The same as [`server_unavailable`].
+/// The former name of [`server_unavailable`].
 #[deprecated(note = "renamed: `server_unavailable`")]
 pub fn of_silence() -> Message {
     server_unavailable()

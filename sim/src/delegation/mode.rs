@@ -1,9 +1,9 @@
-//! Whose KDC decides.
+//! The KDC implementations that can be simulated.
 
 /// A KDC whose answers are known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub enum Mode {
-    /// What the published rules say a Windows domain controller does, at domain functionality 2012 R2.
+    /// A Windows domain controller at functional level 2012 R2, as Microsoft's documents describe it.
     #[default]
     Windows,
     /// Samba 4.17 with its Heimdal KDC, as observed.
@@ -16,7 +16,7 @@ impl Mode {
     /// Every mode, the recorded ones first.
     pub const ALL: [Mode; 3] = [Mode::Samba417, Mode::Samba422, Mode::Windows];
 
-    /// Its name in files, outputs and options.
+    /// The name that files, outputs and options use.
     pub fn name(self) -> &'static str {
         match self {
             Mode::Windows => "windows",

@@ -13,9 +13,9 @@ pub const ANONYMOUS_LOGON: &str = "NT AUTHORITY\\ANONYMOUS LOGON";
 /// Whether a user can come by NTLM.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NtlmReply {
-    /// Yes.
+    /// The NTLM logon succeeds.
     Accepted,
-    /// No.
+    /// The NTLM logon is refused.
     Refused(Refusal),
 }
 
@@ -64,15 +64,16 @@ pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
 /// Whether a service may do anything in its client's name on its own machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Impersonation {
-    /// It connects as the client.
+    /// The service connects as its client.
     AsClient,
-    /// It does not try (`delegation:D-42`, `D-53`).
+    /// The service connects under its own account (`delegation:D-42`, `D-53`).
     AsItself,
     /// The client lets it look only (`delegation:D-52`).
     LevelTooLow,
 }
 
-/// `delegation:D-50` to `D-53`. Anonymous is raised to identify over a network.
+/// Decides whether the service acts as its client (`delegation:D-50` to `D-53`). Over a network, the level
+/// anonymous is raised to identify.
 pub fn impersonation(client: &Client, front: &MiddleService) -> Impersonation {
     match (front.impersonates, client.level) {
         (false, _) => Impersonation::AsItself,

@@ -4,16 +4,16 @@ use super::forwarded_tgt::Withheld;
 use super::hop::Mechanism;
 use super::step::{HopStep, StepKind};
 
-/// Who arrives at the back service.
+/// The identity that reaches the target service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Arrival {
     /// This account: the user, or the service itself when it does not impersonate.
     As(String),
-    /// Nobody: the front service stops at the ticket to itself.
+    /// Nothing reaches the target, because the middle service only requested a ticket to itself.
     TicketToItself,
-    /// Somebody without a name, who is refused.
+    /// An anonymous logon reaches the target and is refused.
     Anonymous,
-    /// Nobody.
+    /// The hop fails before it reaches the target.
     Never,
 }
 
@@ -22,11 +22,11 @@ pub enum Arrival {
 pub struct Played {
     /// The way the front service went on, when it came to that.
     pub mechanism: Option<Mechanism>,
-    /// Why the client did not send a forwarded TGT along, where it could have.
+    /// The reason why the client did not forward its TGT.
     pub withheld: Option<Withheld>,
-    /// What happened.
+    /// The exchanges, in order.
     pub steps: Vec<HopStep>,
-    /// Who arrives.
+    /// The identity that reaches the target service.
     pub arrival: Arrival,
     /// The step that ended it, among `steps`.
     pub(super) ended_at: Option<usize>,

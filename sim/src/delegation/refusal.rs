@@ -40,7 +40,7 @@ impl KrbError {
         self as u32
     }
 
-    /// Its name.
+    /// The name of the error in RFC 4120.
     pub fn name(self) -> &'static str {
         match self {
             KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN => "KDC_ERR_C_PRINCIPAL_UNKNOWN",
@@ -80,7 +80,7 @@ impl NtStatus {
         }
     }
 
-    /// Its name.
+    /// The symbolic name of the status code.
     pub fn name(self) -> &'static str {
         match self {
             NtStatus::STATUS_ACCOUNT_RESTRICTION => "STATUS_ACCOUNT_RESTRICTION",
@@ -92,14 +92,14 @@ impl NtStatus {
     }
 }
 
-/// What a refusal is called.
+/// The error code of a refusal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ErrorCode {
-    /// By the KDC, or by a service that cannot open a ticket.
+    /// An error of the KDC, or of a service that cannot decrypt a ticket.
     Kerberos(KrbError),
-    /// By DCOM or RPC.
+    /// An HRESULT of DCOM or RPC, with its symbolic name.
     Hresult(u32, &'static str),
-    /// By SQL Server.
+    /// An error number of SQL Server.
     Sql(u16),
     /// Refused for certain, but nobody has established the code that Windows gives.
     NotEstablished,
@@ -116,12 +116,12 @@ impl fmt::Display for ErrorCode {
     }
 }
 
-/// Why a step was refused.
+/// The error and the reason for which a step was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
     /// The code.
     pub error: ErrorCode,
-    /// What a Windows KDC adds to it.
+    /// The extended error that a Windows KDC adds.
     pub ntstatus: Option<NtStatus>,
     /// The fact behind it, for people.
     pub why: &'static str,
@@ -140,7 +140,7 @@ impl Refusal {
         Refusal { error: ErrorCode::NotEstablished, ntstatus: None, why, rules }
     }
 
-    /// With an extended error.
+    /// Adds an extended error.
     #[must_use]
     pub fn with(mut self, ntstatus: NtStatus) -> Self {
         self.ntstatus = Some(ntstatus);

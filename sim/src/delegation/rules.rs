@@ -1,37 +1,37 @@
 //! The rules of the sheet, each in a sentence, with how far to trust it and how it is covered.
 
-/// Where a rule comes from.
+/// The kind of evidence for a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Mark {
     /// A published document.
     Documented,
-    /// Seen on a KDC.
+    /// The behavior was observed on a real KDC.
     Observed,
     /// Inferred, confirmed nowhere.
     Inferred,
 }
 
-/// How a rule is covered.
+/// The way in which the simulation covers a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// It decides steps, which cite it.
+    /// The rule decides steps, and these cite it.
     Decides,
-    /// It holds because of how the program is made: by a default, a name or a type.
+    /// The rule follows from a default, a name or a type of the model.
     Holds,
-    /// It is explained, not simulated.
+    /// The rule is only explained to users, and not simulated.
     Carried,
 }
 
 /// A rule of the sheet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DelegationRule {
-    /// Its id, with its sheet.
+    /// The id with its prefix, such as `delegation:D-20`.
     pub id: &'static str,
-    /// Where it comes from.
+    /// The kind of evidence for it.
     pub mark: Mark,
-    /// How it is covered.
+    /// The way in which the simulation covers it.
     pub standing: Standing,
-    /// What it says.
+    /// The rule in one sentence.
     pub says: &'static str,
 }
 
@@ -47,7 +47,7 @@ const fn rule(id: &'static str, mark: Mark, standing: Standing, says: &'static s
 use Mark::{Documented, Inferred, Observed};
 use Standing::{Carried, Decides, Holds};
 
-/// All 56, in the order of the sheet.
+/// The rules about delegation, in the order of their ids.
 #[rustfmt::skip]
 pub const RULES: [DelegationRule; 56] = [
     rule("delegation:D-01", Documented, Decides, "a connection within one computer needs no delegation"),

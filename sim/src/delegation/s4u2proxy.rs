@@ -22,7 +22,7 @@ pub enum Policy {
     MayNotAct,
 }
 
-/// `delegation:D-20`, `D-22`, `D-27`.
+/// Decides whether the directory allows `front` to delegate to the SPN `asked` (`delegation:D-20`, `D-22`, `D-27`).
 pub fn policy(mode: Mode, front: &Account, target: &Account, asked: &str, resource_based: bool) -> Policy {
     if front.allowed_to_delegate_to.iter().any(|listed| spn::same(listed, asked)) {
         return Policy::Listed;
@@ -46,7 +46,7 @@ pub struct S4u2Proxy<'a> {
     pub own: &'a Ticket,
     /// The user's ticket to the service.
     pub evidence: &'a Ticket,
-    /// Where to.
+    /// The SPN of the target service.
     pub spn: &'a str,
     /// The resource-based bit of PA-PAC-OPTIONS; Windows sets it from Server 2012 on (`delegation:D-24`).
     pub resource_based: bool,
@@ -107,7 +107,7 @@ impl<'a> Kdc<'a> {
         Reply::ticket(ticket, rules)
     }
 
-    /// `delegation:D-26`.
+    /// The refusal of a user's ticket that was issued for another service (`delegation:D-26`).
     fn foreign_evidence(self) -> Refusal {
         let why = "the user's ticket was issued for a different service account";
         let rules = &["delegation:D-26"];

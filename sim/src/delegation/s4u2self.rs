@@ -14,11 +14,11 @@ pub const AUTHORIZATION_ACCESS_GROUP: &str = "Windows Authorization Access Group
 pub enum Forwardable {
     /// The service may make the transition.
     Trusted,
-    /// It may not, but it has no list either, and Windows lets resource-based delegation decide.
+    /// The service has neither protocol transition nor a list. Windows then lets resource-based delegation decide.
     NoList,
-    /// It may not, and it has a list: Kerberos only.
+    /// The service has a list with "Kerberos only".
     KerberosOnly,
-    /// It may not, and it has no list, which is not enough for Samba.
+    /// The service has neither protocol transition nor a list, and the KDC is Samba.
     NotTrusted,
     /// The user is sensitive and cannot be delegated.
     Sensitive,
@@ -42,7 +42,7 @@ impl Forwardable {
     }
 }
 
-/// `delegation:D-15`, `D-16`.
+/// Decides whether an S4U2Self ticket is forwardable (`delegation:D-15`, `D-16`).
 pub fn forwardable(mode: Mode, service: &Account, user: &Account) -> Forwardable {
     if user.is_sensitive() {
         return Forwardable::Sensitive;
@@ -81,7 +81,7 @@ impl<'a> Kdc<'a> {
         Reply::ticket(ticket, decision.rules())
     }
 
-    /// `delegation:D-13`, `D-14`.
+    /// Checks an S4U2Self request, and returns the accounts of the service and the user (`delegation:D-13`, `D-14`).
     fn may_ask(self, own: &Ticket, spn: &str, user: &str) -> Result<(&'a Account, &'a Account), Refusal> {
         if self.directory.account(spn).is_some_and(|account| !account.is_service(self.mode)) {
             return Err(self.without_spn());

@@ -104,20 +104,20 @@ pub fn host_form(spn: &str) -> Option<String> {
     known.then(|| format!("HOST/{rest}"))
 }
 
-/// What a DCOM client asks for when the user typed this name (`delegation:D-38`).
+/// The SPN that a DCOM client requests for a typed server name (`delegation:D-38`).
 pub fn of_dcom(typed: &str) -> String {
     format!("RPCSS/{typed}")
 }
 
-/// What a client of a file share asks for.
+/// The SPN that a client of a file share requests.
 pub fn of_file_server(host: &str) -> String {
     format!("cifs/{host}")
 }
 
-/// How a client finds an instance of SQL Server.
+/// The way in which a client addresses an instance of SQL Server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SqlEndpoint<'a> {
-    /// Over TCP, at a port.
+    /// A TCP port.
     Tcp(u16),
     /// The default instance over another protocol.
     DefaultInstance,
@@ -125,7 +125,7 @@ pub enum SqlEndpoint<'a> {
     NamedInstance(&'a str),
 }
 
-/// What a client of SQL Server asks for (`delegation:D-35`). For a failover cluster instance `fqdn` is the network
+/// The SPN that a SQL Server client requests (`delegation:D-35`). For a failover cluster instance `fqdn` is the network
 /// name's, never a node's.
 pub fn of_sql_server(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
     match endpoint {

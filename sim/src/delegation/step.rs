@@ -1,4 +1,4 @@
-//! What happened in a hop, step by step.
+//! The record of each exchange in a simulated hop.
 
 use super::refusal::Refusal;
 use super::ticket::Ticket;
@@ -58,7 +58,7 @@ impl StepKind {
         StepKind::BackNtlm,
     ];
 
-    /// Its name in files and outputs.
+    /// The name that files and outputs use.
     pub fn name(self) -> &'static str {
         match self {
             StepKind::ClientDcom => "client-dcom",
@@ -100,7 +100,7 @@ impl StepKind {
         }
     }
 
-    /// Over what it goes.
+    /// The protocol that the step uses.
     pub fn protocol(self) -> Protocol {
         match self {
             StepKind::ClientDcom | StepKind::FrontImpersonate => Protocol::Dcom,
@@ -111,7 +111,7 @@ impl StepKind {
     }
 }
 
-/// Over what a step goes.
+/// The protocol of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the words say it")]
 pub enum Protocol {
@@ -122,7 +122,7 @@ pub enum Protocol {
 }
 
 impl Protocol {
-    /// Its name in outputs.
+    /// The name that outputs use.
     pub fn name(self) -> &'static str {
         match self {
             Protocol::Kerberos => "kerberos",
@@ -133,29 +133,29 @@ impl Protocol {
     }
 }
 
-/// How a step ended.
+/// The result of a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StepResult {
     /// The KDC issued a ticket.
     Ticket(Ticket),
-    /// Somebody accepted it.
+    /// The step succeeded without issuing a ticket.
     Accepted,
-    /// Somebody refused.
+    /// The step was refused.
     Refused(Refusal),
 }
 
 /// A step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HopStep {
-    /// Which.
+    /// The kind of exchange.
     pub kind: StepKind,
-    /// Who does it: an account.
+    /// The account that sends the request.
     pub from: String,
-    /// To whom: `krbtgt` of the KDC, or an SPN or account.
+    /// The recipient: `krbtgt` for the KDC, an SPN or an account.
     pub to: String,
-    /// In whose name.
+    /// The account in whose name the request is made.
     pub acting_as: String,
-    /// How it ended.
+    /// The ticket, acceptance or refusal.
     pub result: StepResult,
     /// The rules that decided, with their sheet; never empty.
     pub rules: Vec<&'static str>,
@@ -167,7 +167,7 @@ impl HopStep {
         self.refusal().is_none()
     }
 
-    /// Why it did not.
+    /// The refusal, if the step failed.
     pub fn refusal(&self) -> Option<&Refusal> {
         match &self.result {
             StepResult::Refused(refusal) => Some(refusal),

@@ -25,7 +25,7 @@ impl TicketFlags {
     }
 }
 
-/// Whose key a ticket is encrypted with.
+/// The owner of the key that encrypts a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Target {
     /// The ticket-granting service: a TGT.
@@ -37,13 +37,13 @@ pub enum Target {
 /// A ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {
-    /// In whose name.
+    /// The account that the ticket identifies.
     pub client: String,
     /// The name that was asked for.
     pub service: String,
-    /// Who can open it.
+    /// The owner of the key that decrypts it.
     pub target: Target,
-    /// Its flags.
+    /// The flags that the KDC set.
     pub flags: TicketFlags,
 }
 

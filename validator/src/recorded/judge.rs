@@ -15,25 +15,25 @@ use crate::source::Place;
 /// The comparisons of one mode, counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Tally {
-    /// What came is what was recorded.
+    /// The number of simulated results that match the record.
     pub passed: usize,
-    /// Something else came.
+    /// The number of simulated results that differ from the record.
     pub failed: usize,
-    /// Nobody knows what should come.
+    /// The number of cases whose expected result is not known.
     pub unknown: usize,
 }
 
-/// All comparisons.
+/// The result of comparing a table of cases with the simulation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Verified {
-    /// Those of each mode that was asked for.
+    /// The counts for each requested mode.
     pub modes: BTreeMap<Mode, Tally>,
-    /// Those that failed.
+    /// The comparisons that failed.
     pub mismatches: Vec<Mismatch>,
 }
 
 impl Verified {
-    /// All modes together.
+    /// Adds up the counts of all modes.
     pub fn total(&self) -> Tally {
         self.modes.values().fold(Tally::default(), |sum, tally| Tally {
             passed: sum.passed + tally.passed,
@@ -53,32 +53,32 @@ impl Verified {
 pub struct Mismatch {
     /// The case.
     pub case: String,
-    /// Where it stands.
+    /// The position of the case in its file.
     pub place: Place,
-    /// As which KDC it was simulated.
+    /// The simulated KDC.
     pub mode: Mode,
-    /// What was recorded, in one line.
+    /// The recorded result, in one line.
     pub expected: String,
-    /// What came, in one line.
+    /// The simulated result, in one line.
     pub came: String,
-    /// Everything that differs.
+    /// Every field in which the two differ.
     pub differences: Vec<Difference>,
     /// The step that decided what came.
     pub step: StepKind,
-    /// Why it went as it did, when it was refused.
+    /// The reason for the refusal, if that step was refused.
     pub why: Option<&'static str>,
-    /// Its rules.
+    /// The rules that decided that step.
     pub rules: Vec<&'static str>,
 }
 
-/// One thing that differs.
+/// A field in which the simulation differs from the record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
-    /// What.
+    /// The name of the field.
     pub what: String,
-    /// As recorded.
+    /// The recorded value.
     pub expected: String,
-    /// As it came.
+    /// The simulated value.
     pub came: String,
 }
 

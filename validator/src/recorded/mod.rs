@@ -22,9 +22,9 @@ pub use read::read;
 pub struct CaseTable {
     /// The file.
     pub sources: Sources,
-    /// What is wrong with it; then there are no cases.
+    /// The errors in the file. If there are any, `cases` is empty.
     pub complaints: Vec<Complaint>,
-    /// What was not read and does no harm.
+    /// Harmless remarks about parts that were not read.
     pub notes: Vec<Complaint>,
     /// The cases, in the order of the file.
     pub cases: Vec<Case>,
@@ -38,30 +38,30 @@ pub type Table = CaseTable;
 /// A case.
 #[derive(Debug, Clone)]
 pub struct Case {
-    /// Its name.
+    /// The unique name of the case.
     pub id: String,
-    /// Where it stands.
+    /// The position of the case in its file.
     pub place: Place,
     /// The directory as the case sets it up.
     pub directory: Directory,
-    /// What the actors try.
+    /// The connection that the case attempts.
     pub hop: Hop,
-    /// What was recorded of each KDC.
+    /// The recorded result for each KDC.
     pub recorded: Vec<(Mode, Recorded)>,
 }
 
-/// What a case should give.
+/// The expected result of a case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Recorded {
-    /// Nobody knows.
+    /// Neither a recording nor a document gives the result.
     Unknown,
-    /// Seen on a KDC.
+    /// The result was observed on a real KDC.
     Observed(Observed),
     /// Derived from the published rules.
     Published(Published),
 }
 
-/// What a KDC answered.
+/// The answers of a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Observed {
     /// Whether the hop works.
@@ -81,7 +81,7 @@ pub struct Observed {
 /// An exchange.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ObservedStep {
-    /// Which.
+    /// The kind of exchange.
     pub kind: StepKind,
     /// Whether it went well.
     pub ok: bool,
@@ -91,7 +91,7 @@ pub struct ObservedStep {
     pub cipher: Option<String>,
 }
 
-/// What the published rules say.
+/// The result that follows from Microsoft's documents.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Published {
     /// Whether the hop works.
@@ -100,7 +100,7 @@ pub struct Published {
     pub failed_step: Option<StepKind>,
     /// The name of its error, where it is established.
     pub error: Option<String>,
-    /// Its extended error, where they say.
+    /// The extended error, if the documents state one.
     pub ntstatus: Option<String>,
     /// The name in the ticket at the back service.
     pub sql_sees: Option<String>,
