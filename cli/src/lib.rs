@@ -57,7 +57,7 @@ mod text;
 pub use analysis::{counter_example, difference, lessons, outcome};
 pub use commands::options::selection;
 pub use json::comparison::table as comparison;
-pub use reference::{coverage, fidelity, messages, source_page as seed};
+pub use reference::{citations, coverage, fidelity, messages, source_page as seed};
 
 #[deprecated = "renamed to `formats`"]
 #[doc(hidden)]
@@ -88,7 +88,7 @@ use library::WithLibrary;
     name = "callboard",
     version,
     max_term_width = 100,
-    after_help = "Try: callboard what-if shipped:k2d patch N2"
+    after_help = "Try: callboard report shipped:contoso\nThe options of one command: callboard help COMMAND"
 )]
 struct Cli {
     #[command(subcommand)]
@@ -170,7 +170,7 @@ pub fn files() -> impl Files {
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let program = ignore_value_case(Cli::command());
+    let program = commands::overview::with_grouped_help(ignore_value_case(Cli::command()));
     let arguments: Vec<OsString> =
         arguments.into_iter().map(|argument| dashes::repaired(argument, &program)).collect();
     let cli = match program.try_get_matches_from(&arguments).and_then(|found| Cli::from_arg_matches(&found)) {
@@ -200,7 +200,8 @@ fn ignore_value_case(command: clap::Command) -> clap::Command {
 
 /// Prints clap's message: help and version to standard output, and usage errors to standard error.
 fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> Exit {
-    let mut text = usage.render().ansi().to_string();
+    let styled = usage.render();
+    let mut text = if io.colour { styled.ansi().to_string() } else { styled.to_string() };
     // Arguments are escaped, because a shell wildcard can turn any file name into one.
     for argument in arguments.iter().map(|argument| argument.to_string_lossy()) {
         for part in argument.split(['=', ',']) {

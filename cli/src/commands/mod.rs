@@ -10,6 +10,7 @@ pub mod lesson;
 pub(crate) mod manual;
 pub mod merge;
 pub mod options;
+pub(crate) mod overview;
 pub(crate) mod redact;
 pub(crate) mod report;
 pub mod rules;

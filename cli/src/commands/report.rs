@@ -30,7 +30,7 @@ use crate::text::printable;
 /// Maximum estates on one page. Each can take up to 1 MB.
 const MAX_ESTATES: usize = 20;
 
-/// Write one HTML page to hand on: would we survive, what is wrong, what if each thing fails
+/// Write one HTML page: would we survive, what is wrong, what if each thing fails
 ///
 /// The page needs no network. Without `--output` it is written to the current folder: `prod.html` for `prod.toml`.
 /// The exit code is 0 whatever the page shows.

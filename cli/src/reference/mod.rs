@@ -1,7 +1,9 @@
 //! Built-in reference data: Windows and SQL Server messages with their causes, and the documented rules with
 //! their coverage.
 
+pub mod citations;
 pub mod coverage;
+mod evidence_links;
 pub mod fidelity;
 pub mod messages;
 mod observed;

@@ -5,22 +5,19 @@ use std::io::{self, Write};
 use callboard_validator::finding::Grade;
 use callboard_validator::rules::RULES;
 
-use crate::reference::source_page;
+use crate::reference::{citations, source_page};
 
-const GRADES: [(Grade, &str); 5] = [
-    (Grade::Documented, "Microsoft states it"),
-    (Grade::Observed, "somebody saw it on a real system or in a lab"),
-    (Grade::Derived, "it follows from documented facts"),
-    (Grade::Secondary, "it comes from books or community posts"),
-    (Grade::Assumed, "Microsoft does not document it, so callboard assumes it"),
-];
+const GRADES: [Grade; 5] =
+    [Grade::Documented, Grade::Observed, Grade::Derived, Grade::Secondary, Grade::Assumed];
 
-const SOURCE_PREFIXES: [(&str, &str); 5] = [
+const SOURCE_PREFIXES: [(&str, &str); 7] = [
     ("seed", "the numbered statements of that Microsoft page"),
     ("tension", "conflicts in that page, and what callboard does about them (rules --coverage)"),
     ("ssis", "requirements of that page (S-), facts from other pages (D-) and from practice (F-)"),
     ("wsfc", "rules of Windows Server Failover Clustering (rules --fidelity)"),
+    ("ag", "rules of SQL Server availability groups (rules --fidelity)"),
     ("delegation", "rules of Kerberos delegation"),
+    ("chains", "rules of the programs in a double hop, and of encryption types"),
 ];
 
 /// Prints the source page's metadata, the source prefixes, and the number of rules per evidence grade.
@@ -39,11 +36,12 @@ pub fn render(out: &mut dyn Write) -> io::Result<()> {
          each release"
     )?;
     writeln!(out, "\nsources")?;
-    for (sheet, what) in SOURCE_PREFIXES {
-        writeln!(out, "  {sheet:<12} {what}")?;
+    for (prefix, what) in SOURCE_PREFIXES {
+        writeln!(out, "  {prefix:<12} {what}")?;
     }
     writeln!(out, "\ngrades")?;
-    for (grade, meaning) in GRADES {
+    for grade in GRADES {
+        let meaning = citations::meaning(grade);
         let count = RULES.iter().filter(|rule| rule.grade == grade).count();
         writeln!(out, "  {:<12} {count:>3} rules: {meaning}", grade.name())?;
     }

@@ -4,9 +4,9 @@ use std::io::{self, Write};
 
 use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
-use super::in_brackets;
 use crate::analysis::lessons::{Answer, Fact, Situation, cited, letter};
 use crate::library::shipped_name;
+use crate::reference::citations::{self, Citation};
 use crate::text::printable;
 use crate::text::prose::{paragraphs, wrapped};
 
@@ -121,7 +121,17 @@ impl<'a> LessonWriter<'a> {
                 Some(grade) => format!("{} ({})", cited.says, grade.name()),
                 None => cited.says.to_owned(),
             });
-            self.hanging(&format!("{id:18}"), &statement)?;
+            // Readers can look up the code of a rule. The id of a source is only in JSON.
+            let code = if id.contains(':') { String::new() } else { format!("{id}: ") };
+            self.hanging("rule    ", &format!("{code}{statement}"))?;
+        }
+        for page in citations::merged(question.rules.iter().map(String::as_str)) {
+            let address = page.address;
+            self.hanging("source  ", &Citation { address: None, ..page }.to_string())?;
+            // An address is not wrapped, so that a terminal can open it.
+            if let Some(address) = address {
+                writeln!(self.out, "{:MARGIN$}        {address}", "")?;
+            }
         }
         Ok(())
     }
@@ -161,7 +171,7 @@ impl<'a> LessonWriter<'a> {
         let bar = format!("{:MARGIN$}{:column$}  |", "", "");
         writeln!(self.out, "{:MARGIN$}{:column$} time\n{bar}", "", "")?;
         for fact in facts {
-            let text = format!("{}{}", with_node(fact), in_brackets(&fact.rules));
+            let text = with_node(fact);
             for (number, line) in
                 wrapped(&text, self.width.saturating_sub(MARGIN + column + 6)).iter().enumerate()
             {

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use callboard_validator::rules::by_code;
 
 use super::layout::Layout;
-use crate::reference::ABOUT_COMMANDS;
 use crate::reference::messages::{Code, Entry, SECTIONS};
+use crate::reference::{ABOUT_COMMANDS, citations};
 use crate::text::{plural, printable};
 use clap::builder::styling::Style;
 
@@ -52,7 +52,10 @@ fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
     labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
     labeled("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
-    labeled("sources", [format!("{} ({})", entry.sources.join(", "), entry.grade.name())], layout)
+    let pages: Vec<String> =
+        citations::merged(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
+    let pages = if pages.is_empty() { "none published".to_owned() } else { pages.join("\n") };
+    labeled("sources", [format!("{pages} ({})", entry.grade.name())], layout)
 }
 
 /// The answer, then its commands. These are never wrapped, so that they can be pasted.
@@ -106,6 +109,18 @@ pub fn list(out: &mut dyn Write) -> io::Result<()> {
     for (section, entries) in SECTIONS {
         for entry in entries {
             writeln!(out, "{section:9} {:29} {}", entry.id, entry.title)?;
+        }
+    }
+    Ok(())
+}
+
+/// Prints the ids of the entries' sources, for `-v`.
+pub(crate) fn source_ids(entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
+    for entry in entries {
+        let ids: Vec<&str> =
+            entry.sources.iter().copied().filter(|source| !source.starts_with("https://")).collect();
+        if !ids.is_empty() {
+            writeln!(out, "{:MARGIN$}{}: {}", "ids", entry.id, ids.join(", "))?;
         }
     }
     Ok(())

@@ -9,7 +9,7 @@ use crate::reference::{ABOUT_COMMANDS, source_page};
 /// The heading that follows the fix and its commands on a rule's page.
 const HEADING_AFTER_FIX: &str = "**What people see.**";
 
-/// Prints the rule's page, followed by its summary, severity and sources.
+/// Prints the rule's page, followed by its summary and severity.
 pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for line in rule.page.trim_end().lines() {
         if line.starts_with(HEADING_AFTER_FIX) && rule.page.contains("```powershell") {
@@ -19,18 +19,17 @@ pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     }
     writeln!(out, "\nrule      {}", rule.summary)?;
     writeln!(out, "severity  {}", rule.severity.name())?;
-    let statements: Vec<&str> =
-        rule.sources.iter().filter_map(|source| source.strip_prefix("seed:")).collect();
-    if !statements.is_empty() {
-        let (title, numbers) = (source_page::TITLE, statements.join(", "));
-        writeln!(
-            out,
-            "seed      Microsoft's page \"{title}\" ({}), statement {numbers}",
-            source_page::ASSET
-        )?;
-    }
     if let Harm::Scenario(_) = rule.harm {
         writeln!(out, "\n`callboard validate --show-harm {}` simulates what goes wrong.", rule.code)?;
+    }
+    Ok(())
+}
+
+/// Prints the ids of a rule's sources, for `-v`.
+pub(crate) fn source_ids(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "\nids       {}", rule.sources.join(", "))?;
+    if rule.sources.iter().any(|source| source.starts_with("seed:")) {
+        writeln!(out, "seed      Microsoft's page \"{}\" ({})", source_page::TITLE, source_page::ASSET)?;
     }
     Ok(())
 }

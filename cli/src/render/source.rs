@@ -20,6 +20,9 @@ pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     if let Some(grade) = source.grade {
         writeln!(out, "\ngrade     {}", grade.name())?;
     }
+    for (position, page) in source.citations().iter().enumerate() {
+        writeln!(out, "{}{page}", if position == 0 { "\nsources   " } else { "          " })?;
+    }
     let rules: Vec<_> = source.rules().collect();
     if !rules.is_empty() {
         writeln!(out, "\nrules")?;

@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::answer::{chains, hops};
 use crate::json::chains::{ChainHopV1, ChainV1, FixV1};
 use crate::json::hops::HopV1;
+use crate::reference::citations;
 use crate::text::phrases::{host, sentence};
 
 const MAX_FIXES: usize = 3;
@@ -152,7 +153,7 @@ impl PathV1 {
         };
         let fixes = hop.remedies.iter().map(|one| PathFixV1 {
             change: sentence(&one.change),
-            effect: sentence(&one.effect),
+            effect: sentence(&citations::without_ids(&one.effect)),
             powershell: None,
         });
         let fails = outcome != Passage::Works;

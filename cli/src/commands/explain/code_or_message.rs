@@ -32,7 +32,7 @@ pub struct Args {
     /// Print every message and code that is known, a line each
     #[arg(long, conflicts_with = "words")]
     list: bool,
-    /// For logs, show every incident and its whole timeline
+    /// Show the ids of sources; for logs, show every incident and its whole timeline
     #[arg(short, long)]
     verbose: bool,
     /// Output format
@@ -58,14 +58,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(names) => Input::from_files(&names, io)?,
         None => Input::from_text(words)?,
     };
-    if !input.is_log() && print_page(&input.text, args.format, io)? {
+    if !input.is_log() && print_page(&input.text, args, io)? {
         return Ok(Exit::Ok);
     }
     messages_and_incidents(input, args, io)
 }
 
 /// Prints the shipped file, rule or source that a query names. Returns false if it names none.
-fn print_page(query: &str, format: Format, io: &mut Io<'_>) -> Result<bool, Error> {
+fn print_page(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
+    let format = args.format;
     if let Some(name) = query.trim().strip_prefix(SHIPPED) {
         match format {
             Format::Text => print_shipped(name, io)?,
@@ -77,7 +78,12 @@ fn print_page(query: &str, format: Format, io: &mut Io<'_>) -> Result<bool, Erro
     } else if let Some(rule) = rule_in(query) {
         match format {
             Format::Json => write_json(&ExplainV1::rule(query, rule), io.out)?,
-            Format::Text => render::page::render(rule, io.out)?,
+            Format::Text => {
+                render::page::render(rule, io.out)?;
+                if args.verbose {
+                    render::page::source_ids(rule, io.out)?;
+                }
+            }
         }
     } else if let Some(source) = Source::named(query.trim()) {
         match format {
@@ -121,7 +127,12 @@ fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<
                 render::message::in_log(&found, layout)?;
             }
         }
-        Format::Text => render::message::fitted(&text, &found, &mut Layout::of(io))?,
+        Format::Text => {
+            render::message::fitted(&text, &found, &mut Layout::of(io))?;
+            if args.verbose {
+                render::message::source_ids(&found, io.out)?;
+            }
+        }
     }
     if shows_logs || !found.is_empty() {
         return Ok(Exit::Ok);

@@ -14,6 +14,7 @@ use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 
 use crate::library;
+use crate::reference::citations::{self, Citation};
 use crate::reference::fidelity;
 use crate::reference::messages;
 
@@ -155,6 +156,17 @@ pub struct Source {
 }
 
 impl Source {
+    /// Returns the pages that the source comes from.
+    pub(crate) fn citations(&self) -> Vec<Citation<'static>> {
+        let claim = fidelity::claims().find(|claim| claim.id == self.id);
+        let id = match (claim, self.id.starts_with("O-")) {
+            (Some(claim), _) => claim.source_id(),
+            (None, true) => format!("observed:{}", self.id),
+            (None, false) => self.id.to_owned(),
+        };
+        citations::of(&id).unwrap_or_default()
+    }
+
     /// Returns the validation rules that cite this source.
     pub(crate) fn rules(&self) -> impl Iterator<Item = &'static Rule> {
         let names_it = |named: &&str| *named == self.id || fidelity::claim_id(named) == Some(self.id);

@@ -1,100 +1,77 @@
 //! Renders the coverage tables as Markdown.
 
-use std::fmt::Write;
+use super::{Evidence, EvidenceIndex, Statement, advice, statements, tensions};
+use crate::reference::citations::{self, Citation};
+use crate::reference::evidence_links;
 
-use super::{Evidence, EvidenceIndex, Statement, StatementKind, advice, statements, tensions};
-
-const INTRODUCTION: &str = "\
-# Coverage
-
-How callboard covers each statement of Microsoft's procedure for clustering SSIS: with a rule, a scenario, a lesson or a
-test. `callboard rules --coverage` prints this page. A1 to D1 are the steps of the procedure, and rows are those of its table
-of advantages and disadvantages. The procedure says *group* for a role, and *virtual server* for a network name.
-
-## Statements
-
-| Statement | What it says | Kind | Covered by |
-|---|---|---|---|
+const LEGEND: &str = "\
+The page has four procedures, here A to D, so B7 is step 7 of the second. Rows are those of its table of advantages and
+disadvantages. It says *group* for a role, and *virtual server* for a network name. For an id from JSON or `-v`, `#seed-059`
+after the address of this page leads to the row. `callboard rules --coverage` prints this page.
 ";
 
-const TENSIONS_HEAD: &str = "
-## Tensions
-
-Where the procedure conflicts with itself or with Windows, and what callboard does.
-
-| Tension | Conflict | What callboard does | Covered by |
-|---|---|---|---|
-";
-
-const ADVICE_HEAD: &str = "
-## Documented elsewhere, or known from practice
-
-A rule checks the facts that an estate describes. `callboard explain` has the others.
-
-| Rule | What it says | Covered by |
-|---|---|---|
-";
+/// The headings of the statements, each with the id of its first statement.
+const SECTIONS: [(&str, &str); 8] = [
+    ("seed:001", "Introduction"),
+    ("seed:013", "The same role as SQL Server, or a separate one"),
+    ("seed:029", "Configuration and clients"),
+    ("seed:045", "Procedure A: install"),
+    ("seed:048", "Procedure B: add the cluster resource"),
+    ("seed:067", "Procedure C: configure the service and the package store"),
+    ("seed:073", "Procedure D: bring the service online"),
+    ("seed:075", "Exact names"),
+];
 
 /// Returns the Markdown page that `rules --coverage` prints.
 pub fn page() -> String {
     let index = EvidenceIndex::new();
-    let mut page = INTRODUCTION.to_owned();
-    for statement in statements() {
-        for kind in statement.kinds {
-            page += &row(&index, statement, *kind);
-        }
-    }
-    page += TENSIONS_HEAD;
+    let is_covered = |statement: &&Statement| {
+        statement.kinds.iter().all(|kind| !index.of_kind(statement, *kind).is_empty())
+    };
+    let mut page = format!(
+        "# Microsoft's SSIS procedure, step by step\n\n\
+         callboard covers **{} of {} statements** of {}\nwith a rule, a scenario, a lesson or a test. In {} places the page \
+         conflicts with itself or with Windows.\n\n{LEGEND}\n\
+         ## Conflicts\n\n| Conflict | What callboard does | Source | Covered by |\n|---|---|---|---|\n",
+        statements().iter().filter(is_covered).count(),
+        statements().len(),
+        sources("seed:001"),
+        tensions().len(),
+    );
     for tension in tensions() {
-        let by = links(&index.of(tension.id));
-        let _ = writeln!(
-            page,
-            "| {} | {} | {} | {by} |",
-            id_without_prefix(tension.id),
-            tension.says,
-            tension.decided
-        );
+        page += &row(&index, tension.id, &[tension.says, tension.decided, &sources(tension.id)]);
     }
-    page += ADVICE_HEAD;
+    for statement in statements() {
+        if let Some((_, heading)) = SECTIONS.iter().find(|(first, _)| *first == statement.id) {
+            page.extend(["\n## ", *heading, "\n\n| Statement | Covered by |\n|---|---|\n"]);
+        }
+        page += &row(&index, statement.id, &[statement.says]);
+    }
+    page += "\n## Documented elsewhere, or known from practice\n\n\
+        A rule checks the facts that an estate describes. `callboard explain` has the others.\n\n\
+        | Statement | Source | Covered by |\n|---|---|---|\n";
     for advice in advice() {
-        let _ = writeln!(
-            page,
-            "| {} | {} | {} |",
-            id_without_prefix(advice.id),
-            advice.says,
-            links(&index.of(advice.id))
-        );
+        page += &row(&index, advice.id, &[advice.says, &sources(advice.id)]);
     }
     page
 }
 
-fn row(index: &EvidenceIndex, statement: &Statement, kind: StatementKind) -> String {
-    let by = links(&index.of_kind(statement, kind));
-    format!("| {} | {} | {} | {by} |\n", id_without_prefix(statement.id), statement.says, kind.name())
+fn sources(id: &str) -> String {
+    citations::merged([id]).iter().map(Citation::markdown).collect::<Vec<_>>().join(", ")
 }
 
-/// Strips the prefix, such as `seed:`, from a source id.
-fn id_without_prefix(id: &str) -> &str {
-    id.split_once(':').map_or(id, |(_, id_without_prefix)| id_without_prefix)
-}
-
-fn links(index: &[Evidence]) -> String {
-    index.iter().map(link).collect::<Vec<_>>().join(", ")
-}
-
-fn link(evidence: &Evidence) -> String {
-    match evidence {
-        Evidence::Rule(code) => format!("`{code}`"),
-        Evidence::Scenario(path) => {
-            let name = path.trim_start_matches("scenarios/").trim_end_matches(".toml");
-            format!("[{name}](../{path})")
+/// Formats a table row that has the id as its anchor and the evidence in its last cell.
+fn row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
+    let (mut links, mut files) = (Vec::new(), Vec::new());
+    for evidence in index.of(id) {
+        match evidence {
+            Evidence::Rule(code) => links.push(format!("`{code}`")),
+            Evidence::Message(id) => links.push(format!("`callboard explain {id}`")),
+            Evidence::Awaited(command) => links.push(format!("waits for `callboard {command}`")),
+            Evidence::Scenario(path) | Evidence::Lesson(path) => files.push(path),
+            Evidence::Test(_) => files.push("tests/tests/suites/manual/seed.rs".to_owned()),
         }
-        Evidence::Lesson(path) => {
-            let name = path.trim_start_matches("scenarios/lessons/").trim_end_matches(".toml");
-            format!("[lesson {name}](../{path})")
-        }
-        Evidence::Test(name) => format!("[{name}](../tests/tests/suites/manual/seed.rs)"),
-        Evidence::Message(id) => format!("`callboard explain {id}`"),
-        Evidence::Awaited(command) => format!("waits for `callboard {command}`"),
     }
+    links.extend(evidence_links::summarize(files.into_iter()));
+    format!("| <a id=\"{}\"></a>{} | {} |\n", id.replace(':', "-"), cells.join(" | "), links.join(", "))
 }

@@ -62,22 +62,23 @@ use rows;
 /// Maps rule ids to the scenarios that demonstrate them, with one `ID NAME` pair per line.
 const CONFORMANCE: &str = include_str!("conformance.txt");
 
+/// The rules under the headings of the fidelity page.
+const TOPICS: [(&str, &[Claim]); 6] = [
+    ("Nodes, heartbeats and membership", membership::CLAIMS),
+    ("Quorum", quorum::CLAIMS),
+    ("Resources, health checks and restarts", resources::CLAIMS),
+    ("Roles, failover and placement", groups::CLAIMS),
+    ("Dependencies, checkpoints and resource types", types::CLAIMS),
+    ("Availability groups", availability_groups::CLAIMS),
+];
+
 /// Returns every clustering rule, grouped by topic.
 pub fn claims() -> impl Iterator<Item = &'static Claim> {
-    [
-        membership::CLAIMS,
-        quorum::CLAIMS,
-        resources::CLAIMS,
-        groups::CLAIMS,
-        types::CLAIMS,
-        availability_groups::CLAIMS,
-    ]
-    .into_iter()
-    .flatten()
+    TOPICS.into_iter().flat_map(|(_, claims)| claims)
 }
 
 impl RuleCoverage {
-    /// Returns the name used on the fidelity page.
+    /// Returns the name of this kind of coverage.
     pub fn name(self) -> &'static str {
         match self {
             RuleCoverage::Simulated(_) => "simulated",
@@ -103,12 +104,17 @@ impl RuleCoverage {
 /// Strips the prefix from a source such as `wsfc:W-FO-02` or `ag:AG-10`, ignoring case. Returns `None` for
 /// other sources.
 pub(crate) fn claim_id(source: &str) -> Option<&str> {
-    let (sheet, id) = source.split_once(':')?;
+    let (prefix, id) = source.split_once(':')?;
     let is_of_group = id.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("AG-"));
-    sheet.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
+    prefix.eq_ignore_ascii_case(if is_of_group { "ag" } else { "wsfc" }).then_some(id)
 }
 
 impl Claim {
+    /// Returns the id with its prefix, as rules and records cite it: `wsfc:W-FO-02` or `ag:AG-10`.
+    pub fn source_id(&self) -> String {
+        format!("{}:{}", if self.id.starts_with("AG-") { "ag" } else { "wsfc" }, self.id)
+    }
+
     /// Returns the scenarios and tests that demonstrate the rule, including those in `conformance.txt`.
     pub fn evidence(&self) -> impl Iterator<Item = &'static str> {
         let shows = |line: &&'static str| line.split_whitespace().next() == Some(self.id);

@@ -1,86 +1,70 @@
-//! Renders the clustering rules and the assumptions as Markdown.
+//! Renders the clustering rules as Markdown: the totals, the gaps, then a table for each topic.
 
-use std::fmt::Write;
+use std::collections::BTreeMap;
 
-use callboard_sim::model::assumptions::{AllowedValues, AssumptionInfo, KNOBS};
+use super::{Claim, RuleCoverage, TOPICS, claims};
+use crate::reference::citations::{self, Citation};
+use crate::reference::evidence_links;
 
-use super::{Claim, RuleCoverage, claims};
+const LEGEND: &str = "\
+A grade says how reliable a rule is: *documented* by Microsoft, *observed* on real systems, *derived* from documented rules,
+*secondary* (from books and the community), or *assumed*. You can change most [assumptions](assumptions.md). Years are
+releases of Windows Server, and other numbers in parentheses are event IDs.
 
-const INTRODUCTION: &str = "\
-# Fidelity
-
-How callboard covers each rule of Windows Server Failover Clustering (W-) and of SQL Server availability groups (AG-).
-`callboard rules --fidelity` prints this page.
-
-* **simulated**: the simulation follows the rule. The listed scenarios and tests show it.
-* **checked**: `callboard validate` reports files that break the rule.
-* **carried**: callboard knows the rule or accepts the setting, but it has no effect on a run.
-* **out of scope**: callboard does not cover the rule.
-
-The grade says how reliable the rule is: *documented* by Microsoft, *secondary* (from books and the community), *observed* on real systems, *derived*
-from documented rules, or *assumed*. Years are releases of Windows Server, and other numbers in parentheses are event IDs.
-
-## Rules
-
-| Rule | Grade | What it says | Coverage | Shown by, or why not |
-|---|---|---|---|---|
-";
-
-const ASSUMPTIONS_HEAD: &str = "
-## Assumptions
-
-Where Microsoft's documentation is missing or contradictory, callboard makes an assumption. You can change it in
-`[assumptions]` of an estate. A run lists the assumptions that it used.
-
-| Assumption | Default | Rule | What it decides |
-|---|---|---|---|
+Each row names its main source. For an id from JSON or `-v`, `callboard explain wsfc:W-NODE-06` lists all sources, and
+`#W-NODE-06` after the address of this page leads to the row. `callboard rules --fidelity` prints this page.
 ";
 
 /// Returns the Markdown page that `rules --fidelity` prints.
 pub fn page() -> String {
-    let rows = claims().map(row);
-    let assumptions = KNOBS.iter().map(assumption_row);
-    std::iter::once(INTRODUCTION.to_owned())
-        .chain(rows)
-        .chain([ASSUMPTIONS_HEAD.to_owned()])
-        .chain(assumptions)
-        .collect()
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for claim in claims() {
+        *counts.entry(claim.fate.name()).or_default() += 1;
+    }
+    let [simulated, checked, carried, left_out] = [
+        RuleCoverage::Simulated(&[]),
+        RuleCoverage::Checked(&[]),
+        RuleCoverage::Carried(""),
+        RuleCoverage::OutOfScope(""),
+    ]
+    .map(|coverage| counts.get(coverage.name()).copied().unwrap_or_default());
+    let mut page = format!(
+        "# What callboard simulates of Windows clustering\n\n\
+         **{simulated} of {} rules** of Windows clustering and SQL Server availability groups are simulated. {checked} are \
+         checked in your files,\n{carried} are known and have no effect on a run, and {left_out} are left out.\n\n{LEGEND}\n\
+         ## Without effect, or left out\n\n| Rule | Source | Why |\n|---|---|---|\n",
+        claims().count()
+    );
+    page.extend(claims().filter(|claim| !claim.fate.needs_evidence()).map(row));
+    for (topic, claims) in TOPICS {
+        page.extend(["\n## ", topic, "\n\n| Rule | Source | Shown by |\n|---|---|---|\n"]);
+        page.extend(claims.iter().filter(|claim| claim.fate.needs_evidence()).map(row));
+    }
+    page
 }
 
 fn row(claim: &Claim) -> String {
-    let why = match claim.fate {
-        RuleCoverage::Carried(why) | RuleCoverage::OutOfScope(why) => why.to_owned(),
-        RuleCoverage::Simulated(_) | RuleCoverage::Checked(_) => shown_by(claim),
+    let coverage = match claim.fate {
+        RuleCoverage::Simulated(_) => shown_by(claim),
+        RuleCoverage::Checked(_) => format!("checked, not simulated: {}", shown_by(claim)),
+        RuleCoverage::Carried(why) => format!("no effect: {why}"),
+        RuleCoverage::OutOfScope(why) => format!("left out: {why}"),
     };
-    let (id, grade) = (claim.id, claim.grade.name());
-    format!("| {id} | {grade} | {} | {} | {why} |\n", claim.statement, claim.fate.name())
+    let pages = citations::of(&claim.source_id()).unwrap_or_default();
+    let source = pages.first().map(Citation::markdown).map(|page| format!(": {page}")).unwrap_or_default();
+    format!(
+        "| <a id=\"{}\"></a>{} | {}{source} | {coverage} |\n",
+        claim.id,
+        claim.statement,
+        claim.grade.name()
+    )
 }
 
 fn shown_by(claim: &Claim) -> String {
-    let mut text = String::new();
-    for link in claim.codes().map(code_link).chain(claim.evidence().map(evidence_link)) {
-        let separator = if text.is_empty() { "" } else { ", " };
-        let _ = write!(text, "{separator}{link}");
-    }
-    text
-}
-
-fn code_link(code: &str) -> String {
-    format!("`{code}`")
-}
-
-fn evidence_link(evidence: &str) -> String {
-    match evidence.split_once("::") {
-        Some((file, test)) => format!("[{test}](../{file})"),
-        None => format!("[{evidence}](../scenarios/{evidence}.toml)"),
-    }
-}
-
-fn assumption_row(assumption: &AssumptionInfo) -> String {
-    let default = match assumption.domain {
-        AllowedValues::Words(words) => words[0].to_owned(),
-        AllowedValues::Time(default) => default.to_string(),
-    };
-    let rule = super::claim_id(assumption.rule).unwrap_or(assumption.rule);
-    format!("| `{}` | `{default}` | {rule} | {} |\n", assumption.name, assumption.meaning)
+    let files = claim.evidence().map(|evidence| match evidence.split_once("::") {
+        Some((file, _)) => file.to_owned(),
+        None => format!("scenarios/{evidence}.toml"),
+    });
+    let codes = claim.codes().map(|code| format!("`{code}`"));
+    codes.chain(evidence_links::summarize(files)).collect::<Vec<_>>().join(", ")
 }

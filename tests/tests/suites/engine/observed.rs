@@ -59,13 +59,19 @@ fn the_page_lists_every_observation() {
     rows.sort();
     assert!((1..).zip(&rows).all(|(number, (id, _))| *id == format!("O-{number:03}")));
     assert!(agree * 100 >= judged * 95 && read("README.md").contains(&format!("| {agree} of {judged} |")));
-    let rows: String = rows.into_iter().map(|(_, row)| row).collect();
+    let (agreeing, others): (Vec<String>, Vec<String>) =
+        rows.into_iter().map(|(_, row)| row).partition(|row| row.contains("| agrees |"));
+    let table = |rows: Vec<String>| {
+        format!("| | What was seen | callboard | Note |\n|---|---|---|---|\n{}", rows.concat())
+    };
     assert_fresh(
         "docs/observed.md",
         &format!(
             "# callboard and real clusters\n\n<!-- Generated from scenarios/observed by tests/tests/suites/engine/observed.rs. -->\n\n\
              callboard agrees with **{agree} of {judged}** published observations that can be judged.\n\n{ABOUT}\n\n\
-             | | What was seen | callboard | Note |\n|---|---|---|---|\n{rows}"
+             ## Different, or not judged\n\n{}\n## In agreement\n\n{}",
+            table(others),
+            table(agreeing)
         ),
     );
 }

@@ -1,4 +1,4 @@
-//! `choose()` of `wsfc.md` section 9.1 against a second reading of it, for every small case.
+//! Compares the choice of an owner node (`wsfc:W-PLC-01` and following) with a second implementation, for every small case.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -72,7 +72,7 @@ struct Case {
     cause: MoveCause,
 }
 
-/// The sheet's pseudo-code, word for word: the order, how many of it are drawn from, whether all are forbidden.
+/// Returns the candidates in order, how many of them a random choice draws from, and whether all are forbidden.
 fn naive(case: Case) -> (Vec<usize>, usize, bool) {
     let mut list = case.preferred.to_vec();
     list.extend((0..NODES).filter(|index| !case.preferred.contains(index)));

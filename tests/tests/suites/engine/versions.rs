@@ -1,4 +1,4 @@
-//! Section 16 of the WSFC sheet, column by column: each feature is there in exactly the releases that have it.
+//! Each clustering feature exists in exactly the releases of Windows Server that have it.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 

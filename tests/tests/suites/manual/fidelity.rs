@@ -1,4 +1,4 @@
-//! `docs/fidelity.md` is fresh, leaves no rule of the WSFC sheet out, and names only evidence that exists.
+//! `docs/fidelity.md` is fresh, leaves no clustering rule out, and names only evidence that exists.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 

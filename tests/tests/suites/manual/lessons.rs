@@ -80,7 +80,7 @@ fn every_lesson_plays_and_every_answer_agrees_with_its_run() {
             assert!(text.contains(&flat(&came.because)), "{name}: {}", came.because);
             assert!(!came.timeline.is_empty(), "{name}: {}", question.text);
         }
-        assert!(said.out.lines().all(|line| line.chars().count() <= 100), "{name}");
+        assert!(said.out.lines().all(|line| fits(line, 100)), "{name}");
     }
 }
 
@@ -124,6 +124,11 @@ fn the_double_hop_defines_each_term_before_it_uses_it_and_begins_without_ssis() 
     assert_eq!(text.split_once("SSIS").unwrap().0.matches("Question:").count(), 4);
 }
 
+/// A web address stands alone on its line, and is never wrapped.
+fn fits(line: &str, width: usize) -> bool {
+    line.chars().count() <= width || line.trim_start().starts_with("https://")
+}
+
 #[test]
 fn a_lesson_fits_a_terminal_of_80_by_24() {
     for name in lessons::names() {
@@ -131,7 +136,7 @@ fn a_lesson_fits_a_terminal_of_80_by_24() {
         assert!(said.out.ends_with(" correct.\n") && !said.out.contains("Lesson stopped"), "{}", said.out);
         // Nothing echoes the line break that ends each reply here.
         let screen = said.out.replace("(q to quit): ", "(q to quit):\n");
-        assert_eq!(screen.lines().find(|line| line.chars().count() > 80), None, "{name}");
+        assert_eq!(screen.lines().find(|line| !fits(line, 80)), None, "{name}");
         let unanswered = said.out.split("(q to quit): ").filter(|page| !page.contains("+--"));
         let tallest = unanswered.map(|page| page.lines().count()).max().unwrap();
         assert!(name != "double-hop" || tallest <= 24, "{tallest} lines without a pause");

@@ -1,6 +1,7 @@
 //! The manual, the generated evidence pages and the lessons.
 
 mod assumptions_page;
+mod citations;
 mod commands;
 mod coverage;
 mod examples;
@@ -8,5 +9,6 @@ mod fidelity;
 mod keys_page;
 mod lessons;
 mod library_page;
+mod overview;
 mod pages;
 mod seed;

@@ -25,11 +25,11 @@ fn seed_003_its_technology_and_its_kind_of_topic_are_shown() {
 
 #[test]
 fn seed_004_a_page_names_the_asset_and_its_statements() {
-    let page = said(&["explain", "SSIS002"]);
+    let page = said(&["explain", "SSIS002", "-v"]);
     let seed = page.lines().find(|line| line.starts_with("seed ")).unwrap();
     assert!(seed.contains("367835aa-9855-4791-a989-b3d08402ad4c"), "{seed}");
-    assert!(seed.contains("009"), "{seed}");
-    let of_the_cluster = said(&["explain", "CLU012"]);
+    assert!(page.contains("seed:009"), "{page}");
+    let of_the_cluster = said(&["explain", "CLU012", "-v"]);
     assert!(!of_the_cluster.contains("367835aa"), "a rule that does not come from the page does not say so");
 }
 

@@ -56,8 +56,10 @@ fn strings(source: &str) -> String {
 /// The help of a command and of those below it.
 fn help(command: &[&str]) -> String {
     let text = callboard(&[command, &["--help"]].concat()).out;
-    let listed =
-        text.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
+    let is_list = |part: &&str| {
+        part.lines().next().is_some_and(|first| first.ends_with(':') && first.contains("ommands"))
+    };
+    let listed = text.split("\n\n").filter(is_list).flat_map(|part| part.lines().skip(1));
     let names =
         listed.filter_map(|line| line[2..].split(' ').next()).filter(|name| !["", "help"].contains(name));
     let below: String = names.map(|name| help(&[command, &[name]].concat())).collect();

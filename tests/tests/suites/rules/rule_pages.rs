@@ -104,9 +104,5 @@ fn every_page_has_what_a_reader_looks_for() {
         }
         assert!(exempt || rule.page.contains("```powershell"), "{} shows no PowerShell", rule.code);
         assert!(exempt || rule.page.contains("**See the harm.**"), "{} names no scenario", rule.code);
-        for source in rule.sources {
-            assert!(rule.page.contains(source), "{}'s page does not name its source {source}", rule.code);
-        }
-        assert!(rule.page.contains(rule.grade.name()), "{}'s page does not name its grade", rule.code);
     }
 }

@@ -8,6 +8,8 @@ callboard explain WSFC:w-disk-01
 #>
 #> grade     documented
 #>
+#> sources   How the Cluster service reserves a disk and brings it online: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/cluster-service-reserves-brings-disk
+#>
 #> rules
 #>   CLU027   SQL Server should depend on the disks of its databases
 callboard explain TENSION:t4
@@ -17,12 +19,18 @@ callboard explain TENSION:t4
 #>
 #> decided   SSIS018 reports that the change is lost; you can still simulate that order
 #>
+#> sources   Integration Services (SSIS) in a Cluster (procedure 2, step 9): https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster
+#>           Integration Services (SSIS) in a Cluster (procedure 3, step 5): https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster
+#>           Failover Cluster API: Checkpointing: https://learn.microsoft.com/previous-versions/windows/desktop/mscs/checkpointing
+#>
 #> rules
 #>   SSIS018  the registry checkpoint and every node must have the same configuration path
 callboard explain seed:001
 #> seed:001
 #>
 #> The page's title.
+#>
+#> sources   Integration Services (SSIS) in a Cluster: https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster
 
 ## Advice with a message of its own shows the cause and the fix
 callboard explain ssis:D-10 | cut -c1-100
@@ -32,6 +40,9 @@ callboard explain ssis:D-10 | cut -c1-100
 #>
 #> cause     Another version of Management Studio looks for a service that is not installed. It fails w
 #> fix       Use the version of Management Studio that matches the SQL Server release of the SSIS servi
+#>
+#> sources   Integration Services Service (SSIS Service): https://learn.microsoft.com/sql/integration-s
+#>           Azure self-help for SQL Server virtual machines: Issue in SSIS Service
 
 ## A rule's code inside a message counts only when the message is unknown
 callboard explain 'what about SSIS006 here' | head -1

@@ -1,0 +1,30 @@
+//! Markdown links from the pages in `docs/` to the scenarios, lessons and tests that show a rule.
+
+use crate::text::plural;
+
+/// Returns one link for each kind of file, such as "9 scenarios". Paths are relative to the repository.
+///
+/// Several scenarios or lessons are linked by the folder that holds most of them.
+pub(super) fn summarize(paths: impl Iterator<Item = String>) -> Vec<String> {
+    let mut kinds: [(&str, Vec<String>); 3] = ["scenario", "lesson", "test"].map(|kind| (kind, Vec::new()));
+    for path in paths {
+        let kind = match path.strip_prefix("scenarios/") {
+            Some(rest) => usize::from(rest.starts_with("lessons/")),
+            None => 2,
+        };
+        kinds[kind].1.push(path);
+    }
+    let link = |(kind, paths): &(&str, Vec<String>)| {
+        Some(format!("[{}](../{})", plural(paths.len(), kind), target(paths)?))
+    };
+    kinds.iter().filter_map(link).collect()
+}
+
+fn target(paths: &[String]) -> Option<&str> {
+    let first = paths.first()?;
+    if paths.iter().all(|path| path == first) {
+        return Some(first);
+    }
+    let folders = || paths.iter().filter_map(|path| Some(path.rsplit_once('/')?.0));
+    folders().max_by_key(|folder| folders().filter(|other| other == folder).count())
+}
