@@ -17,7 +17,7 @@ use crate::text::phrases::{duration, host, name};
 
 const MAX_ROWS: usize = 16;
 
-/// Also adds to each candidate of the result what a simulated move to it shows.
+/// Builds the answer of `explain placement`, and adds the outcome of a simulated move to each candidate node.
 pub(crate) fn of_placement(
     path: &str,
     estate: &Estate,
@@ -85,14 +85,14 @@ fn problem(estate: &Estate, own: &Effects) -> Option<String> {
     })
 }
 
-/// The unread facts of an assessment that decide for a role, or for the whole cluster.
+/// The missing facts on which the outcome for a role, or for the whole cluster, depends.
 fn unread_of(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) -> Vec<Unread> {
     let matters =
         |one: &Unread| one.fact.role(estate).is_none_or(|of| Some(of) == role || estate.groups[of].core);
     assessment.unread.iter().copied().filter(matters).collect()
 }
 
-/// The random choice or the unread facts that decide for a role, or for the whole cluster, as a clause.
+/// Describes, as a clause, the random choice or the missing facts on which that outcome depends.
 fn doubt(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) -> Option<String> {
     let chance = assessment.chance.as_ref().filter(|chance| {
         chance.site == Site::TieBreakerVote || role.is_some_and(|role| chance.roles.contains(&role))

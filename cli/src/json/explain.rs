@@ -14,12 +14,14 @@ use crate::reference::messages::{Code, Entry};
 pub struct ExplainV1 {
     /// `explain/1`.
     schema: &'static str,
-    /// What was asked; empty for a list of everything.
+    /// The text that was searched for; for a log, the arguments. Empty with `--list`.
     query: String,
     /// The rule whose code was asked for.
     rule: Option<RulePageV1>,
-    /// What is known of a message or code, the best match first.
+    /// The known messages and codes in the query, the best match first.
     matches: Vec<MatchV1>,
+    /// If nothing matches, entries that resemble the query. They may be unrelated.
+    guesses: Vec<GuessV1>,
     /// The source whose id was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<SourceV1>,
@@ -33,11 +35,11 @@ pub struct ExplainV1 {
 struct SourceV1 {
     /// Its id.
     id: &'static str,
-    /// What it says.
+    /// The statement.
     says: &'static str,
-    /// What callboard does where sources disagree.
+    /// The decision of callboard where sources disagree.
     decided: Option<&'static str>,
-    /// How far to trust it.
+    /// The reliability, such as `documented` or `derived`.
     grade: Option<&'static str>,
     /// The rules that name it.
     rules: Vec<RuleLineV1>,
@@ -48,43 +50,56 @@ struct SourceV1 {
 struct RulePageV1 {
     /// Its code.
     code: &'static str,
-    /// The bad pattern.
+    /// The name of the mistake that the rule finds.
     name: &'static str,
     /// Its usual severity.
     severity: &'static str,
-    /// One line.
+    /// The meaning, in one line.
     summary: &'static str,
     /// The page, as Markdown.
     page: &'static str,
-    /// Where it comes from.
+    /// The web addresses or statements on which it rests.
     sources: &'static [&'static str],
-    /// How far to trust it.
+    /// The reliability, such as `documented` or `derived`.
     grade: &'static str,
 }
 
 /// A message or code that is known.
 #[derive(Debug, Serialize, JsonSchema)]
 struct MatchV1 {
-    /// What it is called.
+    /// The unique name.
     id: &'static str,
-    /// One line.
+    /// The meaning, in one line.
     title: &'static str,
     /// The texts that people see; `%1` stands for any text.
     texts: &'static [&'static str],
     /// Its numbers and names.
     codes: Vec<CodeV1>,
-    /// Why it appears.
+    /// The reasons why the message appears.
     cause: &'static str,
     /// The rules that find the cause in files.
     rules: Vec<RuleLineV1>,
-    /// What to do.
+    /// The remedy.
     fix: &'static str,
-    /// Commands for it.
+    /// A command to run first, with placeholders in capitals.
+    check: Option<&'static str>,
+    /// A command that simulates the fault.
+    rehearse: Option<&'static str>,
+    /// Commands that inspect or fix the cause.
     powershell: &'static [&'static str],
-    /// Where it comes from.
+    /// The web addresses or statements on which it rests.
     sources: &'static [&'static str],
-    /// How far to trust it.
+    /// The reliability, such as `documented` or `derived`.
     grade: &'static str,
+}
+
+/// An entry that resembles the query.
+#[derive(Debug, Serialize, JsonSchema)]
+struct GuessV1 {
+    /// The name by which `explain` shows the entry.
+    id: &'static str,
+    /// The meaning, in one line.
+    title: &'static str,
 }
 
 /// A number or name of a message.
@@ -92,9 +107,9 @@ struct MatchV1 {
 struct CodeV1 {
     /// `event`, `hresult`, `ntstatus`, `win32`, `sql`, `kerberos`, `bugcheck` or `name`.
     kind: &'static str,
-    /// As people write it.
+    /// The value in its usual notation.
     value: String,
-    /// Who logs it, of an event.
+    /// The source of an event.
     source: Option<&'static str>,
 }
 
@@ -103,17 +118,17 @@ struct CodeV1 {
 struct RuleLineV1 {
     /// Its code.
     code: &'static str,
-    /// What it checks.
+    /// The condition that the rule checks.
     summary: &'static str,
 }
 
 impl ExplainV1 {
-    /// A rule was asked for.
+    /// The result for a rule.
     pub fn rule(query: &str, rule: &'static Rule) -> ExplainV1 {
         ExplainV1 { rule: Some(page(rule)), ..ExplainV1::matches(query, []) }
     }
 
-    /// A source was.
+    /// The result for a source.
     pub fn source(query: &str, source: &Source) -> ExplainV1 {
         let rules =
             source.rules().map(|rule| RuleLineV1 { code: rule.code, summary: rule.summary }).collect();
@@ -127,17 +142,24 @@ impl ExplainV1 {
         ExplainV1 { source: Some(source), ..ExplainV1::matches(query, []) }
     }
 
-    /// A message was.
+    /// The result for a message or a code.
     pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
-        let matches = entries.into_iter().map(of_entry).collect();
+        let matches = entries.into_iter().map(entry_match).collect();
         ExplainV1 {
             schema: "explain/1",
             query: query.to_owned(),
             rule: None,
             matches,
+            guesses: Vec::new(),
             source: None,
             logs: None,
         }
+    }
+
+    /// Adds the entries that only resemble the query.
+    pub(crate) fn with_guesses(self, entries: &[&Entry]) -> ExplainV1 {
+        let guesses = entries.iter().map(|entry| GuessV1 { id: entry.id, title: entry.title }).collect();
+        ExplainV1 { guesses, ..self }
     }
 
     /// Adds the incidents of a log.
@@ -158,22 +180,24 @@ fn page(rule: &'static Rule) -> RulePageV1 {
     }
 }
 
-fn of_entry(entry: &'static Entry) -> MatchV1 {
+fn entry_match(entry: &'static Entry) -> MatchV1 {
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
     MatchV1 {
         id: entry.id,
         title: entry.title,
         texts: entry.texts,
-        codes: entry.codes.iter().map(|code| of_code(*code)).collect(),
+        codes: entry.codes.iter().map(|code| code_value(*code)).collect(),
         cause: entry.cause,
         rules: rules.map(|rule| RuleLineV1 { code: rule.code, summary: rule.summary }).collect(),
         fix: entry.fix,
+        check: Some(entry.check).filter(|command| !command.is_empty()),
+        rehearse: Some(entry.rehearse).filter(|command| !command.is_empty()),
         powershell: entry.powershell,
         sources: entry.sources,
         grade: entry.grade.name(),
     }
 }
 
-fn of_code(code: Code) -> CodeV1 {
+fn code_value(code: Code) -> CodeV1 {
     CodeV1 { kind: code.kind(), value: code.value(), source: code.source() }
 }

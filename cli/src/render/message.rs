@@ -1,30 +1,64 @@
-//! What is known of a message: the cause and the fix, then its texts and rules.
+//! Known messages as text: the cause and the fix, then the texts, codes, rules and sources.
 
 use std::io::{self, Write};
 
 use callboard_validator::rules::by_code;
 
 use super::layout::Layout;
+use crate::reference::messages::find::Lookup;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::reference::{ABOUT_COMMANDS, citations};
+use crate::text::phrases::cut;
 use crate::text::{plural, printable};
 use clap::builder::styling::Style;
 
 /// The column at which everything beside a label begins.
 const MARGIN: usize = 10;
 
-/// Shows the entries that answer, the best first.
+/// A page quotes at most this many texts, each cut to this length.
+const MAX_TEXTS: usize = 6;
+const MAX_TEXT_LENGTH: usize = 200;
+
+/// Prints the entries that explain a query, the best first.
 pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
-    fitted(query, entries, &mut Layout::plain(out))
+    pages(query, entries, &mut Layout::plain(out))
 }
 
-/// The same in the width of a terminal.
-pub(crate) fn fitted(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+/// Prints the result of a search: its matches, the possible contexts of its one message, or its guesses.
+pub(crate) fn lookup(query: &str, found: &Lookup, layout: &mut Layout<'_>) -> io::Result<()> {
+    match found.matches.split_first() {
+        Some((general, _)) if found.lacks_context => {
+            let (contexts, others): (Vec<&Entry>, Vec<&Entry>) =
+                found.matches.iter().partition(|entry| entry.refines.contains(&general.id));
+            pages(query, &others, layout)?;
+            titles(
+                "\nIn a known context the answer is more exact. Give one of these ids to `callboard explain`:",
+                &contexts,
+                layout,
+            )
+        }
+        Some(_) => pages(query, &found.matches, layout),
+        None => titles(
+            "No known message matches. These are only guesses, and may be unrelated:",
+            &found.guesses,
+            layout,
+        ),
+    }
+}
+
+fn titles(heading: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
+    if !entries.is_empty() {
+        writeln!(layout.out, "{heading}")?;
+    }
+    entries.iter().try_for_each(|entry| writeln!(layout.out, "{} · {}", entry.id, entry.title))
+}
+
+fn pages(query: &str, entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<()> {
     if entries.len() > 1 {
-        let asked = query.lines().next().unwrap_or_default();
-        let more = if asked.len() < query.trim_end().len() { " ..." } else { "" };
+        let asked = query.trim().lines().next().unwrap_or_default();
+        let more = if asked.len() < query.trim().len() { " ..." } else { "" };
         let count = plural(entries.len(), "answer");
-        writeln!(layout.out, "{count} to `{}{more}`, the most likely first\n", printable(asked))?;
+        writeln!(layout.out, "{count} to `{}{more}`, the most likely first\n", cut(&printable(asked), 60))?;
     }
     for (position, entry) in entries.iter().enumerate() {
         if position > 0 {
@@ -41,13 +75,13 @@ pub(crate) fn in_log(entries: &[&Entry], layout: &mut Layout<'_>) -> io::Result<
     writeln!(layout.out, "\nKnown messages in these lines:\n\n{} · {}", best.id, best.title)?;
     labeled("cause", [best.cause.to_owned()], layout)?;
     labeled("fix", [best.fix.to_owned()], layout)?;
-    others.iter().try_for_each(|entry| writeln!(layout.out, "{} · {}", entry.id, entry.title))
+    titles("\nAlso:", others, layout)
 }
 
 fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
     writeln!(layout.out, "{} · {}\n", entry.id, entry.title)?;
     cause_and_fix(entry, layout)?;
-    labeled("message", entry.texts.iter().map(|text| (*text).to_owned()), layout)?;
+    labeled("message", entry.texts.iter().take(MAX_TEXTS).map(|text| cut(text, MAX_TEXT_LENGTH)), layout)?;
     let codes: Vec<String> = entry.codes.iter().map(|code| spelled(*code)).collect();
     labeled("codes", (!codes.is_empty()).then(|| codes.join(", ")), layout)?;
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
@@ -58,10 +92,15 @@ fn entry_page(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
     labeled("sources", [format!("{pages} ({})", entry.grade.name())], layout)
 }
 
-/// The answer, then its commands. These are never wrapped, so that they can be pasted.
+/// Prints the cause, the fix and their commands. Commands are never wrapped, so that they can be pasted.
 pub(super) fn cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Result<()> {
     labeled("cause", [entry.cause.to_owned()], layout)?;
     labeled("fix", [entry.fix.to_owned()], layout)?;
+    for (label, command) in [("check", entry.check), ("rehearse", entry.rehearse)] {
+        if !command.is_empty() {
+            writeln!(layout.out, "{label:MARGIN$}{command}")?;
+        }
+    }
     for block in entry.powershell {
         let mut lines = block.lines();
         writeln!(layout.out)?;
@@ -77,7 +116,7 @@ pub(super) fn cause_and_fix(entry: &Entry, layout: &mut Layout<'_>) -> io::Resul
     Ok(())
 }
 
-/// A code as a person would say it.
+/// Names a code with its kind, such as "event 1069 of FailoverClustering".
 fn spelled(code: Code) -> String {
     let value = code.value();
     match code {
@@ -90,7 +129,7 @@ fn spelled(code: Code) -> String {
     }
 }
 
-/// Paragraphs beside a label on the first line.
+/// Prints paragraphs, with a label before the first line.
 fn labeled(
     mut label: &str,
     paragraphs: impl IntoIterator<Item = String>,
@@ -104,11 +143,11 @@ fn labeled(
     Ok(())
 }
 
-/// Every entry, a line each.
+/// Prints one line for each entry.
 pub fn list(out: &mut dyn Write) -> io::Result<()> {
     for (section, entries) in SECTIONS {
         for entry in entries {
-            writeln!(out, "{section:9} {:29} {}", entry.id, entry.title)?;
+            writeln!(out, "{section:9} {:32} {}", entry.id, entry.title)?;
         }
     }
     Ok(())

@@ -17,7 +17,8 @@ use crate::json::explain::ExplainV1;
 use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
-use crate::reference::messages::{entries, find::find};
+use crate::reference::messages::entries;
+use crate::reference::messages::find::{Lookup, find, look_up};
 use crate::render;
 use crate::render::incident::LogView;
 use crate::render::layout::Layout;
@@ -109,35 +110,38 @@ fn print_shipped(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 fn messages_and_incidents(input: Input, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
     let Input { text, logs, files } = input;
-    let found = if is_log && text.len() > MAX_SEARCHED_LOG_BYTES { Vec::new() } else { find(&text) };
+    let missing_file = input::missing_file(&args.words);
+    let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
+    let found = if is_too_long || missing_file.is_some() { Lookup::default() } else { look_up(&text) };
     let logs = answer::incident::describe(&logs.diagnose(), &files);
     let has_incidents = !logs.incidents.is_empty();
-    let shows_logs = is_log || found.is_empty() && has_incidents;
+    let shows_logs = is_log || found.matches.is_empty() && has_incidents;
     match args.format {
         Format::Json => {
             let query = if is_log { args.words.join(" ") } else { text.clone() };
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let result = ExplainV1::matches(&query, found.iter().copied());
+            let result =
+                ExplainV1::matches(&query, found.matches.iter().copied()).with_guesses(&found.guesses);
             write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
         }
         Format::Text if shows_logs => {
             let layout = &mut Layout::of(io);
             LogView { is_verbose: args.verbose, has_several_files: files.len() > 1 }.render(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
-                render::message::in_log(&found, layout)?;
+                render::message::in_log(&found.matches, layout)?;
             }
         }
         Format::Text => {
-            render::message::fitted(&text, &found, &mut Layout::of(io))?;
+            render::message::lookup(&text, &found, &mut Layout::of(io))?;
             if args.verbose {
-                render::message::source_ids(&found, io.out)?;
+                render::message::source_ids(&found.matches, io.out)?;
             }
         }
     }
-    if shows_logs || !found.is_empty() {
+    if shows_logs || !found.matches.is_empty() {
         return Ok(Exit::Ok);
     }
-    Err(input::missing_file(&args.words).unwrap_or(Error::NothingKnown { asked: text }))
+    Err(missing_file.unwrap_or(Error::NothingKnown { asked: text }))
 }
 
 /// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard printed.

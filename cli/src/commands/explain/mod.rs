@@ -1,4 +1,4 @@
-//! `explain`.
+//! The `explain` command and its subcommands.
 
 pub mod code_or_message;
 mod input;
@@ -42,7 +42,7 @@ enum Topic {
     State(state::Args),
 }
 
-/// Explains what was asked.
+/// Runs the subcommand, or explains the text or files of the command line.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match &args.of {
         Some(Topic::Placement(args)) => placement::run(args, io),

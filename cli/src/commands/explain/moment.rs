@@ -1,4 +1,4 @@
-//! What `explain placement` and `explain state` look at: an estate, what is done to it first, and a moment.
+//! The input of `explain placement` and `explain state`: an estate, the steps to simulate first, and a time.
 
 use std::path::PathBuf;
 
@@ -19,13 +19,13 @@ use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 
-/// An estate at a moment.
+/// The arguments that both subcommands share.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
-    /// The name of what to explain
+    /// The name of the node, role or resource
     pub(super) name: String,
     #[command(flatten)]
     then: FollowingVerbs,
@@ -37,7 +37,7 @@ pub struct Args {
     seed: Option<u64>,
 }
 
-/// The simulation up to the moment.
+/// The simulation, run up to the time that is to be explained.
 pub(super) struct Moment {
     pub(super) path: String,
     chain: Chain,
@@ -57,7 +57,7 @@ impl Moment {
         Ok(Moment { path: estate, chain, played, seed: args.seed, report })
     }
 
-    /// The meaning of the steps up to the moment.
+    /// Assesses the steps that were simulated.
     pub(super) fn assess(&mut self) -> Assessment {
         what_if::assess(&mut self.chain, &self.played, self.seed, &self.report, true)
     }
@@ -73,7 +73,7 @@ impl Moment {
         }
     }
 
-    /// The estate in force.
+    /// The estate, with the changes that the steps made.
     pub(super) fn estate(&self) -> &Estate {
         self.chain.scenario.in_force(self.world().estate)
     }
@@ -82,7 +82,7 @@ impl Moment {
         &self.played.run.last
     }
 
-    /// The moment: the one that was asked for, or the last at which anything happened.
+    /// The time given with `--at`, or else that of the last event.
     pub(super) fn at_ms(&self) -> u64 {
         match self.chain.ends {
             Ends::AtHorizon => self.chain.scenario.horizon.0,
@@ -91,7 +91,7 @@ impl Moment {
     }
 }
 
-/// Nothing has that name.
+/// Builds the error for a name that the estate does not have.
 pub(super) fn unknown<'a>(
     kind: &'static str,
     name: &str,

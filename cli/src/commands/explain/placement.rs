@@ -31,7 +31,7 @@ pub struct Args {
     view: View,
 }
 
-/// Why a group changes its owner.
+/// The reason why a role must change its owner node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 enum Cause {
     /// Its owner is lost.
@@ -56,7 +56,7 @@ impl From<Cause> for MoveCause {
     }
 }
 
-/// Simulates, asks which node is chosen, shows.
+/// Simulates the steps, and prints which node would take over the role.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let moment = Moment::of(&args.of, io)?;
     let (estate, name) = (moment.estate(), &args.of.name);

@@ -28,7 +28,7 @@ pub struct Args {
     view: View,
 }
 
-/// Simulates, looks, shows. Of several things with one name, all.
+/// Simulates the steps, and prints the state of every object that has the name.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut moment = Moment::of(&args.of, io)?;
     let assessment = moment.assess();

@@ -1,249 +1,257 @@
-//! Numbers and symbolic names in a text.
+//! Finds error numbers, event ids and symbolic names in a query.
+//!
+//! The same number can be an event, a Win32 error and an error of SQL Server, or just a port or a thread. The words
+//! around it decide.
 
-use callboard_validator::syntax::nearest::nearest;
+use std::collections::BTreeSet;
 
-use super::words::Word;
-use super::{Code, Entry, entries};
+use super::words::{Word, key};
+use super::{Code, Entry};
 
-/// What a text says about the kind of a number beside it.
+/// Further numbers of a long paste are ignored.
+const MAX_NUMBERS: usize = 200;
+
+/// A query with at most this many words besides its numbers asks about a code.
+const MAX_SHORT_WORDS: usize = 4;
+/// An event id in a longer text needs the name of its source.
+const MAX_WORDS_WITHOUT_SOURCE: usize = 20;
+
+/// Many products use smaller error numbers and event ids.
+const MIN_DISTINCTIVE_ERROR: u32 = 5_000;
+const MIN_DISTINCTIVE_EVENT: u32 = 7_000;
+/// Smaller numbers need a word such as `error`, unless they are the whole query.
+const MIN_BARE_NUMBER: u32 = 100;
+/// An HRESULT or NTSTATUS in decimal is at least this large.
+const MIN_DECIMAL_STATUS: u32 = 1 << 24;
+/// The upper half of an HRESULT that wraps a Win32 error.
+const FROM_WIN32: u32 = 0x8007_0000;
+
+/// The kind of a number, according to the words around it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Hint {
+enum Label {
     /// `event 1069`, `EventID: 274`.
     Event,
+    /// `Msg 976`, `Error: 18456, Severity: 14`.
+    Sql,
+    /// `system error 5`.
+    System,
     /// `error 1060`, `[2]`, `status 5925`.
     Error,
-    /// Nothing.
-    Bare,
+    None,
 }
 
-/// A number in a text.
+/// The evidence that a query means a code, from weakest to strongest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Confidence {
+    /// The number is there, but probably means something else.
+    Guess,
+    /// The number is called an error, and is known as an event.
+    Mislabeled,
+    Bare,
+    /// A bare number that is an event of the cluster, which is what people most often mean.
+    BareClusterEvent,
+    Labeled,
+    Name,
+    /// All 32 bits of an HRESULT or NTSTATUS.
+    FullStatus,
+}
+
 #[derive(Debug, Clone, Copy)]
 struct Number {
+    position: usize,
     value: u32,
-    hint: Hint,
-    /// Written as hexadecimal, or as a negative decimal: never an event id.
-    hexadecimal: bool,
-    /// A word about Kerberos stands beside it.
-    kerberos: bool,
+    label: Label,
+    /// Written as hexadecimal or as a large decimal, which event ids never are.
+    is_status: bool,
+    is_near_kerberos: bool,
 }
 
-/// What of a text may be a code.
-#[derive(Debug)]
+/// The possible codes in a query.
 pub(super) struct CodeQuery {
     numbers: Vec<Number>,
-    names: Vec<String>,
+    keys: BTreeSet<u64>,
+    /// The number of words that are not numbers.
+    other_words: usize,
+    mentions_cluster: bool,
+    /// Whether a known text was found in the query, which makes its numbers more likely to be known too.
+    has_known_text: bool,
 }
 
 impl CodeQuery {
-    /// Reads the words. A bare small number in a longer text (a severity, a line) is none.
-    pub(super) fn of(words: &[Word]) -> CodeQuery {
-        let mut numbers: Vec<Number> = Vec::new();
-        let mut carried = None;
-        for (at, word) in words.iter().enumerate() {
-            let Some((value, hexadecimal)) = number(word) else {
-                if !is_link(&word.text) {
-                    carried = None;
-                }
+    pub(super) fn new(words: &[Word<'_>]) -> CodeQuery {
+        let (mut numbers, mut carried, mut other_words) = (Vec::new(), None, 0);
+        for (position, word) in words.iter().enumerate() {
+            let Some((value, is_status)) = parse_number(word) else {
+                other_words += 1;
+                carried = carried.filter(|_| word.is_one_of(&["and", "or"]));
                 continue;
             };
-            let hint = hint(words, at).or(carried).unwrap_or(Hint::Bare);
-            carried = (hint != Hint::Bare).then_some(hint);
-            let kerberos = is_kerberos_beside(words, at);
-            let told = hint != Hint::Bare || kerberos || hexadecimal || words.len() == 1;
-            if told || value >= SMALLEST_BARE {
-                numbers.push(Number { value, hint, hexadecimal, kerberos });
+            // A label holds for a list such as `events 1135, 1177 and 1069`, but not for a date behind it.
+            carried =
+                label(words, position).or(carried.filter(|_| word.separator.len() <= 3 && value < 2_000));
+            let label = carried.unwrap_or(Label::None);
+            if numbers.len() < MAX_NUMBERS
+                && (label != Label::None || is_status || value >= MIN_BARE_NUMBER || words.len() <= 3)
+            {
+                numbers.push(Number {
+                    position,
+                    value,
+                    label,
+                    is_status,
+                    is_near_kerberos: is_near_kerberos(words, position),
+                });
             }
         }
-        CodeQuery { numbers, names: words.iter().map(|word| word.text.clone()).collect() }
+        let mentions_cluster = words.iter().any(|word| word.text.to_ascii_lowercase().contains("clus"));
+        let keys = words.iter().map(|word| word.key).collect();
+        CodeQuery { numbers, keys, other_words, mentions_cluster, has_known_text: false }
     }
 
-    /// How strongly it asks for an entry, if at all: the sum over the entry's codes.
-    pub(super) fn weight(&self, entry: &Entry) -> Option<usize> {
-        let weight: usize = entry.codes.iter().map(|code| self.weight_of(*code)).sum();
-        (weight > 0).then_some(weight)
+    /// Whether any number of the query is a code of the entry, in whatever sense.
+    pub(super) fn has_number_of(&self, entry: &Entry) -> bool {
+        entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
 
-    fn weight_of(&self, code: Code) -> usize {
-        if let Code::Name(name) = code {
-            let named = self.names.iter().any(|asked| asked.eq_ignore_ascii_case(name));
-            return if named { NAME } else { 0 };
-        }
-        self.numbers.iter().map(|number| number.weight(code)).max().unwrap_or(0)
+    /// Drops the numbers that found texts explain: as one of their words, or as a code of their entries.
+    pub(super) fn drop_explained(&mut self, is_claimed: &[bool], found: &[&Entry]) {
+        let is_code =
+            |value| found.iter().flat_map(|entry| entry.codes).any(|code| code.number() == Some(value));
+        self.numbers.retain(|number| !is_claimed[number.position] && !is_code(number.value));
+        self.has_known_text = !found.is_empty();
     }
 
-    /// The same with misspelt symbolic names put right, if there are any.
-    pub(super) fn corrected(&self) -> Option<CodeQuery> {
-        let known: Vec<&str> = entries().flat_map(|entry| entry.codes).filter_map(symbol).collect();
-        let mut names = self.names.clone();
-        for name in names.iter_mut().filter(|name| name.contains('_') && name.len() >= SHORTEST_SYMBOL) {
-            if let Some(near) = nearest(name, known.iter().copied()) {
-                near.clone_into(name);
-            }
-        }
-        (names != self.names).then(|| CodeQuery { numbers: self.numbers.clone(), names })
+    /// Whether the query has no more than one number.
+    pub(super) fn is_single_code(&self) -> bool {
+        self.numbers.len() == 1 && self.other_words <= 2 && !self.has_known_text
     }
-}
 
-fn symbol(code: &Code) -> Option<&'static str> {
-    match code {
-        Code::Name(name) if name.contains('_') => Some(name),
-        _ => None,
+    /// The best evidence for any code of an entry. Codes that it shares with a more general entry do not count.
+    pub(super) fn confidence(&self, entry: &Entry) -> Option<Confidence> {
+        let of_code = |code: &Code| {
+            let confidence = match *code {
+                Code::Name(name) => self.keys.contains(&key(name)).then_some(Confidence::Name),
+                code => self.numbers.iter().filter_map(|number| self.compare(*number, code)).max(),
+            };
+            confidence.filter(|_| !entry.refined().any(|general| general.codes.contains(code)))
+        };
+        entry.codes.iter().filter_map(of_code).max()
     }
-}
 
-/// Smaller numbers without a word beside them are anything.
-const SMALLEST_BARE: u32 = 100;
-/// Shorter words with an underscore are near to too many symbols.
-const SHORTEST_SYMBOL: usize = 8;
-
-/// Eight digits are never a coincidence, and say more than a name and its number.
-const WIDE: usize = 60;
-const NAME: usize = 30;
-const TOLD: usize = 20;
-const BARE: usize = 10;
-/// Said to be an error, and known only as an event.
-const DOUBTFUL: usize = 5;
-
-/// An HRESULT that wraps a Win32 error has these upper bits.
-const FROM_WIN32: u32 = 0x8007_0000;
-
-impl Number {
-    fn weight(self, code: Code) -> usize {
-        let plain = if self.hint == Hint::Bare { BARE } else { TOLD };
-        let is_error = self.hint != Hint::Event;
+    fn compare(&self, number: Number, code: Code) -> Option<Confidence> {
+        let Number { value, label, is_status, .. } = number;
+        let is_short = self.other_words <= MAX_SHORT_WORDS;
         match code {
-            Code::Event(_, id) if self.value == id && !self.hexadecimal => match self.hint {
-                Hint::Event => TOLD,
-                Hint::Bare => BARE,
-                Hint::Error => DOUBTFUL,
-            },
-            Code::Hresult(value) | Code::NtStatus(value) if self.value == value => WIDE,
-            Code::Hresult(value) if is_error && self.value | FROM_WIN32 == value => plain,
-            Code::Win32(value) if self.value == value | FROM_WIN32 => WIDE,
-            Code::Win32(value) | Code::Sql(value) if is_error && self.value == value => plain,
-            Code::Kerberos(value) if is_error && self.kerberos && self.value == value => TOLD,
-            Code::Bugcheck(value) if self.hexadecimal && self.value == value => TOLD,
-            _ => 0,
+            Code::Hresult(known) | Code::NtStatus(known) if value == known => Some(Confidence::FullStatus),
+            Code::Win32(known) if value == known | FROM_WIN32 => Some(Confidence::FullStatus),
+            _ if code.number() != Some(value) => None,
+            Code::Event(source, _) if !is_status => self.compare_event(number, source),
+            Code::Sql(_)
+                if label == Label::Sql || label == Label::Event && value >= MIN_DISTINCTIVE_EVENT =>
+            {
+                Some(Confidence::Labeled)
+            }
+            Code::Win32(_) if label == Label::System => Some(Confidence::Labeled),
+            Code::Win32(_) | Code::Sql(_) if label == Label::Error => {
+                let is_ours = is_short
+                    || self.has_known_text
+                    || self.mentions_cluster
+                    || value >= MIN_DISTINCTIVE_ERROR;
+                Some(if is_ours { Confidence::Labeled } else { Confidence::Guess })
+            }
+            Code::Win32(_) if label == Label::None && is_status => is_short.then_some(Confidence::Bare),
+            Code::Win32(_) | Code::Sql(_) if label == Label::None => {
+                self.bare(value).then_some(Confidence::Bare)
+            }
+            Code::Kerberos(_) if number.is_near_kerberos && label != Label::Event => {
+                (is_short || is_status || label == Label::Error).then_some(Confidence::Labeled)
+            }
+            Code::Bugcheck(_) if is_status => Some(Confidence::Labeled),
+            _ => None,
+        }
+    }
+
+    fn compare_event(&self, number: Number, source: &str) -> Option<Confidence> {
+        let is_cluster = source == "FailoverClustering";
+        let has_word = |word: &str| self.keys.contains(&key(word));
+        let names_source =
+            if is_cluster { self.mentions_cluster } else { source.split([' ', '-']).any(has_word) };
+        match number.label {
+            Label::Event => {
+                // Each release of SSIS appends its number to the name of its source.
+                let is_unique = number.value >= MIN_DISTINCTIVE_EVENT || source.ends_with('*');
+                let may_have_other_source = self.other_words > MAX_WORDS_WITHOUT_SOURCE
+                    || ["source", "providername", "quelle"].into_iter().any(has_word);
+                Some(match (names_source, is_unique || !may_have_other_source) {
+                    (true, _) => Confidence::Labeled,
+                    (false, true) if is_cluster => Confidence::BareClusterEvent,
+                    (false, true) => Confidence::Bare,
+                    (false, false) => Confidence::Guess,
+                })
+            }
+            Label::Error if is_cluster && !self.has_known_text => {
+                Some(if names_source || self.other_words <= 2 {
+                    Confidence::Mislabeled
+                } else {
+                    Confidence::Guess
+                })
+            }
+            Label::None if is_cluster => self.bare(number.value).then_some(Confidence::BareClusterEvent),
+            Label::None => self.bare(number.value).then_some(Confidence::Bare),
+            _ => None,
+        }
+    }
+
+    /// Whether a number without a label is what the query asks about.
+    fn bare(&self, value: u32) -> bool {
+        let names_product = self.mentions_cluster || self.keys.contains(&key("sql"));
+        match self.other_words {
+            0 => value >= MIN_BARE_NUMBER || self.numbers.len() == 1,
+            1 => value >= MIN_BARE_NUMBER,
+            2..=MAX_SHORT_WORDS => value >= 10_000 || value >= 1_000 && names_product,
+            _ => false,
         }
     }
 }
 
-/// The number that a word is, and whether it cannot be an event id: `0x80070005`, `80070005`, `-2147024891`, `1069`,
-/// `event1069`.
-fn number(word: &Word) -> Option<(u32, bool)> {
-    let text = word.text.as_str();
+/// Parses `0x80070005`, `80070005`, `-2147024891`, `1069` or `event1069`. The flag is [`Number::is_status`].
+fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
+    let text = word.text.to_ascii_lowercase();
     if let Some(digits) = text.strip_prefix("0x") {
         return Some((u32::from_str_radix(digits, 16).ok()?, true));
     }
-    let looks_wide = text.len() == 8 && text.starts_with(['8', 'c']);
-    if let (true, Ok(value)) = (looks_wide, u32::from_str_radix(text, 16)) {
+    if let (8, true, Ok(value)) = (text.len(), text.starts_with(['8', 'c']), u32::from_str_radix(&text, 16)) {
         return Some((value, true));
     }
-    let glued = ["eventid", "event", "error"].iter().find_map(|hint| text.strip_prefix(hint));
-    let value = glued.unwrap_or(text).parse::<u32>().ok()?;
-    let is_negative = word.before == Some('-') && value >= SMALLEST_NEGATIVE;
-    Some((if is_negative { value.wrapping_neg() } else { value }, is_negative || value >= SMALLEST_NEGATIVE))
+    let digits = ["eventid", "event", "error"].iter().find_map(|label| text.strip_prefix(label));
+    let value = digits.unwrap_or(&text).parse::<u32>().ok()?;
+    let is_status = value >= MIN_DECIMAL_STATUS;
+    Some((if is_status && word.separator.ends_with('-') { value.wrapping_neg() } else { value }, is_status))
 }
 
-/// Codes with the sign bit are huge when they are written as decimals.
-const SMALLEST_NEGATIVE: u32 = 1 << 24;
-
-/// What the words before a number, or the bracket around it, say about it.
-fn hint(words: &[Word], at: usize) -> Option<Hint> {
-    let word = &words[at];
-    if word.text.starts_with("event") {
-        return Some(Hint::Event);
-    }
-    if word.before == Some('[') || word.text.starts_with("error") {
-        return Some(Hint::Error);
-    }
-    let before = words[..at].iter().rev().map(|word| word.text.as_str());
-    before.take(3).take_while(|word| is_link(word) || hint_word(word).is_some()).find_map(hint_word)
-}
-
-fn hint_word(word: &str) -> Option<Hint> {
-    match word {
-        "event" | "events" | "eventid" => Some(Hint::Event),
-        "error" | "errors" | "code" | "status" | "msg" | "hresult" | "result" | "win32" => Some(Hint::Error),
-        _ => None,
+fn label(words: &[Word<'_>], position: usize) -> Option<Label> {
+    let word = &words[position];
+    let is_filler = |word: &&Word<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
+    let mut before = words[..position].iter().rev().take(4).filter(|word| !is_filler(word));
+    let name = if word.is_number() { before.next().map_or("", |word| word.text) } else { word.text };
+    let qualifiers: Vec<&Word<'_>> = before.take(2).collect();
+    let is_after = |names: &[&str]| qualifiers.iter().any(|word| word.is_one_of(names));
+    let has_severity = words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level"]));
+    match name.to_ascii_lowercase().trim_end_matches(|c: char| c.is_ascii_digit() && !word.is_number()) {
+        "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(Label::Event),
+        "msg" => Some(Label::Sql),
+        "error" if has_severity || is_after(&["sql"]) => Some(Label::Sql),
+        "error" | "code" if is_after(&["system", "os", "windows"]) => Some(Label::System),
+        "win32" | "winerror" => Some(Label::System),
+        "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => Some(Label::Error),
+        _ => word.separator.ends_with('[').then_some(Label::Error),
     }
 }
 
-/// Words that may stand between a hint and its number, or between two numbers.
-fn is_link(word: &str) -> bool {
-    matches!(word, "id" | "ids" | "number" | "no" | "is" | "and" | "or")
-}
-
-fn is_kerberos_beside(words: &[Word], at: usize) -> bool {
-    const BESIDE: usize = 3;
-    const ABOUT: [&str; 5] = ["kerberos", "kdc", "krb", "tgs", "ticket"];
-    let near = &words[at.saturating_sub(BESIDE)..(at + BESIDE + 1).min(words.len())];
-    near.iter().any(|word| ABOUT.iter().any(|about| word.text.starts_with(about)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::words::words;
-    use super::*;
-
-    const CLUSTER_1060: Code = Code::Event("S", 1060);
-
-    fn weight(text: &str, code: Code) -> usize {
-        CodeQuery::of(&words(text)).weight_of(code)
-    }
-
-    #[test]
-    fn one_code_is_found_however_it_is_written() {
-        let denied = Code::Hresult(0x8007_0005);
-        for text in
-            ["0x80070005", "80070005", "-2147024891", "2147942405", "failed (0X80070005).", "error 5", "5"]
-        {
-            assert!(weight(text, denied) > 0, "{text}");
-        }
-        for text in ["0x80070006", "severity 5", "event 5", "line 5 of 7"] {
-            assert_eq!(weight(text, denied), 0, "{text}");
-        }
-    }
-
-    #[test]
-    fn a_win32_error_and_its_hresult_are_the_same() {
-        for text in ["1060", "error 1060", "System error: 1060.", "0x424", "0x80070424", "-2147023836"] {
-            assert!(weight(text, Code::Win32(1060)) > 0, "{text}");
-        }
-    }
-
-    #[test]
-    fn what_stands_before_a_number_says_what_it_is() {
-        for text in ["event 1060", "EventID: 1060", "Event ID 1060", "event1060", "events 272 / 1060"] {
-            assert_eq!((weight(text, CLUSTER_1060), weight(text, Code::Win32(1060))), (TOLD, 0), "{text}");
-        }
-        assert_eq!((weight("1060", CLUSTER_1060), weight("1060", Code::Win32(1060))), (BARE, BARE));
-        assert_eq!(
-            (weight("error 1060", CLUSTER_1060), weight("error 1060", Code::Win32(1060))),
-            (DOUBTFUL, TOLD)
-        );
-        assert_eq!(
-            (weight("SQL Server [2]. (MsDtsSvr)", Code::Win32(2)), weight("x [2]", Code::Win32(3))),
-            (TOLD, 0)
-        );
-    }
-
-    #[test]
-    fn a_small_number_is_a_kerberos_error_only_beside_a_word_about_kerberos() {
-        for text in ["kerberos 13", "KDC error 0xd", "KDC_ERR_BADOPTION (0xd)"] {
-            assert_eq!(weight(text, Code::Kerberos(13)), TOLD, "{text}");
-        }
-        for text in ["13", "0xd", "error 13", "kerberos event 13"] {
-            assert_eq!(weight(text, Code::Kerberos(13)), 0, "{text}");
-        }
-    }
-
-    #[test]
-    fn names_ignore_case_and_a_slip_is_put_right() {
-        let badoption = Code::Name("KDC_ERR_BADOPTION");
-        assert_eq!(weight("kdc_err_badoption", badoption), NAME);
-        let slip = CodeQuery::of(&words("KDC_ERR_BADOPTON"));
-        assert_eq!((slip.weight_of(badoption), slip.corrected().unwrap().weight_of(badoption)), (0, NAME));
-        assert!(CodeQuery::of(&words("some_other_word 17")).corrected().is_none());
-    }
+fn is_near_kerberos(words: &[Word<'_>], position: usize) -> bool {
+    const DISTANCE: usize = 3;
+    let near = &words[position.saturating_sub(DISTANCE)..(position + DISTANCE + 1).min(words.len())];
+    let begins_with = |word: &Word<'_>, start: &str| {
+        word.text.get(..start.len()).is_some_and(|own| own.eq_ignore_ascii_case(start))
+    };
+    near.iter().any(|word| ["kerberos", "kdc", "krb", "tgs"].iter().any(|start| begins_with(word, start)))
 }

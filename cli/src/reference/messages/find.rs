@@ -1,208 +1,119 @@
-//! From what somebody pasted to the entries that explain it, the best first.
+//! Finds the entries that explain a pasted text or a code, the best first.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use callboard_validator::syntax::nearest::nearest;
-
-use super::codes::CodeQuery;
-use super::texts::{Hit, Vocabulary, hits, shared};
+use super::codes::{CodeQuery, Confidence};
 use super::words::{Word, words};
-use super::{Entry, entries};
+use super::{Entry, contexts, entries, keywords, texts};
 
-/// More answers than this help nobody.
+/// The most entries in an answer, unless they are the possible contexts of one message.
 pub const MOST: usize = 5;
 
-/// Longer texts are searched for whole messages and codes only.
-const LONGEST_FOR_PARTS: usize = 64;
+const MAX_GUESSES: usize = 3;
 
-/// Why an entry answers; what is greater is a better reason.
+/// Typing errors are corrected only in a query of at most this many words.
+const MAX_CORRECTED_WORDS: usize = 64;
+
+/// The result of a search.
+#[derive(Debug, Default)]
+pub(crate) struct Lookup {
+    /// The entries that explain the query, the best first.
+    pub(crate) matches: Vec<&'static Entry>,
+    /// If nothing matches, entries that resemble the query and may be unrelated.
+    pub(crate) guesses: Vec<&'static Entry>,
+    /// Whether `matches` are a general message and each of its possible contexts.
+    pub(crate) lacks_context: bool,
+}
+
+/// The reason for a match, from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Reason {
-    /// It shares most of the words.
-    Part,
-    /// It is the wrapper around what is said better by others.
-    Wrapper,
-    /// It has a code that was asked for.
-    Code,
-    /// One of its texts stands there, whole.
-    Text,
+enum Rank {
+    Code(Confidence),
+    /// A known text, with its score.
+    Text(usize),
 }
 
-/// An entry that answers.
-#[derive(Debug, Clone)]
-struct Answer {
-    entry: &'static Entry,
-    reason: Reason,
-    weight: usize,
-    /// Where its texts stand; empty when a code or a name led to it.
-    hits: Vec<Hit>,
-}
-
-/// The entries that answer, the best first; none where nothing is known.
+/// Returns the entries that explain a query, the best first. The list is empty if nothing is known.
 pub fn find(query: &str) -> Vec<&'static Entry> {
-    let by_name = named(query);
-    if !by_name.is_empty() {
-        return by_name;
-    }
+    look_up(query).matches
+}
+
+/// Searches by id, by text and code, with typing errors corrected, and by keywords, until something matches.
+pub(crate) fn look_up(query: &str) -> Lookup {
     let words = words(query);
-    let mut answers = answers(&words);
-    without_inner(&mut answers);
-    // The sort is stable: equally good ones stay in the order of the table.
-    answers.sort_by_key(|answer| std::cmp::Reverse((answer.reason, answer.weight)));
-    answers.truncate(MOST);
-    answers.into_iter().map(|answer| answer.entry).collect()
+    let named = by_id(query.trim());
+    if !named.is_empty() {
+        return Lookup::of(named, &words, &(0..words.len()).collect::<Vec<_>>());
+    }
+    let exact = by_text_and_code(&words);
+    if exact.matches.iter().any(|entry| !entry.wraps) || words.len() > MAX_CORRECTED_WORDS {
+        return exact;
+    }
+    let corrected = keywords::corrected(&words);
+    let by_correction = corrected.as_deref().map(by_text_and_code).unwrap_or_default();
+    if by_correction.matches.len() > exact.matches.len() {
+        return by_correction;
+    }
+    // One or two keywords must be spelled right, because almost anything is near to some known word.
+    let typed = corrected.filter(|corrected| corrected.len() > 2).unwrap_or(words);
+    let by_keywords = if exact.matches.is_empty() { keywords::search(&typed) } else { Vec::new() };
+    if by_keywords.is_empty() {
+        exact
+    } else {
+        Lookup::of(by_keywords, &typed, &(0..typed.len()).collect::<Vec<_>>())
+    }
 }
 
-/// Entries asked for by id or source, with its sheet or without: `M-3`, `event 1069`, `ssis:D-10`, `D-41`.
-fn named(query: &str) -> Vec<&'static Entry> {
-    let query = query.trim();
-    let is_it = |name: &str| {
-        let without_sheet = name.split_once(':').map_or(name, |(_, id)| id);
-        name.eq_ignore_ascii_case(query)
-            || without_sheet.contains('-') && without_sheet.eq_ignore_ascii_case(query)
+impl Lookup {
+    /// Applies contexts and limits. `explained` lists the words of the query that the first entry has.
+    fn of(mut matches: Vec<&'static Entry>, query: &[Word<'_>], explained: &[usize]) -> Lookup {
+        let lacks_context = contexts::refine(&mut matches, query, explained);
+        remove_repeated(&mut matches, if lacks_context { usize::MAX } else { MOST });
+        Lookup { matches, guesses: Vec::new(), lacks_context }
+    }
+}
+
+fn remove_repeated(entries: &mut Vec<&'static Entry>, limit: usize) {
+    let mut seen = BTreeSet::new();
+    entries.retain(|entry| seen.insert(entry.id));
+    entries.truncate(limit);
+}
+
+/// Finds entries by their id or by one of their sources, with or without its prefix: `M-3`, `ssis:D-10`, `D-41`.
+fn by_id(query: &str) -> Vec<&'static Entry> {
+    let is_query = |name: &str| {
+        let short = name.split_once(':').map(|(_, id)| id).filter(|id| id.contains('-'));
+        name.eq_ignore_ascii_case(query) || short.is_some_and(|id| id.eq_ignore_ascii_case(query))
     };
-    let by_id: Vec<_> = entries().filter(|entry| is_it(entry.id)).collect();
-    let by_source = entries().filter(|entry| entry.sources.iter().any(|source| is_it(source)));
-    let mut found = by_id.clone();
-    found.extend(by_source.filter(|entry| !by_id.iter().any(|other| other.id == entry.id)));
-    found.truncate(MOST);
-    found
+    let is_source =
+        |entry: &&Entry| !query.contains(' ') && entry.sources.iter().any(|source| is_query(source));
+    entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 
-fn answers(words: &[Word]) -> Vec<Answer> {
-    let exact: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-    let mut found = by_text(&exact);
-    let asked = CodeQuery::of(words);
-    add_codes(&mut found, &asked);
-    let is_told = |answer: &Answer| answer.reason == Reason::Text;
-    if words.len() > LONGEST_FOR_PARTS || found.iter().any(is_told) {
-        return found;
-    }
-    let vocabulary = Vocabulary::new();
-    let corrected = corrected(&exact, &vocabulary);
-    let others = by_text(&corrected).into_iter();
-    let is_new = |other: &Answer| found.iter().all(|answer| answer.entry.id != other.entry.id);
-    let others: Vec<Answer> = others.filter(is_new).collect();
-    found.extend(others);
-    if let (true, Some(asked)) = (found.is_empty(), asked.corrected()) {
-        add_codes(&mut found, &asked);
-    }
-    if found.is_empty() {
-        found = by_part(&exact, &corrected, &vocabulary);
-    }
-    found
-}
-
-/// Entries one of whose texts stands there, whole.
-fn by_text(words: &[&str]) -> Vec<Answer> {
-    let answer = |entry: &'static Entry| {
-        let hits = hits(entry, words);
-        let weight = hits.iter().map(|hit| hit.size).sum();
-        let reason = if entry.wraps { Reason::Wrapper } else { Reason::Text };
-        (!hits.is_empty()).then_some(Answer { entry, reason, weight, hits })
-    };
-    entries().filter_map(answer).collect()
-}
-
-/// Entries that have a code that was asked for; those found already only gain weight.
-fn add_codes(found: &mut Vec<Answer>, asked: &CodeQuery) {
+fn by_text_and_code(query: &[Word<'_>]) -> Lookup {
+    let mut codes = CodeQuery::new(query);
+    let texts = texts::search(query, &|entry| codes.has_number_of(entry));
+    let by_text: Vec<&Entry> = texts.found.iter().map(|one| one.entry).collect();
+    codes.drop_explained(&texts.is_claimed, &by_text);
+    let mut ranked: Vec<(&Entry, Rank)> =
+        texts.found.iter().map(|one| (one.entry, Rank::Text(one.score))).collect();
+    let mut guesses = texts.guesses;
     for entry in entries() {
-        let Some(weight) = asked.weight(entry) else { continue };
-        match found.iter_mut().find(|answer| answer.entry.id == entry.id) {
-            Some(answer) => answer.weight += weight,
-            None => {
-                let reason = if entry.wraps { Reason::Wrapper } else { Reason::Code };
-                found.push(Answer { entry, reason, weight, hits: Vec::new() });
-            }
+        match codes.confidence(entry) {
+            Some(Confidence::Guess) => guesses.push(entry),
+            Some(confidence) => ranked.push((entry, Rank::Code(confidence))),
+            None => {}
         }
     }
-}
-
-/// Entries that share most of the words. One or two words must be spelt right: almost anything is near to some word.
-fn by_part(exact: &[&str], corrected: &[&str], vocabulary: &Vocabulary) -> Vec<Answer> {
-    let words = if exact.len() > 2 { corrected } else { exact };
-    let asked: BTreeSet<&str> = words.iter().copied().collect();
-    let answer = |entry: &'static Entry| {
-        let weight = shared(entry, &asked, vocabulary)?;
-        Some(Answer { entry, reason: Reason::Part, weight, hits: Vec::new() })
+    // A message that only wraps another comes after it. The meanings of a single number do not wrap each other.
+    let is_wrapper = |entry: &Entry| entry.wraps && !codes.is_single_code();
+    ranked.sort_by_key(|(entry, rank)| (is_wrapper(entry), Reverse(*rank)));
+    let Some((best, _)) = ranked.first() else {
+        remove_repeated(&mut guesses, MAX_GUESSES);
+        return Lookup { guesses, ..Lookup::default() };
     };
-    entries().filter_map(answer).collect()
-}
-
-/// The words, those that the table does not know replaced by the nearest that it does.
-fn corrected<'a>(words: &[&'a str], vocabulary: &'a Vocabulary) -> Vec<&'a str> {
-    const SHORTEST: usize = 4;
-    let correct = |word: &&'a str| {
-        let may_be_a_slip = word.len() >= SHORTEST && !word.contains(|c: char| c.is_ascii_digit());
-        match may_be_a_slip && !vocabulary.knows(word) {
-            true => nearest(word, vocabulary.words()).unwrap_or(word),
-            false => word,
-        }
-    };
-    words.iter().map(correct).collect()
-}
-
-/// Leaves out what was found only inside a longer text of another entry: `Access is denied` inside `Unable to load
-/// DLL ...: Access is denied`. A wrapper's text holds nothing of what it wraps.
-fn without_inner(answers: &mut Vec<Answer>) {
-    let all: Vec<Hit> = answers.iter().flat_map(|answer| answer.hits.iter().cloned()).collect();
-    let is_inside = |hit: &Hit| {
-        let holds = |outer: &&Hit| outer.span.start <= hit.span.start && hit.span.end <= outer.span.end;
-        all.iter().filter(holds).any(|outer| outer.size > hit.size)
-    };
-    answers.retain(|answer| answer.hits.is_empty() || !answer.hits.iter().all(is_inside));
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn ids(query: &str) -> Vec<&'static str> {
-        find(query).iter().map(|entry| entry.id).collect()
-    }
-
-    #[test]
-    fn an_entry_is_found_by_its_name_with_its_sheet_or_without() {
-        assert_eq!(ids("m-3"), ["M-3"]);
-        assert_eq!(ids("ssis:D-10")[0], "ssis:D-10");
-        assert_eq!(ids("delegation:D-41"), ["M-3"]);
-        assert_eq!(ids("M-10"), ["event 272", "event 273", "event 274"]);
-        assert_eq!(ids("event 1069"), ["event 1069"]);
-    }
-
-    #[test]
-    fn the_longer_text_hides_what_stands_inside_it() {
-        assert_eq!(ids("Unable to load DLL 'msdtssrvrutil': Access is denied."), ["M-13"]);
-        assert_eq!(ids("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"), ["M-3"]);
-        assert_eq!(ids("Login failed for user 'CONTOSO\\dba'."), ["delegation:D-43"]);
-    }
-
-    #[test]
-    fn the_inner_text_comes_before_its_wrapper() {
-        let dialog = "Connecting to the Integration Services service on the computer \"SQLV1\" failed with the following \
-                      error: \"Class not registered\".";
-        assert_eq!(ids(dialog), ["M-6", "M-1"]);
-    }
-
-    #[test]
-    fn a_part_or_a_slip_of_the_finger_is_enough_and_a_stray_word_is_not() {
-        assert_eq!(ids("anonymous logon")[0], "M-3");
-        assert_eq!(ids("smoenum"), ["M-2"]);
-        assert_eq!(ids("Loginn faild for user 'NT AUTHORITY\\ANONYMUS LOGON'")[0], "M-3");
-        assert_eq!(ids("clas not registred")[0], "M-6");
-        let dialog = "Connecting to the Integration Services service on the computer SQLV1 failed with the following error: ";
-        assert_eq!(ids(&format!("{dialog}Acess is dennied")), ["M-4", "M-1"]);
-        for stray in
-            ["", "  ", "\u{0}", "the", "failed", "hello world", "my printer is out of paper", "13", "%1"]
-        {
-            assert_eq!(ids(stray), Vec::<&str>::new(), "{stray:?}");
-        }
-    }
-
-    #[test]
-    fn a_huge_text_is_answered_in_no_time() {
-        let huge =
-            format!("{}Access is denied. {}", "x\" '".repeat(100_000), "\u{20ac} role ".repeat(200_000));
-        assert_eq!(ids(&huge), ["M-4"]);
-    }
+    let of_best = texts.found.iter().filter(|one| one.entry.id == best.id);
+    let explained: Vec<usize> = of_best.flat_map(|one| one.positions.iter().copied()).collect();
+    Lookup::of(ranked.into_iter().map(|(entry, _)| entry).collect(), query, &explained)
 }

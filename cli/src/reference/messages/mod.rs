@@ -1,20 +1,12 @@
-//! From message to cause: what people see, what stands behind it, and what to do about it.
+//! Known messages and codes, with their causes and fixes. [`find::find`] searches them.
 //!
-//! One table in sections, a file each, grouped as an administrator would look; [`find::find`] answers a text or a code from it.
+//! The entries are data in the folder `messages` of this package, which `build.rs` compiles into [`SECTIONS`].
 
-mod advice;
 mod codes;
-mod dcom;
-mod event_groups;
-mod event_membership;
-mod event_networks;
-mod event_quorum;
-mod event_resources;
+mod contexts;
 pub mod find;
-mod kerberos;
-mod platform;
-mod sql;
-mod ssis;
+mod index;
+mod keywords;
 mod texts;
 mod words;
 
@@ -23,66 +15,55 @@ use callboard_validator::finding::Grade;
 /// A message or code, its cause and its fix.
 #[derive(Debug, Clone, Copy)]
 pub struct Entry {
-    /// What it is called: `M-3`, `event 1069`, `KDC_ERR_BADOPTION`, `ssis:D-10`.
+    /// The unique name, such as `M-3`, `event 1069` or `KDC_ERR_BADOPTION`.
     pub id: &'static str,
-    /// What it is about, in one line.
+    /// The meaning, in one line.
     pub title: &'static str,
     /// The exact texts that people see; `%1` stands for a name or another text.
     pub texts: &'static [&'static str],
-    /// The numbers and names it goes by.
+    /// The numbers and symbolic names of the message.
     pub codes: &'static [Code],
-    /// Why it appears.
+    /// The reasons why the message appears.
     pub cause: &'static str,
     /// Codes of the rules that find the cause in files.
     pub rules: &'static [&'static str],
-    /// What to do.
+    /// The remedy.
     pub fix: &'static str,
     /// Blocks of commands, each to be pasted on its own. The first line of a block is a comment that says what it is for
     /// and where it runs.
     pub powershell: &'static [&'static str],
-    /// Where it comes from, with the sheet: `ssis:M-3`, `wsfc:14`.
+    /// Web addresses, or ids of statements such as `ssis:M-3`.
     pub sources: &'static [&'static str],
-    /// How far to trust it.
+    /// The reliability of the cause.
     pub grade: Grade,
-    /// It only says that something inside failed: what the inner text or code says comes first.
+    /// Whether the message only says that something inside it failed. The inner message is then answered first.
     pub wraps: bool,
+    /// A command to run first, with placeholders in capitals; may be empty.
+    pub check: &'static str,
+    /// A `callboard` command that simulates the fault; may be empty.
+    pub rehearse: &'static str,
+    /// The ids of the general entries that this one replaces when a query has its context.
+    pub refines: &'static [&'static str],
+    /// Phrases that show that context.
+    pub context: &'static [&'static str],
 }
 
 impl Entry {
-    /// Defaults for the other fields. The grade and the sources have none.
-    const fn of(grade: Grade, sources: &'static [&'static str]) -> Entry {
-        Entry {
-            id: "",
-            title: "",
-            texts: &[],
-            codes: &[],
-            cause: "",
-            rules: &[],
-            fix: "",
-            powershell: &[],
-            sources,
-            grade,
-            wraps: false,
-        }
+    /// The general entries that this one refines.
+    fn refined(&self) -> impl Iterator<Item = &'static Entry> {
+        self.refines.iter().filter_map(|id| entries().find(|entry| entry.id == *id))
+    }
+
+    /// The entries that refine this one.
+    fn refinements(&self) -> impl Iterator<Item = &'static Entry> {
+        entries().filter(|entry| entry.refines.contains(&self.id))
     }
 }
 
-/// The blocks of [`Entry::powershell`]. Each names Windows PowerShell, because PowerShell 7 works on copies of cluster
-/// objects, and changing a copy does nothing.
-macro_rules! blocks {
-    ($($purpose:literal, on $computer:literal: [$($line:literal,)+])+) => {
-        &[$(concat!(
-            "# ", $purpose, ", run this in Windows PowerShell as administrator on ", $computer, ":",
-            $("\n", $line),+
-        )),+]
-    };
-}
-use blocks;
-
-/// A number or a name that a message goes by.
+/// A number or symbolic name of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
-    /// An event: who logs it, and its id.
+    /// An event, with its source and its id.
     Event(&'static str, u32),
     /// An HRESULT.
     Hresult(u32),
@@ -101,7 +82,7 @@ pub enum Code {
 }
 
 impl Code {
-    /// Its kind in every output.
+    /// The name of its kind in JSON.
     pub fn kind(self) -> &'static str {
         match self {
             Code::Event(..) => "event",
@@ -115,7 +96,7 @@ impl Code {
         }
     }
 
-    /// As people write it.
+    /// The value in its usual notation.
     pub fn value(self) -> String {
         match self {
             Code::Hresult(value) | Code::NtStatus(value) => format!("0x{value:08X}"),
@@ -127,30 +108,27 @@ impl Code {
         }
     }
 
-    /// Who logs it, of an event.
+    /// The source of an event.
     pub fn source(self) -> Option<&'static str> {
         match self {
             Code::Event(source, _) => Some(source),
             _ => None,
         }
     }
-}
 
-/// Who logs events.
-mod source {
-    pub(super) const CLUSTER: &str = "FailoverClustering";
-    /// Each release appends its number, as in `SQLISService130`; 2005 has none. With the star `Get-WinEvent` finds all.
-    pub(super) const SSIS: &str = "SQLISService*";
-    pub(super) const SCM: &str = "Service Control Manager";
-    pub(super) const DCOM: &str = "DistributedCOM";
-    pub(super) const KERBEROS: &str = "Security-Kerberos";
-    pub(super) const KDC: &str = "Kerberos-Key-Distribution-Center";
-    pub(super) const AUDITING: &str = "Security-Auditing";
-}
-
-/// An event of the Cluster service.
-const fn cluster(id: u32) -> Code {
-    Code::Event(source::CLUSTER, id)
+    /// The numeric value; `None` for a symbolic name.
+    fn number(self) -> Option<u32> {
+        match self {
+            Code::Event(_, value)
+            | Code::Hresult(value)
+            | Code::NtStatus(value)
+            | Code::Win32(value)
+            | Code::Sql(value)
+            | Code::Kerberos(value)
+            | Code::Bugcheck(value) => Some(value),
+            Code::Name(_) => None,
+        }
+    }
 }
 
 // Earlier name.
@@ -158,19 +136,7 @@ const fn cluster(id: u32) -> Code {
 pub use SECTIONS as ROOMS;
 
 /// The sections of the table, by name.
-pub const SECTIONS: [(&str, &[Entry]); 11] = [
-    ("dcom", dcom::ENTRIES),
-    ("ssis", ssis::ENTRIES),
-    ("sql", sql::ENTRIES),
-    ("kerberos", kerberos::ENTRIES),
-    ("windows", platform::ENTRIES),
-    ("cluster", event_resources::ENTRIES),
-    ("cluster", event_groups::ENTRIES),
-    ("cluster", event_membership::ENTRIES),
-    ("cluster", event_quorum::ENTRIES),
-    ("cluster", event_networks::ENTRIES),
-    ("advice", advice::ENTRIES),
-];
+pub const SECTIONS: [(&str, &[Entry]); 11] = include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 
 /// Every entry, in the order of the sections.
 pub fn entries() -> impl Iterator<Item = &'static Entry> {

@@ -1,68 +1,82 @@
-//! A text as words: case, kinds of quotes, punctuation and white space do not count.
+//! Splits a text into words. Letter case, quotes, punctuation and white space are ignored.
 
-/// A word of a text.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Word {
-    /// In lower case.
-    pub(super) text: String,
-    /// The character just before it, if any: `[`, `-`, `(`.
-    pub(super) before: Option<char>,
+/// Only this many bytes of a text are searched.
+const MAX_TEXT_BYTES: usize = 1 << 20;
+
+/// A word of a query or of a known text.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Word<'a> {
+    pub(super) text: &'a str,
+    /// The hash by which words are compared.
+    pub(super) key: u64,
+    /// The punctuation and white space between the previous word and this one.
+    pub(super) separator: &'a str,
+    /// Whether a placeholder such as `%1` stands between the previous word and this one.
+    pub(super) follows_placeholder: bool,
 }
 
-/// More than these bytes of a text are not looked at: it is no message.
-const LONGEST: usize = 1 << 20;
+impl<'a> Word<'a> {
+    /// The same word with another spelling.
+    pub(super) fn respelled(self, text: &'a str) -> Word<'a> {
+        Word { text, key: key(text), ..self }
+    }
 
-/// The words of what somebody pasted; `%1` is a hole in a message and no word.
-pub(super) fn words(text: &str) -> Vec<Word> {
-    let end = (0..=text.len().min(LONGEST)).rev().find(|&end| text.is_char_boundary(end)).unwrap_or(0);
-    split(&text[..end]).filter(|word| !is_placeholder(word)).collect()
+    pub(super) fn is_one_of(&self, words: &[&str]) -> bool {
+        words.iter().any(|word| self.text.eq_ignore_ascii_case(word))
+    }
+
+    /// Whether it begins with a digit, as numbers in any base do.
+    pub(super) fn is_number(&self) -> bool {
+        self.text.as_bytes()[0].is_ascii_digit()
+    }
 }
 
-/// A known text as runs of words, with any text between them where it has a placeholder.
-pub(super) fn runs(text: &str) -> Vec<Vec<String>> {
-    let mut runs = vec![Vec::new()];
-    for word in split(text) {
-        if is_placeholder(&word) {
-            runs.push(Vec::new());
-        } else if let Some(run) = runs.last_mut() {
-            run.push(word.text);
+/// Hashes a word without regard to ASCII case (FNV-1a).
+pub(super) fn key(word: &str) -> u64 {
+    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
+    for byte in word.as_bytes() {
+        hash = (hash ^ u64::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0000_01b3);
+    }
+    hash
+}
+
+/// Splits a text into its words, without placeholders. The `$` that ends the name of a computer account is a word.
+pub(super) fn words(text: &str) -> Vec<Word<'_>> {
+    let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end)).unwrap_or(0);
+    let bytes = &text.as_bytes()[..end];
+    let (mut words, mut at, mut previous_end, mut follows_placeholder) = (Vec::new(), 0, 0, false);
+    while at < end {
+        let start = at;
+        while at < end && is_in_word(bytes, at) {
+            at += 1;
+        }
+        if at == start {
+            at += 1;
+            let ends_name =
+                bytes[start] == b'$' && start == previous_end && !(at < end && is_in_word(bytes, at));
+            if !ends_name {
+                continue;
+            }
+        }
+        let (separator, word) = (&text[previous_end..start], &text[start..at]);
+        previous_end = at;
+        if separator.ends_with('%') && word.bytes().all(|byte| byte.is_ascii_digit()) {
+            follows_placeholder = true;
+        } else {
+            let follows_placeholder = std::mem::take(&mut follows_placeholder);
+            words.push(Word { text: word, key: key(word), separator, follows_placeholder });
         }
     }
-    runs.retain(|run| !run.is_empty());
-    runs
+    words
 }
 
-fn is_placeholder(word: &Word) -> bool {
-    word.before == Some('%') && word.text.chars().all(|c| c.is_ascii_digit())
-}
-
-fn split(text: &str) -> impl Iterator<Item = Word> + '_ {
-    let characters: Vec<(usize, char)> = text.char_indices().collect();
-    let mut at = 0;
-    std::iter::from_fn(move || {
-        while at < characters.len() && !belongs(&characters, at) {
-            at += 1;
-        }
-        let first = at;
-        while at < characters.len() && belongs(&characters, at) {
-            at += 1;
-        }
-        let end = characters.get(at).map_or(text.len(), |(offset, _)| *offset);
-        let (start, _) = characters.get(first)?;
-        let before = first.checked_sub(1).map(|previous| characters[previous].1);
-        Some(Word { text: text[*start..end].to_lowercase(), before })
-    })
-}
-
-/// A letter, a digit, an underscore, or a full stop between digits (`401.1`).
-fn belongs(characters: &[(usize, char)], at: usize) -> bool {
-    let (_, character) = characters[at];
-    let is_digit = |position: Option<usize>| {
-        position.and_then(|position| characters.get(position)).is_some_and(|(_, c)| c.is_ascii_digit())
-    };
-    character.is_alphanumeric()
-        || character == '_'
-        || character == '.' && is_digit(at.checked_sub(1)) && is_digit(Some(at + 1))
+/// An ASCII letter or digit, an underscore, or a period between digits (`401.1`). Known texts have no other letters.
+fn is_in_word(bytes: &[u8], at: usize) -> bool {
+    match bytes[at] {
+        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_' => true,
+        b'.' => at > 0 && bytes[at - 1].is_ascii_digit() && bytes.get(at + 1).is_some_and(u8::is_ascii_digit),
+        _ => false,
+    }
 }
 
 #[cfg(test)]
@@ -70,25 +84,14 @@ mod tests {
     use super::*;
 
     fn texts(text: &str) -> Vec<String> {
-        words(text).into_iter().map(|word| word.text).collect()
+        words(text).into_iter().map(|word| word.text.to_lowercase()).collect()
     }
 
     #[test]
-    fn quotes_case_and_white_space_do_not_count() {
+    fn quotes_case_and_white_space_are_ignored() {
         let plain = texts("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'");
         assert_eq!(plain, texts("login  FAILED for\r\nuser \u{201c}nt authority\\anonymous\tlogon\u{201d}."));
         assert_eq!(texts("401.1, (0x80070005)."), ["401.1", "0x80070005"]);
-        assert_eq!(texts("KDC_ERR_BADOPTION"), ["kdc_err_badoption"]);
-        assert_eq!(texts(" \u{2026} "), Vec::<String>::new());
-    }
-
-    #[test]
-    fn placeholders_part_a_text_into_runs_and_are_no_words() {
-        assert_eq!(runs("computer \"%1\" failed: %2"), [vec!["computer"], vec!["failed"]]);
-        assert_eq!(texts("computer \"%1\" failed"), ["computer", "failed"]);
-        assert_eq!(
-            words("[2] -5").iter().map(|word| word.before).collect::<Vec<_>>(),
-            [Some('['), Some('-')]
-        );
+        assert_eq!(texts("'N1$' MSSQL$A %1 failed"), ["n1", "$", "mssql", "a", "failed"]);
     }
 }

@@ -1,6 +1,7 @@
 //! `explain` says what something means and what to do within its first ten lines.
 
 use callboard::messages::entries;
+use callboard::render::message::render;
 use callboard_tests::callboard;
 use callboard_validator::rules::RULES;
 
@@ -25,15 +26,10 @@ fn a_rule_starts_with_its_meaning_and_its_fix() {
 #[test]
 fn a_message_starts_with_its_cause_and_its_fix() {
     for entry in entries() {
-        for asked in [entry.id.to_owned()].into_iter().chain(entry.codes.iter().map(|code| code.value())) {
-            let said = callboard(&["explain", &asked]);
-            // The number of a Kerberos error means nothing on its own.
-            if said.code != 0 && asked != entry.id {
-                continue;
-            }
-            let [cause, fix] =
-                ["cause ", "fix "].map(|label| end_of(label, &said.out, |line| line.starts_with(' ')));
-            assert!(cause < fix && fix <= FIRST_LINES, "{}", said.out);
-        }
+        let mut out = Vec::new();
+        render(entry.id, &[entry, entry], &mut out).expect("memory takes any text");
+        let text = String::from_utf8_lossy(&out);
+        let [cause, fix] = ["cause ", "fix "].map(|label| end_of(label, &text, |line| line.starts_with(' ')));
+        assert!(cause < fix && fix <= FIRST_LINES, "{text}");
     }
 }

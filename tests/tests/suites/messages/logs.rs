@@ -142,10 +142,7 @@ fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
         );
         let command = said.out.lines().find_map(|line| line.strip_prefix("    callboard "));
         assert_eq!(command.is_none(), cause == "unknown", "{}", said.out);
-        let parts = command.unwrap_or("--version").split('"').enumerate();
-        let words: Vec<&str> = parts
-            .flat_map(|(at, part)| if at % 2 == 0 { part.split_whitespace().collect() } else { vec![part] })
-            .collect();
+        let words = super::arguments(command.unwrap_or("--version"));
         assert_eq!(callboard(&words).code, 0, "{words:?}");
     }
     assert_eq!(seen, Cause::ALL.iter().map(|cause| cause.name().to_owned()).collect());

@@ -3,3 +3,11 @@
 mod explain;
 mod explain_answers;
 mod logs;
+
+/// Splits a printed command into its arguments. Double quotes keep blanks together.
+fn arguments(command: &str) -> Vec<&str> {
+    let parts = command.split('"').enumerate();
+    parts
+        .flat_map(|(at, part)| if at % 2 == 0 { part.split_whitespace().collect() } else { vec![part] })
+        .collect()
+}

@@ -75,94 +75,96 @@ callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 ## An error number is found in each way that tools print it
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'it ended with 80070005'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 found 'it ended with -2147024891'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 found 'it ended with 2147942405'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 found 'it ended with 0x5'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 found 'stopped 0x9e'
 #> stop 0x9E · Windows stopped because a cluster process hung
 found 'stopped 158'
 #> callboard: no match for `stopped 158`
 found 'it ended with error5'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 
 ## A hexadecimal number is never an event
-callboard explain 0x42d | cut -d';' -f1
-#> callboard: no match for `0x42d`
+callboard explain 0x46f | cut -d';' -f1
+#> callboard: no match for `0x46f`
 #> [exit 4]
 
 ## A word such as `error` holds for a list of numbers, and ends with it
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'errors 53 or 2'
-#> M-2 · SSIS cannot reach the SQL Server in its configuration file
+#> error 2 · a file was not found
+#> error 53 · the computer of a network path was not found
 found 'error 53 in line 2'
-#> callboard: no match for `error 53 in line 2`
+#> error 53 · the computer of a network path was not found
 
 ## Zeros or a hyphen before a small number change nothing
-callboard explain 00001069 | head -1
-#> event 1069 · a resource failed
-callboard explain SQLV1-1069 | head -1
-#> event 1069 · a resource failed
+callboard explain 00001135 | head -1
+#> event 1135 · a node was removed from cluster membership
+callboard explain SQLV1-1135 | head -1
+#> event 1135 · a node was removed from cluster membership
 
 ## A message with a slip is found from three words on, and a word of under four letters is taken as it is
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'anonymus logon'
 #> callboard: no match for `anonymus logon`
 found 'anonymus logon authority'
-#> M-3 · double hop: SQL Server sees an anonymous logon instead of the user
+#> anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
+#> M-3 · double hop: SSIS could not pass on the user's credentials
+#> anonymous logon: IIS · double hop: a web site could not pass on the user's credentials
+#> anonymous logon: report server · double hop: a report server could not pass on the user's credentials
+#> anonymous logon: remoting · double hop: a remote session has no credentials for SQL Server
+#> SQL error 7413 · double hop: a linked server could not pass on the user's credentials
 found 'access iz denied'
 #> callboard: no match for `access iz denied`
 
-## One word alone finds a message only if it is rare
+## One word alone finds the titles that have it, unless there are too many
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found quorum
+#> SQL error 41125 · after forced quorum, only a forced failover is possible
 #> error 5925 · this node has no quorum
 #> event 1177 · the Cluster service stopped because quorum was lost
 #> event 5396 · the Cluster service stopped because other nodes were started with forced quorum
-found witness
-#> callboard: no match for `witness`
+found cluster
+#> callboard: no match for `cluster`
 
-## A part of a message is found only if it is most of what was asked
+## A few words find a title only if it has all of them
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'file share witness'
 #> event 1559 · the file share witness is on a node of the cluster
 #> event 1562 · the file share witness failed
+#> share witness setup · the file share witness could not be set up
 found 'file share witness printer'
 #> callboard: no match for `file share witness printer`
 
 ## Of several messages in one text each is found once, and a whole one makes guessing needless
 found() { callboard explain "$1" | grep ' · '; }
 found "Class not registered. Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"
-#> M-3 · double hop: SQL Server sees an anonymous logon instead of the user
-#> M-6 · Management Studio does not match the release of the SSIS service
+#> anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
+#> REGDB_E_CLASSNOTREG · a COM component is not installed
 found 'Access is denied. Class not registred'
-#> M-4 · the user has no DCOM access to the SSIS service
+#> error 5 · Windows denied access
 found 'error 5: Acess is denied'
-#> M-4 · the user has no DCOM access to the SSIS service
-#> M-13 · the SSIS service account lacks permissions
+#> error 5 · Windows denied access
 
 ## A percent sign before a word is no placeholder
-callboard explain '%Access is denied' | grep ' · '
-#> M-4 · the user has no DCOM access to the SSIS service
+callboard explain '%Access is denied' | head -1
+#> error 5 · Windows denied access
 
 ## Slips are put right only in a text of up to 64 words
 found() { callboard explain "Class not registred $(seq -s ' ' -f 'x%g' $1)" | grep -o -e '.* · .*' -e 'no match'; }
 found 61
-#> M-6 · Management Studio does not match the release of the SSIS service
+#> REGDB_E_CLASSNOTREG · a COM component is not installed
 found 62
 #> no match
 
 ## The event that only says that something failed comes after the error that says why
 callboard explain 'event 1069 error 1060' | grep ' · '
-#> M-7 · the computer has no service with this name
+#> error 1060 · the computer has no service with this name
 #> event 1069 · a resource failed
 
 ## A misspelled Kerberos name is put right
@@ -197,5 +199,5 @@ callboard man validate | grep -e '^.TH' -e 'fB.-.-confine' | tail -1
 #> \fB\-\-confine\-to\fR \fI<FOLDER>\fR
 
 ## A text of more than a megabyte is read up to there, also where that is inside a character
-{ printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | grep ' · '
-#> M-4 · the user has no DCOM access to the SSIS service
+{ printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | head -1
+#> error 5 · Windows denied access

@@ -102,6 +102,9 @@ impl<'a> RecordReader<'a> {
     }
 
     pub(super) fn push(&mut self, line: LogLine<'_>) {
+        if self.xml.is_open() && !line.is_continuation && begins_other_record(line.text.trim()) {
+            self.xml.finish(self.emit);
+        }
         if self.xml.accepts(line.text) {
             self.flush();
             return self.xml.push(line, self.emit);
@@ -176,6 +179,9 @@ impl<'a> RecordReader<'a> {
             Some(Pending::Fields(list)) => self.table_provider = list.provider(),
             _ => {}
         }
+        if record.kind == Some(LogKind::Cluster) {
+            self.csv = None;
+        }
         if record.provider == Provider::Unstated {
             record.provider = self.table_provider;
         }
@@ -194,4 +200,10 @@ impl<'a> RecordReader<'a> {
             None => {}
         }
     }
+}
+
+/// Whether a line can't be part of an event in XML, so that the XML before it was cut short.
+fn begins_other_record(line: &str) -> bool {
+    line.starts_with("Log Name:")
+        || !line.contains('<') && prefix::parse(line, 0).is_some_and(|record| record.kind.is_some())
 }

@@ -28,6 +28,10 @@ impl Events {
         self.is_open || has_start_tag(text)
     }
 
+    pub(super) fn is_open(&self) -> bool {
+        self.is_open
+    }
+
     pub(super) fn skip_next(&mut self) {
         self.skips_next = true;
     }
@@ -58,6 +62,7 @@ impl Events {
     /// Emits an event that lacks its end tag.
     pub(super) fn finish(&mut self, emit: &mut dyn FnMut(Record)) {
         let event = std::mem::take(&mut self.buffer);
+        self.is_open = false;
         self.emit(&event, emit);
     }
 
