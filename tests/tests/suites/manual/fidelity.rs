@@ -50,6 +50,8 @@ fn the_committed_page_is_what_the_program_prints() {
     let said = callboard(&["rules", "--fidelity"]);
     assert_eq!(said.code, 0);
     assert_fresh("docs/fidelity.md", &said.out);
+    let totals = said.out.split("**").nth(1).unwrap().trim_end_matches(" rules");
+    assert!(read("README.md").contains(&format!("| {totals} |")), "the README should say {totals}");
 }
 
 #[test]

@@ -160,5 +160,5 @@ grep -m1 -B1 -A2 '"at": "client-as"' lesson.json
 callboard lesson quorum --answers > page
 grep -m1 'no role' page
 #>      P2: no role
-wc -L < page
+grep -v https:// page | wc -L
 #> 100
