@@ -1,4 +1,4 @@
-//! The rules of the sheet, each in a sentence, with how far to trust it and how it is covered.
+//! The rules of Kerberos delegation, each with a summary, its grade and its coverage.
 
 /// The kind of evidence for a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -22,7 +22,7 @@ pub enum Standing {
     Carried,
 }
 
-/// A rule of the sheet.
+/// A rule of Kerberos delegation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DelegationRule {
     /// The id with its prefix, such as `delegation:D-20`.

@@ -69,7 +69,7 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
         }
     }
     for id in cited {
-        let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is no rule of the sheet"));
+        let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is not a known rule"));
         assert_eq!(rule.standing, Standing::Decides, "{id}");
     }
 }

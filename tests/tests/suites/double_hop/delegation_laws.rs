@@ -102,7 +102,7 @@ fn every_step_and_every_refusal_cites_a_rule_that_decides() {
         cited.extend(played.withheld.iter().flat_map(|withheld| withheld.rules().iter().copied()));
     }
     for id in cited {
-        let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is no rule of the sheet"));
+        let rule = rules::by_id(id).unwrap_or_else(|| panic!("{id} is not a known rule"));
         assert_eq!(rule.standing, Standing::Decides, "{id}");
     }
 }

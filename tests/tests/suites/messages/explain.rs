@@ -201,14 +201,14 @@ fn every_entry_is_found_by_its_name_and_says_what_to_do() {
     assert!(entries().all(|entry| has_message(&entry) || is_advice(&entry)));
 }
 
-/// Secondary and assumed rules of the sheet are never shown as documented.
+/// Secondary and assumed clustering rules are never shown as documented.
 #[test]
 fn an_entry_is_trusted_no_further_than_what_it_rests_on() {
     for entry in entries().filter(|entry| entry.grade == Grade::Documented) {
         let ids = entry.sources.iter().filter_map(|source| source.strip_prefix("wsfc:W-"));
         for id in ids {
             let claim = claims().find(|claim| claim.id.strip_prefix("W-") == Some(id));
-            let grade = claim.unwrap_or_else(|| panic!("W-{id} is no rule of the sheet")).grade;
+            let grade = claim.unwrap_or_else(|| panic!("W-{id} is not a known rule")).grade;
             assert_eq!(grade, Grade::Documented, "{} rests on W-{id}", entry.id);
         }
     }
