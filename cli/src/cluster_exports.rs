@@ -1,4 +1,4 @@
-//! Exports of a real cluster in the place of an estate. They are imported in memory, and nothing is written.
+//! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and nothing is written.
 
 use std::path::Path;
 
@@ -12,9 +12,9 @@ use crate::io::Io;
 use crate::text::phrases::argument;
 use crate::text::printable;
 
-/// What follows the name of an export in that of its estate, whose lines are not those of the export.
+/// The suffix that distinguishes the in-memory estate from its export, whose line numbers differ.
 const IMPORTED: &str = "as-imported";
-const MOST_WARNINGS: usize = 5;
+const MAX_WARNINGS: usize = 5;
 
 impl From<ImportError> for Error {
     fn from(error: ImportError) -> Self {
@@ -25,7 +25,7 @@ impl From<ImportError> for Error {
     }
 }
 
-/// The file of a path, or those of its folder that could be exports.
+/// Returns the file at a path, or the files below a folder that could be exports.
 pub(crate) fn files_of(path: &Path) -> Vec<(String, Origin)> {
     files_with(path, &import::EXTENSIONS)
 }
@@ -39,7 +39,7 @@ fn files_with(path: &Path, endings: &[&str]) -> Vec<(String, Origin)> {
     }
 }
 
-/// The configuration files and registry exports of nodes in a folder of exports. Its estate may have no place for them.
+/// Lists the SSIS configuration files and node registry exports in a folder of exports, which the estate may not include.
 pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
     let is_artefact = |(name, origin): &(String, Origin)| {
         *origin == Origin::Named
@@ -49,10 +49,10 @@ pub(crate) fn artefacts_beside(path: &Path, io: &Io<'_>) -> Vec<String> {
     files_with(path, &["xml", "reg"]).into_iter().filter(is_artefact).map(|(name, _)| name).collect()
 }
 
-/// The name and the import of a path, if it stands for exports.
+/// Imports a path in memory if it is an export or a folder of exports, and returns its name with the result.
 pub(crate) fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
     let typed = name_of(path);
-    // Answers print commands with the name that is given here.
+    // Answers print commands with the estate's name, so that name must be accepted as input too.
     let name =
         typed.strip_suffix(&format!("/{IMPORTED}")).filter(|_| !path.exists()).unwrap_or(&typed).to_owned();
     let is_ours = name.starts_with(SHIPPED)
@@ -69,13 +69,13 @@ pub(crate) fn imported(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, I
     Ok(Some((name, import_in_memory(&files, io)?)))
 }
 
-/// Imports files as into an empty folder.
+/// Imports files without merging an earlier import.
 pub(crate) fn import_in_memory(files: &[(String, Origin)], io: &Io<'_>) -> Result<Imported, Error> {
     let options = Options { windows: io.windows, ..Options::default() };
     Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
 }
 
-/// The notes of an import of a path; none if it is no export.
+/// Returns the notes from importing a path; they are empty if it is not an export.
 pub(crate) fn notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
     Ok(imported(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
 }
@@ -89,20 +89,20 @@ pub(crate) fn is_recognized(bytes: &[u8]) -> bool {
     }
 }
 
-/// If a path is an export, or a folder with exports and no estate: the name under which [`Io::files`] has their estate.
+/// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the estate.
 pub(crate) fn as_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
     let Some((name, imported)) = imported(path, io)? else { return Ok(None) };
     let (estate, notes) = mount(&name, imported, io)?;
-    for finding in notes.findings.iter().take(MOST_WARNINGS) {
+    for finding in notes.findings.iter().take(MAX_WARNINGS) {
         writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
     }
-    if let more @ 1.. = notes.findings.len().saturating_sub(MOST_WARNINGS) {
+    if let more @ 1.. = notes.findings.len().saturating_sub(MAX_WARNINGS) {
         writeln!(io.err, "warning: {more} more: callboard import {}", printable(&argument(&name)))?;
     }
     Ok(Some(estate))
 }
 
-/// Gives [`Io::files`] the estate of an import. Returns its name there, and the notes of the import.
+/// Makes an imported estate readable through [`Io::files`], and returns its name there with the notes of the import.
 pub(crate) fn mount(
     name: &str,
     imported: Imported,

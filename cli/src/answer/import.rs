@@ -7,7 +7,7 @@ use crate::json::import::ImportV1;
 use crate::text::phrases::{agree, argument, cut, host, list, sentence};
 use crate::text::plural;
 
-const MOST_TOLD: usize = 4;
+const MAX_LISTED: usize = 4;
 const MAX_ROWS: usize = 8;
 const COLLECT: &str = "callboard import --collector -o collect.ps1";
 
@@ -35,15 +35,15 @@ pub(crate) fn of(imported: &Imported, result: &ImportV1) -> AnswerV1 {
         result
             .findings
             .iter()
-            .take(MOST_TOLD)
+            .take(MAX_LISTED)
             .map(|one| format!("Finding at {}: {}.", one.place, cut(&one.text, 300))),
     );
-    if let more @ 1.. = result.findings.len().saturating_sub(MOST_TOLD) {
+    if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED) {
         answer.sentences.push(format!("{} (--show findings).", plural(more, "more finding")));
     }
     answer
         .sentences
-        .extend(imported.notes.remarks.iter().take(MOST_TOLD).map(|remark| sentence(&cut(remark, 300))));
+        .extend(imported.notes.remarks.iter().take(MAX_LISTED).map(|remark| sentence(&cut(remark, 300))));
     if let count @ 1.. = result.not_understood.len() {
         answer.sentences.push(format!(
             "{} in the files {} not in the estate (--show not-understood).",

@@ -1,4 +1,4 @@
-//! `import`.
+//! The `import` command.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ impl Args {
     }
 }
 
-/// Reads, merges, writes all files or none, and says what is missing.
+/// Imports the files, writes the result completely or not at all, and prints what is missing.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.collector {
         // Notepad of Windows Server 2016 needs these line ends.
@@ -120,7 +120,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(if result.estate.is_some() { Exit::Ok } else { Exit::CouldNot })
 }
 
-/// What an earlier import wrote is no export.
+/// Lists the input files, without those that an earlier import wrote into the output folder.
 fn files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Error> {
     let written = folder.join("files").canonicalize().ok();
     let is_written = |name: &str| {

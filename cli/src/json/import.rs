@@ -1,39 +1,39 @@
-//! `import/1`.
+//! The JSON output of `import`, schema `import/1`.
 
 use callboard_validator::import::{ESTATE, Imported, Note};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// What `import` read and wrote.
+/// The files that `import` read and wrote, with its findings.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct ImportV1 {
-    /// `import/1`.
+    /// Always `import/1`.
     pub(crate) schema: &'static str,
     /// The estate that was written; null if the files describe no cluster.
     pub(crate) estate: Option<String>,
     /// The scenarios of recorded failovers.
     pub(crate) scenarios: Vec<String>,
-    /// Each file, and what it is.
+    /// Each input file with its format.
     pub(crate) files: Vec<NoteV1>,
-    /// States that were not healthy, and disagreements.
+    /// Unhealthy states of the cluster, and problems with the files.
     pub(crate) findings: Vec<NoteV1>,
     /// The keys that are unknown anywhere in the estate.
     pub(crate) unknown: Vec<String>,
-    /// What is in a file and not in the estate.
+    /// Items that are in a file but not in the estate.
     pub(crate) not_understood: Vec<NoteV1>,
 }
 
-/// Something that is said of a file.
+/// A message about a place in a file.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct NoteV1 {
-    /// `file` or `file:line`.
+    /// The place, as `file` or `file:line`.
     pub(crate) place: String,
-    /// What.
+    /// The message.
     pub(crate) text: String,
 }
 
 impl ImportV1 {
-    /// `path` gives the path of a file that was written.
+    /// Builds the output. `path` maps the name of a generated file to its path on disk.
     pub(crate) fn of(imported: &Imported, path: &dyn Fn(&str) -> String) -> ImportV1 {
         let notes = |notes: &[Note]| {
             notes.iter().map(|note| NoteV1 { place: note.place.clone(), text: note.text.clone() }).collect()

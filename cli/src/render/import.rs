@@ -1,4 +1,4 @@
-//! The sections of `import`.
+//! Renders the `--show` sections of `import`.
 
 use std::io::{self, Write};
 

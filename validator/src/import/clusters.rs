@@ -102,7 +102,7 @@ fn members(listing: &[Record]) -> impl Iterator<Item = String> {
 struct NodeSets {
     index: BTreeMap<String, usize>,
     sets: UnionFind<usize>,
-    /// The sets that are clusters beyond doubt, each with two of its nodes.
+    /// The sets that are clusters beyond doubt, each described by up to two of its nodes.
     clusters: BTreeMap<usize, String>,
 }
 
@@ -124,13 +124,17 @@ impl NodeSets {
             let whole = || listing.iter().filter(|record| !record.is_partial);
             let nodes: BTreeMap<String, &str> =
                 whole().filter_map(node_of).map(|name| (folded(name), name)).collect();
-            let nodes: Vec<(&String, &&str)> = nodes.iter().take(2).collect();
-            // A single node may have been picked out, or added since.
-            if let [(key, first), (_, second)] = nodes[..] {
+            // A single node may have been picked out, or added since, unless it owns the core group among others.
+            let has_core_group = listing.len() > 1
+                && whole().any(|record| {
+                    ["name", "ownergroup"].iter().any(|column| record.text(column) == Some("Cluster Group"))
+                });
+            if let Some(key) = nodes.keys().next().filter(|_| nodes.len() > 1 || has_core_group) {
                 has_node_listing |= whole().any(|record| record.recognized() == Some(Kind::Node));
+                let names: Vec<&str> = nodes.values().take(2).copied().collect();
                 clusters
                     .entry(sets.find(index[key]))
-                    .or_insert(format!("a cluster with nodes {first}, {second}"));
+                    .or_insert(format!("a cluster with {}", names.join(", ")));
             }
         }
         // Without any list of nodes, roles on other nodes may simply have moved.

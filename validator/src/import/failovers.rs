@@ -1,4 +1,4 @@
-//! What the logs add: measured times, and a scenario for each recorded failover.
+//! Adds the information from cluster logs: measured times, and a scenario for each recorded failover.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::source::files::MemoryFiles;
 use crate::syntax::quoted;
 use crate::words::names::same_name;
 
-/// A time agrees within a second or a fifth, as in `docs/observed.md`.
+/// The tolerance for comparing a simulated time with a recorded one: one second or 20 %, as in `docs/observed.md`.
 const LEAST_TOLERANCE_MS: u64 = 1_000;
 
 pub(super) fn add_times(history: &History, inventory: &mut Inventory, notes: &mut Notes) {
@@ -45,7 +45,7 @@ pub(super) fn add_times(history: &History, inventory: &mut Inventory, notes: &mu
     }
 }
 
-/// Adds the scenarios to the files of an estate, and gives their names.
+/// Adds the scenarios to the estate's files, and returns their names.
 pub(super) fn add_scenarios(
     history: &History,
     files: &mut MemoryFiles,
@@ -73,7 +73,7 @@ pub(super) fn add_scenarios(
     names
 }
 
-/// The record and the simulation are laid side by side at the first start of a resource on the new node.
+/// Builds the scenario of one move. Recorded and simulated times both count from the first resource start on the new node.
 fn scenario(one: &Move, estate: &Estate, name: &str, files: &MemoryFiles) -> Option<String> {
     let role = estate.groups.find(|role| same_name(&role.name, &one.role))?;
     let members = || estate.groups[role].resources.iter().map(|member| &estate.resources[*member]);

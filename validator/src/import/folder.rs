@@ -1,4 +1,4 @@
-//! The folder that is imported into: what the last import left there, and what people have changed since.
+//! The output folder of an import: the saved state of the previous import, and the user's edits since then.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,11 +13,11 @@ use super::{leftovers, update};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{decode, encode};
 
-/// The file that remembers the last import.
+/// The name of the file that stores the state of the previous import.
 pub const LAST_IMPORT: &str = "last-import.state";
 const SCHEMA: &str = "import-state/1";
 
-/// Gives a file of the folder by its name there; nothing if it does not exist.
+/// A function that reads a file of the output folder by name, and returns `None` if it does not exist.
 pub type Present<'a> = &'a dyn Fn(&str) -> Result<Option<Vec<u8>>, String>;
 
 #[derive(Default, Serialize, Deserialize)]
@@ -27,12 +27,12 @@ pub(super) struct LastImport {
     pub(super) names: Vec<Alias>,
     listed: BTreeSet<Kind>,
     complete: BTreeSet<Kind>,
-    /// What it would have written into an empty folder. One character is one byte.
+    /// The files as generated, before any user edits were merged in. Each character stands for one byte.
     files: BTreeMap<String, String>,
 }
 
 impl LastImport {
-    /// Without its estate, a folder starts afresh.
+    /// Loads the saved state. It is ignored if the folder's estate has been deleted.
     pub(super) fn of(present: Present<'_>) -> Result<LastImport, String> {
         let (Some(_), Some(bytes)) = (present(ESTATE)?, present(LAST_IMPORT)?) else {
             return Ok(LastImport::default());
@@ -44,7 +44,7 @@ impl LastImport {
         last.ok_or_else(|| format!("`{LAST_IMPORT}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
     }
 
-    /// Of the last import, or else of an estate that people wrote.
+    /// Returns the cluster name of the previous import, or else that of a hand-written estate in the folder.
     pub(super) fn cluster(&self, present: Present<'_>) -> Option<String> {
         let imported =
             self.things.iter().find(|thing| thing.kind == Kind::Cluster).and_then(|thing| thing.text("name"));
@@ -68,7 +68,7 @@ impl LastImport {
         inventory.complete.extend(&self.complete);
     }
 
-    /// Puts people's changes into the new files, and adds the file that remembers this import.
+    /// Merges the user's edits into the generated files, and adds the state file for the next import.
     pub(super) fn update(
         &self,
         files: &mut MemoryFiles,

@@ -1,11 +1,11 @@
-//! States that were not healthy when the files were made. Most have no key: the simulation starts from a better cluster.
+//! Reports the states that were unhealthy at export time. An estate can't record most of them, so simulations start healthier.
 
 use super::inventory::{Inventory, Thing};
 use super::notes::Notes;
 use super::record::Kind;
 use crate::words::names::same_name;
 
-/// What it is called, its fact, and the values that are nothing to speak of.
+/// For each checked state: the kind, its name in messages, the fact, and the healthy values.
 const HEALTHY: [(Kind, &str, &str, &[&str]); 6] = [
     (Kind::Node, "node", "State", &["Up"]),
     (Kind::Node, "node", "StatusInformation", &["Normal"]),
@@ -15,7 +15,7 @@ const HEALTHY: [(Kind, &str, &str, &[&str]); 6] = [
     (Kind::Group, "role", "State", &["Online", "Offline", "PartialOnline"]),
 ];
 
-/// Whether the estate has this state, or that of a resource which explains it.
+/// Whether the estate records this state, or a failed resource that explains it.
 fn is_stated(inventory: &Inventory, thing: &Thing, key: &str, state: &str) -> bool {
     let explains = |resource: &&Thing| {
         resource.text("State") == Some("Failed")
@@ -29,7 +29,7 @@ fn is_stated(inventory: &Inventory, thing: &Thing, key: &str, state: &str) -> bo
     }
 }
 
-/// Puts them before all other findings.
+/// Adds a finding for each unhealthy state, ahead of all other findings.
 pub(super) fn report(inventory: &Inventory, notes: &mut Notes) {
     let others = std::mem::take(&mut notes.findings);
     for (kind, word, key, healthy) in HEALTHY {

@@ -1,4 +1,4 @@
-//! What all files together say of one cluster, in the words of an estate, each fact with its place.
+//! The merged facts about one cluster, under the key names of an estate, each with its source line.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -17,7 +17,7 @@ pub(super) enum Setting {
     List(Vec<String>),
     /// The shortest and the longest time that was measured, in milliseconds.
     Times(u64, u64),
-    /// Known to be what an estate means without the key.
+    /// The value is known, and equals the meaning of an omitted key.
     LeftOut,
 }
 
@@ -26,13 +26,13 @@ impl Setting {
         Setting::Text(text.to_owned())
     }
 
-    /// Windows ignores case.
+    /// Compares two values ignoring case, as Windows does.
     pub(super) fn agrees_with(&self, other: &Setting) -> bool {
         same_name(&self.to_string(), &other.to_string())
     }
 }
 
-/// As TOML, on one line.
+/// Formats the value as TOML on one line.
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -53,18 +53,18 @@ impl fmt::Display for Setting {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Fact {
     pub(super) value: Setting,
-    /// `file:line`.
+    /// The source of the fact, as `file:line`.
     pub(super) at: String,
 }
 
-/// A node, a role, or anything else that has facts.
+/// A node, a role or any other object, with its facts.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Thing {
     pub(super) kind: Kind,
-    /// Its name, after that of what it belongs to: a node and a service, a resource and a key.
+    /// The names of its parent and of itself, such as a node and a service, or a resource and a registry key.
     pub(super) names: Vec<String>,
     pub(super) at: String,
-    /// By the key of an estate. A fact that only others are derived from has the name of its property, with a capital.
+    /// The facts by estate key. Facts that are only used to derive keys have their Windows property name, which is capitalized.
     pub(super) facts: BTreeMap<String, Fact>,
 }
 
@@ -73,7 +73,7 @@ impl Thing {
         self.names.last().map_or("", String::as_str)
     }
 
-    /// The name of what it belongs to.
+    /// Returns the name of its parent object.
     pub(super) fn owner(&self) -> &str {
         self.names.first().map_or("", String::as_str)
     }
@@ -108,13 +108,13 @@ impl Thing {
     }
 }
 
-/// Things are in the order of their names, so that the order of files and rows decides nothing.
+/// All objects, sorted by name so that the order of files and rows can't affect the result.
 #[derive(Debug, Default)]
 pub(super) struct Inventory {
     things: BTreeMap<(Kind, Vec<String>), Thing>,
-    /// The kinds that a file lists, rather than mentions.
+    /// The kinds that some file lists, as opposed to only referring to them.
     pub(super) listed: BTreeSet<Kind>,
-    /// The kinds of which there is certainly no other.
+    /// The kinds for which some file is known to list every object.
     pub(super) complete: BTreeSet<Kind>,
 }
 
@@ -144,7 +144,7 @@ impl Inventory {
         self.below(kind, &[])
     }
 
-    /// The things that belong to another.
+    /// Returns the objects of a kind that belong to the given parent.
     pub(super) fn below(&self, kind: Kind, names: &[&str]) -> Vec<&Thing> {
         let first = id(kind, names);
         self.things
@@ -167,7 +167,7 @@ impl Inventory {
         self.things.values().cloned().collect()
     }
 
-    /// Where it has everything that there is.
+    /// Returns the parts of the cluster for which the inventory is complete.
     pub(super) fn coverage(&self) -> Coverage {
         let nodes_with = |key| -> BTreeSet<String> {
             self.all(Kind::Node)
@@ -195,7 +195,7 @@ impl Inventory {
         }
     }
 
-    /// Keeps what an earlier import knew, unless the new files know better or show that it is gone.
+    /// Adds the facts of the previous import, except those that the new files replace or show to be removed.
     pub(super) fn fill_in(&mut self, earlier: &[Thing]) {
         let coverage = self.coverage();
         for old in earlier {
@@ -214,10 +214,10 @@ impl Inventory {
     }
 }
 
-/// The parts of a cluster that some files show in full: what they lack there is gone.
+/// The parts of a cluster that are listed completely, so that a missing object there has been removed.
 pub(super) struct Coverage {
     complete: BTreeSet<Kind>,
-    /// Folded names of nodes.
+    /// The folded names of the nodes whose services, registry entries and files, respectively, are all known.
     services: BTreeSet<String>,
     registries: BTreeSet<String>,
     files: BTreeSet<String>,
@@ -239,22 +239,22 @@ impl Coverage {
             Kind::File => self.complete.contains(&kind) && (is_of(&self.registries) || is_of(&self.files)),
             Kind::Volume => self.complete.contains(&kind) && is_of(&self.disks),
             Kind::Replica => is_of(&self.availability_groups),
-            // Each node shows those that its services use.
+            // A node's file has only the accounts that its own services use.
             Kind::Account => false,
             _ => self.complete.contains(&kind),
         }
     }
 }
 
-/// Of a node: when `collect.ps1` last ran there, in seconds since 1970.
+/// A node's fact: the time at which `collect.ps1` last ran on it, in Unix seconds.
 pub(super) const COLLECTED: &str = "Collected";
-/// Of a node: its services are all known.
+/// A node's fact: all of its services are known.
 pub(super) const ALL_SERVICES: &str = "AllServices";
-/// Of a node: its registry entries for SSIS are all known.
+/// A node's fact: all of its registry entries for SSIS are known.
 pub(super) const ALL_ENTRIES: &str = "AllEntries";
 /// The fact of an account that lists the SPNs which `setspn -X` found on another account too.
 pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
 /// The fact that marks a resource as a Cluster Shared Volume.
 pub(super) const IS_SHARED_VOLUME: &str = "IsClusterSharedVolume";
-/// Of anything: a property that no file has is at its default.
+/// A fact of any object: properties that no file states have their default values.
 pub(super) const DEFAULTS: &str = "Defaults";

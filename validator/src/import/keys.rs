@@ -1,4 +1,4 @@
-//! From a property of Windows to a key of an estate. Only the rows of the key table and the facts below are copied, so no secret is.
+//! Maps Windows properties to estate keys. Only properties in the key table or in `FACTS` are copied, which excludes secrets.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -9,28 +9,28 @@ use super::states::{self, Enumeration};
 use crate::document::keys::{self, DefaultValue, Key, Listing, Meaning, NOT_SET, Row, TableKind};
 use crate::words::{keywords, names, resource_types};
 
-/// How the value of a property is read.
+/// The syntax of a property's value.
 #[derive(Clone, Copy)]
 pub(super) enum Form {
     Number,
-    /// A number or a word, as the row of its key says.
+    /// A number or a keyword, as defined by this row of the key table.
     OfRow(&'static Row),
     /// An enumeration that is kept as a word.
     Word(Enumeration),
     Text,
-    /// Empty means none, and not "this release lacks it".
+    /// Text where an empty value means "none" rather than "not available in this release".
     TextOrNone,
-    /// The name or the id of another thing.
+    /// The name or id of another object.
     Name(Kind),
-    /// In the order given.
+    /// A list whose order matters.
     Sequence,
     Set,
 }
 
 use Form::*;
 
-/// The facts that are no keys of an estate, and from which `estate/` derives some. They begin with a capital letter, and
-/// are separated by spaces; `column=Fact` where the property has another name.
+/// Properties that are not estate keys but are used to derive some. The names are separated by spaces, and
+/// `column=Fact` stores a property under another name.
 const FACTS: &[(Kind, Form, &str)] = &[
     (Kind::Cluster, Number, "ClusterFunctionalLevel"),
     (Kind::Cluster, Text, "Domain BuildNumber QuorumType"),
@@ -67,7 +67,7 @@ const FACTS: &[(Kind, Form, &str)] = &[
     (Kind::Account, Set, DUPLICATE_SPNS),
 ];
 
-/// The kind of record that has a key. The keys of the quorum are put together from facts.
+/// Returns the kind of record that holds a key. Quorum keys have none, because they are derived from several facts.
 fn kind_of(row: &Row) -> Option<Kind> {
     Some(match row.table {
         _ if row.read_by == Some(Listing::Volumes) => Kind::Volume,
@@ -100,7 +100,7 @@ fn form_of(row: &'static Row) -> Form {
     }
 }
 
-/// The key of a property, and how its value is read.
+/// Looks up the estate key of a property and the syntax of its value.
 pub(super) fn of(kind: Kind, column: &str) -> Option<(&'static str, Form)> {
     type ByColumn = BTreeMap<(Kind, String), (&'static str, Form)>;
     static BY_COLUMN: LazyLock<ByColumn> = LazyLock::new(|| {
@@ -121,10 +121,10 @@ pub(super) fn of(kind: Kind, column: &str) -> Option<(&'static str, Form)> {
     BY_COLUMN.get(&(kind, column.to_owned())).copied()
 }
 
-/// A value that is none of its property.
+/// The error for a value that is not valid for its property.
 pub(super) struct Unreadable;
 
-/// The setting; none where the value says nothing. `named` gives the name of what has an id.
+/// Parses a value, and returns `None` if it carries no information. `named` resolves an id to a name.
 pub(super) fn read(
     key: &str,
     form: Form,
@@ -165,7 +165,7 @@ pub(super) fn read(
                 "2" | "availablestorage" => 2,
                 _ => 0,
             }),
-            // Its other values follow from the witness, and their numbers differ between releases.
+            // Only DiskOnly matters: the other types follow from the witness, and their numbers differ between releases.
             "QuorumType" if number(text).is_some() => return Ok(None),
             "QuorumType" if plain(text) != "diskonly" => Setting::LeftOut,
             _ => Setting::text(text),
@@ -190,7 +190,7 @@ fn items(
 ) -> Result<Setting, Unreadable> {
     let mut items = value.items().ok_or(Unreadable)?;
     if key.ends_with("-owners") {
-        // Deep in JSON a list is its items with blanks between them; no node has a blank.
+        // Beyond its depth limit, `ConvertTo-Json` joins a list with blanks. Node names never contain one.
         items = items
             .iter()
             .flat_map(|item| item.split([' ', ',']))
@@ -221,7 +221,7 @@ pub(super) fn number(text: &str) -> Option<i64> {
     }
 }
 
-/// A whole number as a spreadsheet shows it: `900,000`, `900.000`, `6.0`. No property has a fraction.
+/// Removes the digit grouping and zero decimals of a spreadsheet: `900,000`, `900.000`, `6.0`. All properties are integers.
 fn ungrouped(text: &str) -> String {
     let text = [".0", ",0", ".00", ",00"].iter().find_map(|zero| text.strip_suffix(zero)).unwrap_or(text);
     let groups: Vec<&str> = text.split([',', '.', '\'', ' ', '\u{202f}']).collect();

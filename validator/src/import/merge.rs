@@ -1,4 +1,4 @@
-//! From the records of all files to one inventory. The first file that states a fact wins; one that disagrees is a finding.
+//! Combines the records of all files into one inventory. The first file to state a fact wins, and a conflict is a finding.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use super::record::{Export, Kind, Property, Record, Value, column, is_guid};
 use super::{keys, replicas};
 use crate::words::names::computer;
 
-/// Properties that say which thing a record is about, or how it was read.
+/// Properties that identify an object or come from PowerShell remoting, and so are not reported as unread.
 const IDENTITY: [&str; 17] = [
     "sharedvolumeinfo",
     "friendlyvolumename",
@@ -34,7 +34,7 @@ const IDENTITY: [&str; 17] = [
 ];
 const CUT: &str = "is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV";
 
-/// `node` is the one that files of a node are from, where their names don't tell.
+/// Builds the inventory. `node` is the default node for per-node files whose names don't contain one.
 pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes: &mut Notes) -> Inventory {
     let mut inventory = Inventory::default();
     for export in exports {
@@ -49,60 +49,60 @@ pub(super) fn merge(exports: &[Export], names: &Names, node: Option<&str>, notes
         if export.more_skipped > 0 {
             notes.skip(&export.name, format!("further lines: {}", export.more_skipped));
         }
-        // Exports that tell their time come first, the newest before the others.
+        // The exports are sorted newest first, so the inventory holds only newer facts at this point.
         let newer = export.time.map(|_| inventory.coverage());
         inventory.complete.extend(&export.complete);
         inventory.listed.extend(&export.complete);
         let node = names.node_of_file(&export.name).or(node);
-        let sure = export
+        let owner_kinds = export
             .records
             .iter()
             .filter(|record| record.recognized() == Some(Kind::Owners))
             .filter_map(|record| Some((record.line, names.only_kind(record.text("object")?)?)))
             .collect();
-        let mut merging = Merging {
+        let mut merger = FileMerger {
             export,
             names,
             node,
-            sure,
+            owner_kinds,
             newer,
             inventory: &mut inventory,
             notes,
-            said: BTreeSet::new(),
+            reported: BTreeSet::new(),
             listed: BTreeSet::new(),
             cut: export.cut_off.iter().map(|(_, kind)| *kind).collect(),
             is_transcript: false,
         };
-        export.records.iter().for_each(|record| merging.take(record));
-        export.lost_rows.iter().for_each(|line| merging.lose_row(*line));
-        let whole = &merging.listed - &merging.cut;
+        export.records.iter().for_each(|record| merger.take(record));
+        export.lost_rows.iter().for_each(|line| merger.mark_incomplete(*line));
+        let whole = &merger.listed - &merger.cut;
         inventory.listed.extend(whole);
     }
     replicas::add(exports, &mut inventory, notes);
     inventory
 }
 
-/// One file while it is merged.
-struct Merging<'a> {
+/// The state of merging one file into the inventory.
+struct FileMerger<'a> {
     export: &'a Export,
     names: &'a Names,
     node: Option<&'a str>,
-    /// By line, the lists of owners whose name only a role has, or only a resource.
-    sure: BTreeMap<usize, Kind>,
-    /// What newer files show in full.
+    /// The kind of each owner list whose object is unambiguously a role or a resource, by line.
+    owner_kinds: BTreeMap<usize, Kind>,
+    /// The parts of the cluster that newer files list completely.
     newer: Option<Coverage>,
     inventory: &'a mut Inventory,
     notes: &'a mut Notes,
-    /// What is said once for a file.
-    said: BTreeSet<String>,
+    /// The messages already reported for this file.
+    reported: BTreeSet<String>,
     listed: BTreeSet<Kind>,
-    /// The kinds of which it has lost a name or a row.
+    /// The kinds for which this file has a truncated name or an unread row.
     cut: BTreeSet<Kind>,
     /// Whether the current record is console output, where a later value replaces an earlier one.
     is_transcript: bool,
 }
 
-impl Merging<'_> {
+impl FileMerger<'_> {
     fn at(&self, line: usize) -> String {
         format!("{}:{line}", self.export.name)
     }
@@ -112,26 +112,26 @@ impl Merging<'_> {
     }
 
     fn find_once(&mut self, line: usize, text: String) {
-        if self.said.insert(text.clone()) {
+        if self.reported.insert(text.clone()) {
             self.notes.find(&self.at(line), text);
         }
     }
 
-    /// Whether a newer file would have it, if it were still there.
+    /// Whether a newer, complete listing lacks the object, which means that it was removed.
     fn is_gone(&self, kind: Kind, names: &[&str]) -> bool {
         self.newer.as_ref().is_some_and(|newer| newer.includes(kind, names))
             && self.inventory.get(kind, names).is_none()
     }
 
-    /// That something exists, because a record of another names it.
+    /// Adds an object that is known only because another record refers to it.
     fn mention(&mut self, kind: Kind, name: &str, line: usize) {
         if !self.is_gone(kind, &[name]) && !self.names.is_unresolved_id(kind, name) {
             self.inventory.entry(kind, &[name], &self.at(line));
         }
     }
 
-    /// A row that was not read is of the kind of its nearest neighbor.
-    fn lose_row(&mut self, line: usize) {
+    /// Marks a listing as incomplete. An unread row is assumed to be of the same kind as the nearest record.
+    fn mark_incomplete(&mut self, line: usize) {
         let records = &self.export.records;
         let next = records.partition_point(|record| record.line < line);
         let neighbors = records.iter().skip(next.saturating_sub(1)).take(2);
@@ -168,7 +168,7 @@ impl Merging<'_> {
         }
         if self.is_gone(kind, &names) {
             let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
-            if self.said.insert(text.clone()) {
+            if self.reported.insert(text.clone()) {
                 self.notes.doubt(&self.at(record.line), text);
             }
             return;
@@ -186,7 +186,7 @@ impl Merging<'_> {
         if written == Kind::Parameter {
             let (name, value) =
                 (record.text("name").unwrap_or("?"), record.get("value").cloned().unwrap_or(Value::Lost));
-            // A private property may be called like a common one.
+            // A private property can have the same name as a common property, and must not replace it.
             let column = Some(column(name))
                 .filter(|column| !["state", "type"].contains(&column.as_str()))
                 .unwrap_or_default();
@@ -201,8 +201,9 @@ impl Merging<'_> {
                 (Kind::Resource, "ownernode", Some(role)) => {
                     self.take_property(Kind::Group, &[&self.names.of(Kind::Group, role)], property);
                 }
-                (Kind::Resource, "ownernode" | "node", None) if written == Kind::SharedVolume => {
-                    self.take_owner_of_volume(&names, property);
+                (Kind::Resource, "ownernode", None) => self.take_owner_node(&names, property),
+                (Kind::Resource, "node", None) if written == Kind::SharedVolume => {
+                    self.take_owner_node(&names, property);
                 }
                 _ => self.take_property(kind, &names, property),
             }
@@ -234,8 +235,8 @@ impl Merging<'_> {
         self.is_transcript && file == Some(&self.export.name)
     }
 
-    /// Windows hides the role of a Cluster Shared Volume, so the owner node is a fact of the resource.
-    fn take_owner_of_volume(&mut self, names: &[&str], Property { value, line, .. }: &Property) {
+    /// Stores the owner node of a resource that is listed without its role, as every Cluster Shared Volume is.
+    fn take_owner_node(&mut self, names: &[&str], Property { value, line, .. }: &Property) {
         if let Value::Text(node) = value
             && !node.is_empty()
         {
@@ -256,7 +257,7 @@ impl Merging<'_> {
         }
     }
 
-    /// What a record says by being there.
+    /// Adds the facts that follow from the record's presence rather than from one of its properties.
     fn take_implied(&mut self, written: Kind, kind: Kind, names: &[&str], record: &Record) {
         let shows_all = |of| written == Kind::Computer && self.export.complete.contains(&of);
         for (key, holds) in [
@@ -297,7 +298,7 @@ impl Merging<'_> {
         }
     }
 
-    /// The thing that a record is about.
+    /// Returns the kind and names of the object that a record describes.
     fn subject(&self, kind: Kind, record: &Record) -> Option<(Kind, Vec<String>)> {
         let text = |column| record.text(column).map(str::to_owned);
         let named = |kind, column| {
@@ -316,18 +317,18 @@ impl Merging<'_> {
             }
             Kind::PreferredOwners => (Kind::Group, vec![text("object")?]),
             Kind::Owners => {
-                // One listing is of roles or of resources, so the nearest row that is sure tells.
+                // A listing has only roles or only resources, so the nearest unambiguous row decides.
                 let around = self
-                    .sure
+                    .owner_kinds
                     .range(..record.line)
                     .next_back()
                     .into_iter()
-                    .chain(self.sure.range(record.line..).next());
+                    .chain(self.owner_kinds.range(record.line..).next());
                 let nearest =
                     around.min_by_key(|(line, _)| line.abs_diff(record.line)).map(|(_, kind)| *kind);
                 (self.names.only_kind(record.text("object")?).or(nearest)?, vec![text("object")?])
             }
-            // A cryptographic checkpoint has a key of its own.
+            // Only a cryptographic checkpoint has a `Key` property.
             Kind::Checkpoint if record.text("key").is_some() => return None,
             Kind::Checkpoint => (kind, vec![named(Kind::Resource, "resource")?, text("name")?]),
             Kind::Volume => (kind, vec![text("resource")?, text("path")?]),
@@ -346,7 +347,7 @@ impl Merging<'_> {
         })
     }
 
-    /// Says why a record is about nothing.
+    /// Reports why the object of a record could not be identified.
     fn explain(&mut self, kind: Kind, record: &Record) {
         let is_cut =
             ["name", "object", "resource"].iter().any(|column| record.get(column) == Some(&Value::Lost));
@@ -386,7 +387,7 @@ impl Merging<'_> {
             if !IDENTITY.contains(&column.as_str())
                 && !is_nested_list
                 && value.items() != Some(Vec::new())
-                && self.said.insert(format!("{kind:?} {name}"))
+                && self.reported.insert(format!("{kind:?} {name}"))
             {
                 self.skip(*line, text);
             }
@@ -437,7 +438,7 @@ impl Merging<'_> {
                     "`{key}` of {of} is {value} here, but {} at {}, which the estate has",
                     first.value, first.at
                 );
-                if self.said.insert(text.clone()) {
+                if self.reported.insert(text.clone()) {
                     self.notes.doubt(&at, text);
                 }
             }

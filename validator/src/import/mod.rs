@@ -1,7 +1,7 @@
-//! From the exports of a real cluster to an estate. Begin with [`import`].
+//! Converts the exports of a real cluster into an estate. The entry point is [`import`].
 //!
-//! `read` makes records of each format, `merge` one inventory of all records, `estate` the files, and `folder` keeps what people
-//! have changed in them.
+//! `read` parses each format into records, `merge` combines them into one inventory, `estate` writes the files, and `folder`
+//! merges those with the user's earlier edits.
 
 mod archive;
 mod clusters;
@@ -47,42 +47,42 @@ pub const COLLECTOR: &str = include_str!("collect.ps1");
 /// The query that lists the replicas of availability groups.
 pub const QUERY: &str = include_str!("query.sql");
 
-/// Far above any cluster. Some work grows with nodes times the rest.
-const MOST: [(Kind, &str, usize); 3] = [
+/// Size limits, far above any real cluster. Some steps take time proportional to nodes times other objects.
+const SIZE_LIMITS: [(Kind, &str, usize); 3] = [
     (Kind::Node, "nodes", 256),
     (Kind::File, "configuration files and folders", 1_000),
     (Kind::Resource, "resources", 60_000),
 ];
 
-/// What the files may not say.
+/// Facts that the user supplies because the files may lack them.
 #[derive(Debug, Clone, Default)]
 pub struct Options {
-    /// The release, where no file names it.
+    /// The release of Windows Server, for files that don't name it.
     pub windows: Option<WindowsVersion>,
-    /// The cluster, where the files hold several.
+    /// The cluster to import from files that describe several, by its name or by one of its nodes.
     pub cluster: Option<String>,
-    /// The node of the files that are not named after one.
+    /// The node to which files belong that are not named after a node.
     pub node: Option<String>,
 }
 
-/// What came of it.
+/// The result of an import.
 #[derive(Debug)]
 pub struct Imported {
-    /// [`ESTATE`] and the files beside it; none if the files describe no cluster.
+    /// The contents of [`ESTATE`] and the files it refers to; empty if the exports describe no cluster.
     pub files: MemoryFiles,
-    /// Which of them are scenarios.
+    /// The names of those generated files that are scenarios.
     pub scenarios: BTreeSet<String>,
     /// The name of the cluster.
     pub cluster: Option<String>,
     /// The names of its nodes.
     pub nodes: Vec<String>,
-    /// How many nodes, roles, resources and accounts the files have.
+    /// The numbers of nodes, roles, resources and accounts, in this order.
     pub counts: [usize; 4],
     /// The name and format of each file that was read.
     pub formats: Vec<(String, &'static str)>,
     /// The keys that are unknown anywhere in the estate.
     pub unknown: BTreeSet<String>,
-    /// Findings, and what was not understood.
+    /// Findings, remarks and the lines that were not understood.
     pub notes: Notes,
     /// Whether any file is of a known format.
     pub is_recognized: bool,
@@ -90,12 +90,12 @@ pub struct Imported {
     pub has_only_accounts: bool,
 }
 
-/// Why nothing was imported.
+/// The reason why nothing was imported.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ImportError {
-    /// The name of a file that was asked for, and why it can't be read.
+    /// A file that the user named can't be read: its name, and the reason.
     Unreadable(String, String),
-    /// The files or the folder don't fit together, for this reason.
+    /// The files contradict each other or the output folder, for the given reason.
     Refused(String),
 }
 
@@ -108,7 +108,7 @@ pub fn is_export(files: &dyn Files, name: &str, origin: Origin) -> bool {
     let visited = archive::visit(files, name, origin, &mut |name, entry| {
         found = found || entry.is_ok_and(|entry| is_export(entry, name, Origin::Named));
     });
-    // The import of an archive that was asked for tells what is wrong with it.
+    // A damaged archive counts as an export, so that the import reports what is wrong with it.
     found || visited.is_err() && origin == Origin::Typed
 }
 
@@ -144,7 +144,7 @@ fn read_all(
     Ok(exports)
 }
 
-/// Reads any mix of exports, and merges them with what a folder has. Nothing is written.
+/// Reads any mix of exports and merges them with the contents of the output folder. The caller writes the files.
 pub fn import(
     files: &dyn Files,
     names: &[(String, Origin)],
@@ -175,7 +175,9 @@ pub fn import(
             "the files describe {new}, but the folder holds {old}; choose another folder with -o"
         )));
     }
-    if let Some((_, what, most)) = MOST.iter().find(|(kind, _, most)| inventory.all(*kind).len() > *most) {
+    if let Some((_, what, most)) =
+        SIZE_LIMITS.iter().find(|(kind, _, most)| inventory.all(*kind).len() > *most)
+    {
         return Err(ImportError::Refused(format!("the files have more than {most} {what}")));
     }
     failovers::add_times(&history, &mut inventory, &mut notes);

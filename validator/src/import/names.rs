@@ -1,4 +1,4 @@
-//! Which names and ids the files have, so that one file can speak of what another one lists.
+//! An index of the names and ids in all files, which resolves references from one file to another.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use super::read::directory::{common_name, has_dollar, is_account};
 use super::record::{Export, Kind, Record, is_guid};
 use crate::words::names::{computer, folded, same_name};
 
-/// The name of each thing, by its folded name or id.
+/// The name of each object, by kind and by folded name or id.
 #[derive(Default)]
 pub(super) struct Names(BTreeMap<(Kind, String), String>);
 
@@ -49,7 +49,7 @@ impl Names {
         names
     }
 
-    /// For the next import. It must read the same files in the same way, so it learns no name that this one lacked.
+    /// Returns the entries to save for the next import: those whose objects are in the inventory.
     pub(super) fn still_in(self, inventory: &Inventory) -> Vec<Alias> {
         self.0.into_iter().filter(|((kind, _), name)| inventory.get(*kind, &[name]).is_some()).collect()
     }
@@ -65,7 +65,7 @@ impl Names {
         self.0.get(&(kind, folded(text))).map(String::as_str)
     }
 
-    /// The name that a text stands for.
+    /// Resolves a name or id to the object's name. An unknown one is only normalized.
     pub(super) fn of(&self, kind: Kind, text: &str) -> String {
         match (self.known(kind, text), kind) {
             (Some(known), _) => known.to_owned(),
@@ -85,7 +85,7 @@ impl Names {
         is_id && self.known(kind, text).is_none()
     }
 
-    /// Whether a name is only that of a role, or only that of a resource.
+    /// Returns the kind of a name that belongs to either a role or a resource, but not to both.
     pub(super) fn only_kind(&self, name: &str) -> Option<Kind> {
         match [Kind::Group, Kind::Resource].map(|kind| self.known(kind, name)) {
             [Some(_), None] => Some(Kind::Group),
@@ -94,7 +94,7 @@ impl Names {
         }
     }
 
-    /// The account of a record that has only its distinguished name.
+    /// Derives the logon name of an account from its distinguished name.
     pub(super) fn account(&self, record: &Record) -> Option<String> {
         let written = record.text("distinguishedname")?;
         let name = common_name(written)?;
@@ -104,7 +104,7 @@ impl Names {
             .or_else(|| is_account(record).then(|| name + dollar))
     }
 
-    /// The node that a file or its folder is named after: `N1.reg`, `N1_ssis.reg`, `N1/ssis.reg`.
+    /// Returns the node that a file or its folder is named after: `N1.reg`, `N1_ssis.reg`, `N1/ssis.reg`.
     pub(super) fn node_of_file(&self, path: &str) -> Option<&str> {
         path.rsplit(['/', '\\'])
             .take(2)

@@ -1,30 +1,30 @@
-//! What an import has to say beside the estate.
+//! The findings and remarks that accompany an imported estate.
 
 use std::collections::BTreeSet;
 
-/// Something that was said of a place in an export.
+/// A message about a place in an export.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
-    /// `file:line`.
+    /// The place, as `file:line` or `file`.
     pub place: String,
-    /// What.
+    /// The message.
     pub text: String,
 }
 
-/// All of it.
+/// All messages of one import.
 #[derive(Debug, Clone, Default)]
 pub struct Notes {
-    /// States of the cluster that are not healthy, and files that disagree.
+    /// Unhealthy states of the cluster, and problems with the files.
     pub findings: Vec<Note>,
-    /// Those findings by which the estate may not be the cluster as it is: unread files, and disagreements.
+    /// The findings that make the estate unreliable: unread files or rows, and files that disagree.
     pub doubts: Vec<Note>,
-    /// Those findings that the estate states, so that its rules report them.
+    /// The findings that the estate also records, so that its validation rules report them.
     pub stated: Vec<Note>,
-    /// What was decided or assumed.
+    /// Decisions and assumptions that the import made.
     pub remarks: Vec<String>,
-    /// Those remarks that stand in for a fact which no file has.
+    /// The remarks that replace a fact which no file states.
     pub assumptions: Vec<String>,
-    /// What is in a file and not in the estate.
+    /// Items that are in a file but not in the estate.
     pub not_understood: Vec<Note>,
     /// The nodes that wait for a restart.
     pub pending_restarts: Vec<String>,
@@ -45,7 +45,7 @@ impl Notes {
         self.assumptions.push(text);
     }
 
-    /// The findings that no rule can make of the estate.
+    /// Returns the findings that validating the estate would not reproduce.
     pub fn beyond_estate(&self) -> Vec<Note> {
         let stated: BTreeSet<(&str, &str)> =
             self.stated.iter().map(|note| (&*note.place, &*note.text)).collect();

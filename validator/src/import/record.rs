@@ -1,4 +1,4 @@
-//! What every reader makes of its format: objects with properties, each with its line.
+//! The common output of all readers: objects with properties, each with its line number.
 
 use std::collections::BTreeSet;
 
@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use super::states::is_state;
 
-/// The most things of one file that are listed as not understood; the rest is counted.
-const MOST_SKIPPED: usize = 50_000;
+/// The number of unread items listed for each file; further ones are only counted.
+const MAX_SKIPPED: usize = 50_000;
 
-/// What a record is about.
+/// The kind of object that a record describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Kind {
     Cluster,
@@ -23,7 +23,7 @@ pub(super) enum Kind {
     AffinityRule,
     FaultDomain,
     Dependency,
-    /// Of a role or of a resource: the cmdlet prints both alike.
+    /// The owner nodes of either a role or a resource; `Get-ClusterOwnerNode` prints both alike.
     Owners,
     PreferredOwners,
     PossibleOwners,
@@ -33,20 +33,20 @@ pub(super) enum Kind {
     /// The facts that SQL Server has about an availability group.
     AvailabilityGroup,
     Replica,
-    /// The node that a collected file is from.
+    /// The node on which a file was collected.
     Computer,
     Service,
     RegistryValue,
     File,
     Account,
-    /// Something for which an estate has no place.
+    /// An object that an estate can't represent.
     Other,
     /// A Cluster Shared Volume. The inventory has it as a resource.
     SharedVolume,
 }
 
 impl Kind {
-    /// From a cmdlet, a .NET type, a WMI class, a part of the collected file or a section of the log.
+    /// Derives the kind from the name of a cmdlet, .NET type, WMI class, part of the collected file or section of the log.
     pub(super) fn named(name: &str) -> Option<Kind> {
         let name = plain(name.rsplit('.').next().unwrap_or(name));
         let noun = name.trim_start_matches("get").trim_start_matches("ms");
@@ -91,12 +91,12 @@ impl Kind {
 pub(super) enum Value {
     Text(String),
     List(Vec<String>),
-    /// The export has cut it, or has written the name of its type instead.
+    /// The export has truncated the value, or has printed its .NET type name instead.
     Lost,
 }
 
 impl Value {
-    /// From what PowerShell prints.
+    /// Parses a value as PowerShell prints it.
     pub(super) fn printed(text: &str) -> Value {
         let text = text.trim();
         let is_cut = ["...", "\u{2026}"]
@@ -116,7 +116,7 @@ impl Value {
         }
     }
 
-    /// The items of `{a, b}`, of `a;b`, or of one on each line.
+    /// Splits a list written as `{a, b}`, as `a;b`, or with one item on each line.
     pub(super) fn items(&self) -> Option<Vec<String>> {
         match self {
             Value::Text(text) => {
@@ -135,9 +135,9 @@ impl Value {
 
 #[derive(Debug, Clone)]
 pub(super) struct Property {
-    /// As the export writes it.
+    /// The name as spelled in the export.
     pub(super) name: String,
-    /// Its [`column`].
+    /// The name normalized by [`column`].
     pub(super) column: String,
     pub(super) value: Value,
     pub(super) line: usize,
@@ -146,13 +146,13 @@ pub(super) struct Property {
 /// One object of an export.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Record {
-    /// What the export says that it is.
+    /// The kind, if the export states it.
     pub(super) kind: Option<Kind>,
-    /// What the command above it suggests.
+    /// The kind that the command above the record prints.
     pub(super) hint: Option<Kind>,
-    /// The `-Cluster` of that command.
+    /// The `-Cluster` argument of that command.
     pub(super) asked_of: Option<String>,
-    /// Whether it was picked out or stands inside another object, and so says nothing about others of its kind.
+    /// Whether it comes from a filtered listing or is nested in another object, so that others of its kind may be missing.
     pub(super) is_partial: bool,
     /// The first line of its table or list in console output, and 0 in any other format.
     pub(super) listing: usize,
@@ -183,7 +183,7 @@ impl Record {
         self.properties.iter().find(|one| one.column == column).map(|one| &one.value)
     }
 
-    /// A text that is not empty.
+    /// Returns the value of a property if it is non-empty text.
     pub(super) fn text(&self, column: &str) -> Option<&str> {
         match self.get(column)? {
             Value::Text(text) if !text.trim().is_empty() => Some(text),
@@ -192,7 +192,7 @@ impl Record {
     }
 }
 
-/// Letters and digits, in lower case.
+/// Keeps only the letters and digits of a text, in lower case.
 pub(super) fn plain(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
@@ -201,7 +201,7 @@ pub(super) fn is_guid(text: &str) -> bool {
     text.trim_matches(['{', '}']).split('-').map(str::len).eq([8, 4, 4, 4, 12])
 }
 
-/// One spelling for a property that exports name in several ways.
+/// Normalizes a property name, so that its spellings in different exports compare equal.
 pub(super) fn column(name: &str) -> String {
     let name = plain(name);
     match name.as_str() {
@@ -272,27 +272,27 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
     known.len() >= 2 && !is_name && !cells.iter().any(is_data)
 }
 
-/// What one file holds.
+/// The parsed contents of one file.
 #[derive(Debug, Default)]
 pub(super) struct Export {
     pub(super) name: String,
-    /// What people call its format.
+    /// The name of the file's format, for display.
     pub(super) format: &'static str,
     pub(super) is_recognized: bool,
     pub(super) records: Vec<Record>,
-    /// The kinds of which it holds every one that the cluster has.
+    /// The kinds for which the file lists every object of the cluster.
     pub(super) complete: BTreeSet<Kind>,
-    /// Whether a property that it lacks has its default.
+    /// Whether a missing property means that it has its default value.
     pub(super) omits_defaults: bool,
-    /// When it was made, where it says so.
+    /// The time of the export, if the file states it.
     pub(super) time: Option<jiff::Timestamp>,
-    /// What it reports, by line.
+    /// Findings about the file, each with its line.
     pub(super) reports: Vec<(usize, String)>,
-    /// What was not understood, by line. It never quotes a value, which could be a secret.
+    /// The items that were not understood, each with its line. The texts never quote a value, which could be a secret.
     pub(super) skipped: Vec<(usize, String)>,
-    /// How many more there are.
+    /// The number of further items, beyond the limit of `skipped`.
     pub(super) more_skipped: usize,
-    /// The lines of rows that were not read, whose listings are not whole.
+    /// The lines of rows that could not be read, which make their listings incomplete.
     pub(super) lost_rows: Vec<usize>,
     /// The line and the kind of a listing in which the file ends too early.
     pub(super) cut_off: Option<(usize, Kind)>,
@@ -318,21 +318,21 @@ impl Export {
     }
 
     pub(super) fn skip(&mut self, line: usize, what: impl Into<String>) {
-        if self.skipped.len() < MOST_SKIPPED {
+        if self.skipped.len() < MAX_SKIPPED {
             self.skipped.push((line, what.into()));
         } else {
             self.more_skipped += 1;
         }
     }
 
-    /// A line of a listing that can't be read: a row, or a remark below the rows.
+    /// Notes an unread line of a listing. `is_row` tells a damaged row from a remark.
     pub(super) fn skip_row(&mut self, line: usize, is_row: bool, what: &str) {
         self.lost_rows.extend(is_row.then_some(line));
         self.skip(line, what);
     }
 }
 
-/// Finds the line of a byte.
+/// An index from byte offsets to line numbers.
 pub(super) struct Lines {
     first: usize,
     ends: Vec<usize>,
@@ -343,7 +343,7 @@ impl Lines {
         Lines::of_part(text, 1)
     }
 
-    /// Of a part of a file that begins in this line.
+    /// Indexes a part of a file that starts at the line `first`.
     pub(super) fn of_part(text: &str, first: usize) -> Lines {
         Lines { first, ends: memchr::memchr_iter(b'\n', text.as_bytes()).collect() }
     }

@@ -1,4 +1,4 @@
-//! From the rows of the query for replicas, or of `Get-DbaAgReplica`, to the facts about each availability group.
+//! Derives the facts about availability groups from the rows of the replica query or of `Get-DbaAgReplica`.
 //!
 //! A row is one database of one replica. The primary sees the state of every replica, a secondary only its own.
 
@@ -13,15 +13,15 @@ use super::notes::Notes;
 use super::record::{Export, Kind, Record, Value, plain};
 use crate::words::names::folded;
 
-/// Of a replica: its two modes, as the export writes them.
+/// A replica's facts: its availability mode and failover mode, as spelled in the export.
 pub(super) const MODES: [&str; 2] = ["Availability", "Failover"];
-/// Of an availability group: the name of its primary replica.
+/// An availability group's fact: the name of its primary replica.
 pub(super) const PRIMARY: &str = "Primary";
 
-/// No release allows more replicas in one group (`ag:AG-02`).
+/// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
 
-/// The columns of `sys.availability_groups` that have a key.
+/// The columns of `sys.availability_groups` that map to an estate key.
 const GROUP_KEYS: [&str; 4] = [
     "db-failover",
     "required-synchronized-secondaries-to-commit",
@@ -29,7 +29,7 @@ const GROUP_KEYS: [&str; 4] = [
     "failure-condition-level",
 ];
 
-/// One row, in the words of the query.
+/// One row, normalized to the columns of the query.
 struct Row<'a> {
     record: &'a Record,
     at: String,
@@ -39,18 +39,18 @@ struct Row<'a> {
 /// The rows that one instance gave for one availability group.
 struct View<'a> {
     group: &'a str,
-    /// By the folded name of the replica.
+    /// The rows of each replica, by its folded name.
     replicas: BTreeMap<String, Vec<Row<'a>>>,
     /// The folded names of replica and database of each row.
     seen: BTreeSet<(String, String)>,
 }
 
-/// The value of a keyword, in the spelling of T-SQL or of PowerShell.
+/// Parses a keyword in its T-SQL or PowerShell spelling.
 pub(super) fn keyword<T: Copy>(text: &str, named: &[(&'static str, T)]) -> Option<(&'static str, T)> {
     named.iter().copied().find(|(name, _)| plain(name) == plain(text))
 }
 
-/// The first of some columns that is not NULL.
+/// Returns the value of the first of these columns that is not NULL.
 fn cell<'a>(record: &'a Record, columns: &[&str]) -> Option<&'a str> {
     columns.iter().find_map(|column| record.text(column)).map(str::trim).filter(|text| *text != "NULL")
 }
@@ -85,7 +85,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// The cluster stores for every instance whether a synchronous replica is ready.
+    /// Returns the database's synchronization state. Any instance can report the failover readiness of a synchronous replica.
     fn state(&self) -> Option<SynchronizationState> {
         self.reported_state().or_else(|| {
             let (_, mode) = keyword(self.modes()[0]?, AvailabilityMode::NAMED)?;
@@ -217,7 +217,7 @@ fn views_by_group<'a>(exports: &'a [Export], notes: &mut Notes) -> BTreeMap<Stri
     all
 }
 
-/// The first view is the best one: that of the primary, if there is one.
+/// Adds one availability group. The first view takes precedence, and is the primary's if there is one.
 fn add_group(views: &[View<'_>], inventory: &mut Inventory) {
     let group = views[0].group;
     let mut put = |kind, names: &[&str], key: &str, value, at: &str| {

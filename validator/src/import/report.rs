@@ -1,4 +1,4 @@
-//! The findings of an import as findings of `validate`.
+//! Converts the findings of an import into findings of `validate`.
 
 use std::collections::BTreeMap;
 

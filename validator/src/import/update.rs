@@ -1,4 +1,4 @@
-//! Importing again: a three-way merge of what the last import wrote, what people made of it, and what the new files say.
+//! A three-way merge of the previously generated estate, the user's edited copy, and the newly generated estate.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,13 +7,13 @@ use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 use crate::survey::directory::without_domain;
 use crate::words::names::folded;
 
-/// The keys by which the entries of a list are told apart.
+/// The keys that identify a table in an array of tables.
 const IDENTITY: [&str; 7] =
     ["name", "path", "resource", "key", "to", "availability-group", "replica-server-name"];
 
-/// Where the new files say something else than people wrote.
+/// A conflict between a user's edit and the new exports.
 pub(super) struct Disagreement {
-    /// The name of the thing; empty for the cluster.
+    /// The name of the object; empty for the cluster.
     pub(super) name: String,
     pub(super) key: String,
     pub(super) text: String,
@@ -29,7 +29,7 @@ impl Disagreement {
     }
 }
 
-/// The estate with people's changes and comments kept, and where the new files disagree with them. `None` if theirs is no TOML.
+/// Returns the merged estate and the conflicts, in which the user's edit wins. Returns `None` if `theirs` is not TOML.
 pub(super) fn estate(last: &str, theirs: &str, new: &str) -> Option<(String, Vec<Disagreement>)> {
     let [last, theirs, new] = [last, theirs, new].map(|text| text.parse::<DocumentMut>().ok());
     let (mut theirs, mut disagreements) = (theirs?, Vec::new());
@@ -50,13 +50,13 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
             merge(&was, &mut table, &will, &format!("[{key}]"), disagreements);
             item = if table.is_empty() { Item::None } else { Item::Table(table) };
         } else if [was, Some(&item), will].into_iter().flatten().any(Item::is_array_of_tables) {
-            // `file = []` says that there is none, until somebody writes one.
+            // An empty list is written as `file = []`, and becomes an array of tables once it has an entry.
             let empty = will.filter(|will| will.is_value()).cloned().unwrap_or_default();
             let [was, list, will] = [was, Some(&item), will].map(|item| {
                 item.and_then(|item| item.clone().into_array_of_tables().ok()).unwrap_or_default()
             });
             let merged = merge_list(&was, list, &will, key, disagreements);
-            // A key is spaced in one way before `=`, and in another in a heading.
+            // The whitespace around a key differs between `key = []` and `[[key]]`.
             if item.is_value() != merged.is_empty()
                 && let Some(mut key) = theirs.key_mut(key)
             {
@@ -67,7 +67,7 @@ fn merge(last: &Table, theirs: &mut Table, new: &Table, of: &str, disagreements:
             // The tables were matched by it, so both spellings mean one account.
             continue;
         } else if key == "unknown" {
-            // What people took out of the list is known to them; so is all of a table that they wrote themselves.
+            // A key that the user removed from `unknown` stays known, and so does everything in a hand-written table.
             let [was, mut open, will] = [was, Some(&item), will].map(|item| -> BTreeSet<String> {
                 item.and_then(Item::as_array)
                     .into_iter()
@@ -168,7 +168,7 @@ fn values(table: &Table) -> Option<toml::Table> {
     DocumentMut::from(table.clone()).to_string().parse().ok()
 }
 
-/// A table from another document follows the one before it.
+/// Clears the position of a table from another document, so that it is written after its predecessor.
 fn unplaced(mut table: Table) -> Table {
     table.set_position(None);
     for list in table.iter_mut().filter_map(|(_, item)| item.as_array_of_tables_mut()) {
@@ -177,7 +177,7 @@ fn unplaced(mut table: Table) -> Table {
     table
 }
 
-/// A value without its comments, and however it is quoted.
+/// Formats a value without its comments and in canonical quoting, for comparison and messages.
 fn shown(item: Option<&Item>) -> String {
     let value = item
         .and_then(Item::as_value)

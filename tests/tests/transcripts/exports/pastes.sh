@@ -235,3 +235,16 @@ import report.json
 #> [cluster]  name = "ELM"  dynamic-quorum = 1
 #> [[node]]  name = "N1"
 #> [[node]]  name = "N2"
+
+## A command explains one table, also behind a statement that prints nothing
+printf '%s\n' 'PS> Import-Module FailoverClusters; Get-ClusterNode' 'Name State' 'N1 Up' '' 'Name State' 'Heartbeat Up' > post.txt
+import post.txt
+
+## A quorum without a witness is read without its padding, but not from a row that may be cut off
+printf 'Cluster QuorumResource QuorumType\nELM NodeMajority\n' > whole.txt
+printf 'Cluster QuorumResource\n------- --------------\nELM' > cut.txt
+for file in whole.txt cut.txt; do notes_of $file > /dev/null; grep -c quorum-resource imported/estate.toml; done
+
+## The total below a spreadsheet is no role
+printf '%s\n' Name,OwnerNode,State,FailoverThreshold Sales,N1,Online,2 Total,,,2 > roles.csv
+import roles.csv | grep '^\[\[group'

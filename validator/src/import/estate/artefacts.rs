@@ -1,4 +1,4 @@
-//! The files beside the estate: a registry export for each node, and the configuration files with their folders.
+//! Writes the files that the estate refers to: each node's registry export, and the SSIS configuration files.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,38 +14,38 @@ use crate::import::record::Kind;
 use crate::source::text::{Encoding, encode};
 use crate::words::names::{after, folded, same_name};
 
-/// Where a file lies; names are folded.
+/// The node, disk or share that stores a file, by its folded name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Holder {
+pub(super) enum Location {
     Node(String),
     Disk(String),
     Share(String),
 }
 
-impl Holder {
-    /// The headings of a file, a folder and a permission.
+impl Location {
+    /// Returns the table headers for a file, a folder and a permission in this location.
     fn headings(&self) -> [&'static str; 3] {
         match self {
-            Holder::Node(_) => ["[[node.file]]", "[[node.folder]]", "[[node.folder.grant]]"],
-            Holder::Disk(_) => ["[[resource.file]]", "[[resource.folder]]", "[[resource.folder.grant]]"],
-            Holder::Share(_) => ["[[share.file]]", "[[share.folder]]", "[[share.folder.grant]]"],
+            Location::Node(_) => ["[[node.file]]", "[[node.folder]]", "[[node.folder.grant]]"],
+            Location::Disk(_) => ["[[resource.file]]", "[[resource.folder]]", "[[resource.folder.grant]]"],
+            Location::Share(_) => ["[[share.file]]", "[[share.folder]]", "[[share.folder.grant]]"],
         }
     }
 }
 
-/// The tables of the files and folders of each holder.
+/// The generated tables for files and folders, by location.
 #[derive(Default)]
 pub(super) struct Contents {
-    tables: BTreeMap<Holder, Vec<Section>>,
-    /// Where a file was looked for in vain.
-    lacking: BTreeSet<Holder>,
+    tables: BTreeMap<Location, Vec<Section>>,
+    /// The locations where the collector looked for a file and did not find it.
+    lacking: BTreeSet<Location>,
 }
 
 impl Contents {
-    /// Only the files that a registry names were looked at, so any other is unknown.
-    pub(super) fn take(&mut self, holder: &Holder, section: &mut Section) -> Vec<Section> {
-        let tables = self.tables.remove(holder).unwrap_or_default();
-        match (self.lacking.contains(holder), tables.is_empty()) {
+    /// Removes and returns a location's tables. The collector reads only files named in the registry, so others are unknown.
+    pub(super) fn take(&mut self, location: &Location, section: &mut Section) -> Vec<Section> {
+        let tables = self.tables.remove(location).unwrap_or_default();
+        match (self.lacking.contains(location), tables.is_empty()) {
             (true, true) => section.put("file", Setting::List(Vec::new())),
             (false, false) => section.needs(&["file"]),
             (false, true) if section.keys.contains_key("registry") => section.needs(&["file"]),
@@ -56,7 +56,7 @@ impl Contents {
 }
 
 impl<'a> Draft<'a> {
-    /// Keeps a file under a name that is safe on every system and that no other has.
+    /// Stores a file under a unique name that is valid on every operating system, and returns the name.
     fn keep(&mut self, owner: &str, ending: &str, bytes: Vec<u8>) -> String {
         let stem: String =
             owner.chars().take(60).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
@@ -68,7 +68,7 @@ impl<'a> Draft<'a> {
         name
     }
 
-    /// The name of the export, if anything is known of the node's registry.
+    /// Writes a node's registry export and returns its file name, if any registry values of the node are known.
     pub(super) fn write_registry(&mut self, node: &Thing) -> Option<String> {
         let values = self.inventory.below(Kind::RegistryValue, &[node.name()]);
         if values.is_empty() && !node.has(ALL_ENTRIES) {
@@ -97,26 +97,26 @@ impl<'a> Draft<'a> {
         let (mut contents, mut placed) = (Contents::default(), BTreeMap::<_, &Thing>::new());
         let inventory = self.inventory;
         let mut files = inventory.all(Kind::File);
-        // Each node that has owned a disk has a copy of its files. One that was given by itself counts first, then the newest.
+        // Several nodes can have a copy of a disk's file. A file that the user supplied directly wins, then the newest copy.
         let collected = |file: &Thing| inventory.get(Kind::Node, &[file.owner()])?.number(COLLECTED);
         files.sort_by_key(|file| (file.has("Exists"), Reverse(collected(file))));
         for file in files {
             let path = if file.has("Exists") { Some(file.name()) } else { self.path_of_copy(file) };
-            let Some((path, (holder, is_in_sight))) =
-                path.and_then(|path| Some((path, self.holder(path, file.owner())?)))
+            let Some((path, (location, is_accessible))) =
+                path.and_then(|path| Some((path, self.location(path, file.owner())?)))
             else {
                 self.notes.find(&file.at, format!("no file says on which node or disk `{}` lies; run collect.ps1 on the node that owns SSIS", file.name()));
                 continue;
             };
-            let place = (holder.clone(), folded(path));
+            let place = (location.clone(), folded(path));
             if file.number("Exists") == Some(0) {
-                if is_in_sight {
-                    // It outweighs an older copy only if the node owned the disk when it looked.
-                    if matches!(&holder, Holder::Disk(disk) if self.owner_of(disk).is_some_and(|owner| is_same_file(&owner.at, &file.at)))
+                if is_accessible {
+                    // A missing file overrides an older copy only if the node owned the disk at collection time.
+                    if matches!(&location, Location::Disk(disk) if self.owner_of(disk).is_some_and(|owner| is_same_file(&owner.at, &file.at)))
                     {
                         placed.entry(place).or_insert(file);
                     }
-                    contents.lacking.insert(holder);
+                    contents.lacking.insert(location);
                 }
             } else if let Some(first) = placed.get(&place) {
                 if first.text("Content") != file.text("Content") {
@@ -126,14 +126,14 @@ impl<'a> Draft<'a> {
                 }
             } else {
                 placed.insert(place, file);
-                let tables = self.tables(file, path, &holder);
-                contents.tables.entry(holder).or_default().extend(tables);
+                let tables = self.tables(file, path, &location);
+                contents.tables.entry(location).or_default().extend(tables);
             }
         }
         contents
     }
 
-    /// Where a configuration file lies that was given by itself: the one path that the registries name.
+    /// Returns the path of a directly supplied configuration file, if all registry entries name the same one.
     fn path_of_copy(&self, file: &Thing) -> Option<&'a str> {
         let is_entry = |value: &&Thing| {
             value.names.iter().any(|name| name.ends_with("ServiceConfigFile"))
@@ -148,7 +148,7 @@ impl<'a> Draft<'a> {
         paths.next().filter(|first| paths.all(|other| same_name(first, other)))
     }
 
-    /// The node on which a disk is online.
+    /// Returns the owner node of a disk that is online.
     fn owner_of(&self, disk: &str) -> Option<&'a Fact> {
         let disk = self
             .inventory
@@ -157,13 +157,13 @@ impl<'a> Draft<'a> {
         self.inventory.get(Kind::Group, &[disk.text("group")?])?.facts.get("owner-node")
     }
 
-    /// What holds a path, and whether the node could have seen it there.
-    fn holder(&self, path: &str, node: &str) -> Option<(Holder, bool)> {
+    /// Returns the location of a path, and whether the node had access to it.
+    fn location(&self, path: &str, node: &str) -> Option<(Location, bool)> {
         let inventory = self.inventory;
         if path.starts_with(r"\\") || after(path, r"C:\ClusterStorage\").is_some() {
             let share: Vec<&str> =
                 path.split('\\').take(if path.starts_with('\\') { 4 } else { 3 }).collect();
-            return Some((Holder::Share(folded(&share.join("\\"))), false));
+            return Some((Location::Share(folded(&share.join("\\"))), false));
         }
         let volumes = inventory
             .all(Kind::Volume)
@@ -174,7 +174,7 @@ impl<'a> Draft<'a> {
         {
             let is_owner =
                 self.owner_of(disk).is_some_and(|owner| owner.value.agrees_with(&Setting::text(node)));
-            return Some((Holder::Disk(folded(disk)), is_owner));
+            return Some((Location::Disk(folded(disk)), is_owner));
         }
         let has_volumes = |one: &&Thing| {
             one.text("type").is_some_and(|kind| kind != "Physical Disk")
@@ -183,15 +183,15 @@ impl<'a> Draft<'a> {
         let is_local = after(path, "C:").is_some()
             || inventory.listed.contains(&Kind::Resource)
                 && inventory.all(Kind::Resource).iter().all(has_volumes);
-        (is_local && !node.is_empty()).then(|| (Holder::Node(folded(node)), true))
+        (is_local && !node.is_empty()).then(|| (Location::Node(folded(node)), true))
     }
 
-    fn tables(&mut self, file: &Thing, path: &str, holder: &Holder) -> Vec<Section> {
-        let [of_file, of_folder, of_grant] = holder.headings();
+    fn tables(&mut self, file: &Thing, path: &str, location: &Location) -> Vec<Section> {
+        let [of_file, of_folder, of_grant] = location.headings();
         let mut table = Section::new(of_folder, &file.at);
         table.put_text("path", Some(path));
         if let Some(content) = file.text("Content") {
-            let (Holder::Node(owner) | Holder::Disk(owner) | Holder::Share(owner)) = holder;
+            let (Location::Node(owner) | Location::Disk(owner) | Location::Share(owner)) = location;
             table.put_text(
                 "from",
                 Some(&self.keep(owner, "ini.xml", content.chars().map(|byte| byte as u8).collect())),
@@ -202,15 +202,15 @@ impl<'a> Draft<'a> {
             return Vec::new();
         }
         let rules = file.text("Rights").unwrap_or_default().lines();
-        let heirs: BTreeSet<&str> = rules
+        let inheriting_accounts: BTreeSet<&str> = rules
             .filter_map(|rule| {
                 Some(rule.strip_suffix(", Inherited")?.strip_prefix("Allow ")?.rsplit_once(": ")?.0)
             })
             .collect();
-        if !heirs.is_empty() {
+        if !inheriting_accounts.is_empty() {
             self.notes.remarks.push(format!(
                 "`{path}` inherits rights of {}: a plan can add to these, but not take them away",
-                Vec::from_iter(heirs).join(", ")
+                Vec::from_iter(inheriting_accounts).join(", ")
             ));
         }
         let grants = grants(file.text("Rights").unwrap_or_default()).unwrap_or_else(|| {
@@ -229,8 +229,8 @@ impl<'a> Draft<'a> {
     }
 
     pub(super) fn add_shares(&mut self, contents: Contents) {
-        for (holder, tables) in contents.tables {
-            let Holder::Share(path) = holder else { continue };
+        for (location, tables) in contents.tables {
+            let Location::Share(path) = location else { continue };
             let mut share = Section::new("[[share]]", "");
             share.put_text("path", Some(&path));
             self.sections[0].needs(&["share"]);
@@ -239,7 +239,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// Of two places, each `file:line`.
+/// Whether two places of the form `file:line` are in the same file.
 fn is_same_file(one: &str, other: &str) -> bool {
     one.rsplit_once(':').map(|(file, _)| file) == other.rsplit_once(':').map(|(file, _)| file)
 }

@@ -1,4 +1,4 @@
-//! The top of the estate, quorum, networks and nodes.
+//! Writes the top-level keys, the quorum, the networks and the nodes.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -6,7 +6,7 @@ use std::net::Ipv4Addr;
 use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
 
 use super::Draft;
-use super::artefacts::{Contents, Holder};
+use super::artefacts::{Contents, Location};
 use super::roles::{is_placed, services_of_instance, type_of};
 use super::section::Section;
 use crate::import::inventory::{ALL_SERVICES, DEFAULTS, Setting, Thing};
@@ -24,7 +24,7 @@ const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
 ];
 const CLUSTER_AND_CLIENT: i64 = 3;
 
-/// The only file share or cloud witness that is Online. These types have no other use (`wsfc:W-Q-02`).
+/// Finds the only online file share or cloud witness. These resource types have no other use (`wsfc:W-Q-02`).
 fn only_witness<'a>(resources: &[&'a Thing]) -> Option<&'a Thing> {
     let is_witness = |one: &&Thing| {
         is_placed(one)
@@ -111,7 +111,7 @@ impl Draft<'_> {
         }
     }
 
-    /// During an upgrade the cluster behaves like the older release.
+    /// Determines the release of Windows Server. During a rolling upgrade the cluster behaves like the older one.
     fn release(&mut self) -> Option<WindowsVersion> {
         let cluster = self.inventory.cluster();
         let mut found = BTreeSet::new();
@@ -127,7 +127,7 @@ impl Draft<'_> {
                 None => {}
             }
         }
-        // The level alone names no release: it stays behind after an upgrade.
+        // The functional level alone does not identify the release, because it stays lower until somebody raises it.
         let level = cluster.and_then(|cluster| cluster.number("ClusterFunctionalLevel"));
         let behind = FUNCTIONAL_LEVELS
             .iter()
@@ -151,7 +151,7 @@ impl Draft<'_> {
             .map(|service| folded(&service))
             .collect();
         let mut nodes = inventory.all(Kind::Node);
-        // Without an id a node gets its position, which another one may have.
+        // A node without an id is numbered by its position, which could collide with another node's id.
         nodes.sort_by_key(|node| node.number("node-id").unwrap_or(i64::MAX));
         let are_numbered = nodes.iter().all(|node| node.has("node-id"))
             || nodes
@@ -180,7 +180,7 @@ impl Draft<'_> {
                     section.needs(&[key]);
                 }
             }
-            let files = contents.take(&Holder::Node(folded(node.name())), &mut section);
+            let files = contents.take(&Location::Node(folded(node.name())), &mut section);
             self.sections.push(section);
             let services = inventory
                 .below(Kind::Service, &[node.name()])
@@ -191,7 +191,7 @@ impl Draft<'_> {
         }
     }
 
-    /// That of its first network for clients.
+    /// Returns the subnet of the node's first client network.
     fn subnet(&self, node: &Thing) -> Option<String> {
         let mut networks = self
             .inventory
@@ -210,7 +210,7 @@ impl Draft<'_> {
     }
 
     fn site<'t>(&'t self, node: &'t Thing) -> Option<&'t str> {
-        /// Node, chassis, rack and site.
+        /// The depth of the fault domain hierarchy: node, chassis, rack and site.
         const LEVELS: usize = 4;
         let named = |name: &str| self.inventory.get(Kind::FaultDomain, &[name]);
         let mut upward =

@@ -1,4 +1,4 @@
-//! From the inventory to an estate and the files beside it.
+//! Writes the inventory as an estate and the files that it refers to.
 
 mod accounts;
 mod artefacts;
@@ -18,18 +18,18 @@ use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
 use section::Section;
 
-/// The name of the estate among its files.
+/// The file name of the generated estate.
 pub const ESTATE: &str = "estate.toml";
 
 const HEADER: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
-/// Taking out a value can make another one wrong, and findings of a rule are limited.
-const MOST_ROUNDS: usize = 12;
+/// The limit on validation passes. Removing one value can invalidate another, and each rule reports only so many findings.
+const MAX_ROUNDS: usize = 12;
 
-/// The keys without which a table means nothing.
+/// The keys that identify a table, and so are never removed.
 const IDENTITY: [&str; 8] =
     ["", "name", "group", "resource", "path", "unknown", "availability-group", "replica-server-name"];
 
-/// An estate while it is put together.
+/// An estate under construction.
 struct Draft<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
@@ -38,7 +38,7 @@ struct Draft<'a> {
     files: BTreeMap<String, Vec<u8>>,
 }
 
-/// The files by name, and the keys that are unknown anywhere.
+/// Returns the generated files, and the keys that are unknown anywhere in the estate.
 pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, BTreeSet<String>) {
     let replicas = replicas::resolve(inventory, notes);
     let mut draft = Draft { inventory, notes, replicas, sections: Vec::new(), files: BTreeMap::new() };
@@ -52,7 +52,7 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
     draft.add_accounts();
     let Draft { mut sections, files, notes, .. } = draft;
     let mut files = MemoryFiles(files);
-    for round in 1..=MOST_ROUNDS {
+    for round in 1..=MAX_ROUNDS {
         let lines: Vec<(usize, &str, String)> = sections
             .iter()
             .enumerate()
@@ -62,7 +62,7 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
             ESTATE.to_owned(),
             lines.iter().fold(format!("{HEADER}\n"), |text, (.., line)| text + line + "\n").into_bytes(),
         );
-        let refused = if round < MOST_ROUNDS { refused(&files, &lines) } else { Vec::new() };
+        let refused = if round < MAX_ROUNDS { refused(&files, &lines) } else { Vec::new() };
         if refused.is_empty() {
             break;
         }
@@ -79,7 +79,7 @@ pub(super) fn write(inventory: &Inventory, notes: &mut Notes) -> (MemoryFiles, B
     (files, sections.into_iter().flat_map(|section| section.unknown).collect())
 }
 
-/// An estate with only `[directory]`, to be merged into `present`, the text of the folder's estate.
+/// Generates an estate with only `[directory]`, for merging into `present`, the text of the existing estate.
 pub(super) fn write_directory(inventory: &Inventory, present: &str, notes: &mut Notes) -> MemoryFiles {
     let mut draft =
         Draft { inventory, notes, replicas: Vec::new(), sections: Vec::new(), files: BTreeMap::new() };
@@ -89,8 +89,8 @@ pub(super) fn write_directory(inventory: &Inventory, present: &str, notes: &mut 
     MemoryFiles(BTreeMap::from([(ESTATE.to_owned(), text.into_bytes())]))
 }
 
-/// The keys whose values the format refuses, by their section. Windows has values outside the documented ranges, and a part of
-/// a cluster names things that are not in it. Neither is a mistake in the cluster.
+/// Returns the keys whose values fail validation, each with the index of its section. Windows allows values outside the documented
+/// ranges, and a partial export refers to objects that it lacks. Neither is a fault of the cluster.
 fn refused(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
     let report = check::estate(files, ESTATE);
     let is_refusal = |one: &&Finding| {

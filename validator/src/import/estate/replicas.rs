@@ -1,4 +1,4 @@
-//! Availability groups: the keys of their resources, and their `[[replica]]` tables.
+//! Writes availability groups: the keys of their resources, and their `[[replica]]` tables.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ pub(super) struct Replicas<'a> {
     resource: &'a Thing,
     /// The facts of the group itself.
     group: Option<&'a Thing>,
-    /// In the order in which they take over, as far as it is known.
+    /// The replicas in failover order, as far as that is known.
     replicas: Vec<Replica<'a>>,
 }
 
@@ -42,7 +42,7 @@ fn host(server_name: &str) -> &str {
     computer(server_name.split('\\').next().unwrap_or(server_name))
 }
 
-/// The availability groups whose replicas can be written. Each of the others is a finding.
+/// Returns the availability groups whose replicas can be written, and reports a finding for each of the others.
 pub(super) fn resolve<'a>(inventory: &'a Inventory, notes: &mut Notes) -> Vec<Replicas<'a>> {
     let things = inventory.all(Kind::Replica);
     let groups = things.chunk_by(|a, b| same_name(a.owner(), b.owner()));
@@ -105,7 +105,7 @@ fn replica<'a>(inventory: &'a Inventory, thing: &'a Thing) -> Result<Replica<'a>
     })
 }
 
-/// The SQL Server resource with a virtual name: by its property, or else by the network name in its role.
+/// Finds the SQL Server resource with a virtual name, by its property or else by the network name in its role.
 fn clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&'a Thing> {
     let resources = inventory.all(Kind::Resource);
     let is_its_name = |one: &&&Thing| {
@@ -160,7 +160,7 @@ impl Draft<'_> {
         }
     }
 
-    /// SQL Server rewrites the owners at every failover, so the estate has the replicas instead.
+    /// Omits the owner lists of an availability group, because SQL Server rewrites them at every failover.
     pub(super) fn add_availability_group(&mut self, resource: &Thing, section: &mut Section) {
         section.needs(&["lease-timeout"]);
         let has_owners = section.keys.remove("possible-owners").is_some();
@@ -199,7 +199,7 @@ impl Draft<'_> {
     }
 }
 
-/// Reports where the cluster and SQL Server disagree about a group, and what neither tells.
+/// Reports conflicts between the cluster's and SQL Server's view of a group, and facts that both lack.
 fn compare_with_cluster(inventory: &Inventory, group: &Replicas<'_>, notes: &mut Notes) {
     let (resource, name) = (group.resource, group.resource.name());
     let automatic: Vec<&Replica<'_>> = group.replicas.iter().filter(|one| one.is_automatic).collect();
@@ -226,7 +226,7 @@ fn compare_with_cluster(inventory: &Inventory, group: &Replicas<'_>, notes: &mut
     let lacks_partner = fails_over && automatic.iter().any(|one| is_ready(one) && !is_in(owners, one));
     let allowed: BTreeSet<String> =
         automatic.iter().filter(|_| fails_over).map(|one| one.host()).chain([owner]).map(folded).collect();
-    // A list of every node is what Windows shows where none was set.
+    // Windows lists every node when no possible owners have been set.
     let has_other = owners.len() < inventory.all(Kind::Node).len()
         && group.replicas.iter().all(|one| one.clustered.is_none())
         && owners.iter().any(|node| !allowed.contains(&folded(node)));

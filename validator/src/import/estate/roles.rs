@@ -1,10 +1,10 @@
-//! Roles and resources, with what refers to them.
+//! Writes roles, resources, and the tables that refer to them.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use super::Draft;
-use super::artefacts::{Contents, Holder};
+use super::artefacts::{Contents, Location};
 use super::section::Section;
 use super::shared_volumes;
 use crate::import::inventory::{DEFAULTS, Setting, Thing};
@@ -17,7 +17,7 @@ const CORE_GROUP: &str = "Cluster Group";
 const BUILT_IN_GROUPS: [&str; 2] = [CORE_GROUP, "Available Storage"];
 const AVAILABLE_STORAGE: &str = "Available Storage";
 
-/// An estate has a resource only in a role.
+/// Whether the role of a resource is known. An estate can't have a resource without one.
 pub(super) fn is_placed(resource: &Thing) -> bool {
     resource.text("group").is_some()
 }
@@ -26,12 +26,12 @@ pub(super) fn type_of(resource: &Thing) -> Option<ResourceType> {
     resource.text("type").map(ResourceType::named)
 }
 
-/// The folded names of the roles that have some of these resources.
+/// Returns the folded names of the roles that own these resources.
 fn roles_of(resources: &[&Thing]) -> BTreeSet<String> {
     resources.iter().filter_map(|one| one.text("group").map(folded)).collect()
 }
 
-/// The engine and the agent of a failover cluster instance.
+/// Returns the service names of the database engine and the agent of a failover cluster instance.
 pub(super) fn services_of_instance(resource: &Thing) -> Option<[String; 2]> {
     let instance =
         resource.text("instance-name").filter(|_| type_of(resource) == Some(ResourceType::SqlServer))?;
@@ -102,7 +102,7 @@ impl<'a> Draft<'a> {
             if let Some(name) = resource.text("group").and_then(english) {
                 section.put_text("group", Some(name));
             }
-            let files = contents.take(&Holder::Disk(folded(resource.name())), &mut section);
+            let files = contents.take(&Location::Disk(folded(resource.name())), &mut section);
             self.sections.extend([section].into_iter().chain(files));
         }
         self.add_types(&resources);
@@ -118,7 +118,7 @@ impl<'a> Draft<'a> {
         roles.find(|role| role.number("GroupType") == Some(group_type)).map(Thing::name)
     }
 
-    /// Whether the resources were listed for some roles only. A role that really has none is Offline.
+    /// Whether the resource listing seems filtered: some role has no resources, although an empty role would be Offline.
     pub(super) fn lacks_resources_of_a_role(&self, resources: &[&'a Thing]) -> bool {
         let with_resources = roles_of(resources);
         let is_built_in = |role: &Thing| {
@@ -133,7 +133,7 @@ impl<'a> Draft<'a> {
             })
     }
 
-    /// Its name is in the language of the server.
+    /// Finds the name of the core group, which is in the language of the server.
     fn core_group(&self, resources: &[&'a Thing]) -> Option<&'a str> {
         let inventory = self.inventory;
         let by_name = || inventory.get(Kind::Resource, &[inventory.cluster()?.text("ClusterNameResource")?]);
@@ -152,7 +152,7 @@ impl<'a> Draft<'a> {
         match resource.text("State") {
             Some("Online") => section.put("state", Setting::LeftOut),
             state @ Some("Offline" | "Failed") => section.put_text("state", state),
-            // Without a state, one that is meant to stay offline is taken to be so.
+            // If the state is unknown, a resource that is configured to stay offline is assumed to be offline.
             None if resource.number("persistent-state") == Some(0) => {
                 section.put_text("state", Some("Offline"));
             }
@@ -214,7 +214,7 @@ impl<'a> Draft<'a> {
         section.needs(&["volumes"]);
     }
 
-    /// Whether an address lies outside its network. Only its mask tells whether it is that of a load balancer.
+    /// Whether an IP address is outside its network. Only its subnet mask can then show that it belongs to a load balancer.
     fn is_outside_network(&self, resource: &Thing) -> bool {
         let networks = self.inventory.all(Kind::Network);
         let is_its =
@@ -264,14 +264,14 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// The drive letter and the mount points of a volume.
+/// Returns the drive letter and the mount points of a volume.
 pub(super) fn paths_of(volume: &Thing) -> BTreeSet<&str> {
     let paths =
         volume.list("MountPoints").unwrap_or_default().iter().map(String::as_str).chain([volume.name()]);
     paths.filter(|path| !path.starts_with(r"\\?\")).map(|path| path.trim_end_matches('\\')).collect()
 }
 
-/// The addresses of other subnets: Offline while the name that depends on them is Online, and meant to run.
+/// Finds the IP addresses of other subnets, which are Offline by design while their network name is Online.
 fn spare_addresses<'t>(resources: &[&'t Thing]) -> BTreeSet<&'t str> {
     let is = |one: &Thing, kind, state| one.text("State") == Some(state) && type_of(one) == Some(kind);
     let of_role = |role: &[&'t Thing]| {

@@ -1,10 +1,10 @@
-//! One table of the estate that is written.
+//! One TOML table of the generated estate.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::import::inventory::{Fact, Setting, Thing};
 
-/// The keys that a reader looks for first.
+/// The keys that are written first, in this order; the others follow alphabetically.
 const FIRST: [&str; 13] = [
     "name",
     "windows-server",
@@ -23,9 +23,9 @@ const FIRST: [&str; 13] = [
 
 #[derive(Debug, Default)]
 pub(super) struct Section {
-    /// `[[node]]`; empty for the top of the file.
+    /// The table header, such as `[[node]]`; empty for the top of the file.
     pub(super) heading: &'static str,
-    /// Where its thing was found.
+    /// The source of the table's object, as `file:line`.
     pub(super) at: String,
     pub(super) keys: BTreeMap<String, Fact>,
     pub(super) unknown: BTreeSet<String>,
@@ -36,7 +36,7 @@ impl Section {
         Section { heading, at: at.to_owned(), ..Section::default() }
     }
 
-    /// With the name of a thing, and those of its facts that are keys.
+    /// Creates a table with an object's name and those of its facts that are estate keys.
     pub(super) fn of(heading: &'static str, thing: &Thing) -> Section {
         let mut section = Section { keys: thing.facts.clone(), ..Section::new(heading, &thing.at) };
         section.keys.retain(|key, _| key.starts_with(char::is_lowercase));
@@ -54,19 +54,19 @@ impl Section {
         }
     }
 
-    /// Lists as unknown those of some keys that no file states.
+    /// Marks each of these keys as unknown unless a file states it.
     pub(super) fn needs(&mut self, keys: &[&str]) {
         self.unknown
             .extend(keys.iter().filter(|key| !self.keys.contains_key(**key)).map(|key| (*key).to_owned()));
     }
 
-    /// Whether the format has `unknown` in this table.
+    /// Whether the estate format allows `unknown` in this table.
     pub(super) fn can_say_unknown(&self) -> bool {
         ["", "[cluster]", "[quorum]", "[[network]]", "[[node]]", "[[group]]", "[[resource]]"]
             .contains(&self.heading)
     }
 
-    /// Its lines, each with its key.
+    /// Renders the table as lines, each paired with its key so that a finding can be traced back.
     pub(super) fn lines(&self) -> Vec<(&str, String)> {
         let says_nothing = |key: &str, value: &Setting| match value {
             Setting::List(items) => {

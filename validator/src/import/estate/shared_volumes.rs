@@ -1,7 +1,7 @@
 //! Cluster Shared Volumes. Windows keeps each in a hidden role, so the estate gives each a role named after the disk.
 
 use super::Draft;
-use super::artefacts::{Contents, Holder};
+use super::artefacts::{Contents, Location};
 use super::section::Section;
 use crate::import::inventory::{Setting, Thing};
 use crate::import::record::Kind;
@@ -43,7 +43,7 @@ impl Draft<'_> {
             disk.put("group", Setting::Text(name));
             // A Cluster Shared Volume can't depend on another resource.
             disk.unknown.remove("depends-on");
-            let files = contents.take(&Holder::Disk(folded(volume.name())), &mut disk);
+            let files = contents.take(&Location::Disk(folded(volume.name())), &mut disk);
             self.sections.extend([role, disk].into_iter().chain(files));
         }
         if !volumes.is_empty() {

@@ -1,4 +1,4 @@
-//! `Export-Clixml`, as the tree that `ConvertTo-Json` would give.
+//! Parses `Export-Clixml` into the tree that `ConvertTo-Json` would give.
 
 use std::collections::HashMap;
 
@@ -12,10 +12,10 @@ use crate::source::{Located, Place, SourceId};
 use crate::syntax::tree::{Node, Table, Tree};
 
 const DEEPEST: usize = 64;
-/// What is referred to is a name or a short list. Anything longer would let a small file grow without end.
-const LONGEST_SHARED: usize = 2048;
+/// The size limit for a value that `<Ref>` repeats. Without it, a small file could expand without bound.
+const MAX_SHARED_SIZE: usize = 2048;
 
-/// An element whose end is still to come.
+/// An XML element whose end tag has not been read yet.
 struct Open {
     tag: String,
     name: String,
@@ -24,7 +24,7 @@ struct Open {
     children: Table,
 }
 
-/// What came before is not repeated. Objects and types have their own numbers.
+/// The earlier objects and types, which CLIXML refers to by number instead of repeating them.
 #[derive(Default)]
 struct Earlier {
     objects: HashMap<String, Node>,
@@ -89,7 +89,7 @@ fn close(mut element: Open, content: &str, place: Place, siblings: &mut Table, e
                 .children
                 .first()
                 .and_then(|(_, name)| name.text())
-                .filter(|name| name.len() <= LONGEST_SHARED);
+                .filter(|name| name.len() <= MAX_SHARED_SIZE);
             (
                 TYPE,
                 first.map(|name| {
@@ -105,23 +105,23 @@ fn close(mut element: Open, content: &str, place: Place, siblings: &mut Table, e
             let mut object = Tree { place, node: Node::Table(element.children) };
             let object = object.take(ITEMS).unwrap_or(object);
             let shared = match objects::value(&object) {
-                Value::Text(text) if text.len() <= LONGEST_SHARED => Some(Node::String(text)),
+                Value::Text(text) if text.len() <= MAX_SHARED_SIZE => Some(Node::String(text)),
                 Value::List(items) => {
-                    Some(items.join("\n")).filter(|text| text.len() <= LONGEST_SHARED).map(Node::String)
+                    Some(items.join("\n")).filter(|text| text.len() <= MAX_SHARED_SIZE).map(Node::String)
                 }
                 _ => None,
             };
             earlier.objects.extend(shared.map(|node| (element.id, node)));
             (element.name.as_str(), Some(object.node))
         }
-        // From PowerShell 7 a property can be empty although it has a value. A cluster without a witness is the exception.
+        // PowerShell 7 can export a property as empty although it has a value, so empty means unknown, except for the witness.
         "Nil" if element.name != "QuorumResource" => return,
         _ => (element.name.as_str(), element.children.is_empty().then(|| Node::String(decoded(content)))),
     };
     siblings.extend(node.map(|node| (Located::new(name.to_owned(), place), Tree { place, node })));
 }
 
-/// Without the escapes of XML, and those of PowerShell such as `_x000A_`.
+/// Decodes XML entities and PowerShell escapes such as `_x000A_`.
 fn decoded(text: &str) -> String {
     let text = unescape(text).unwrap_or(text.into());
     let (mut units, mut rest): (Vec<u16>, &str) = (Vec::new(), &text);

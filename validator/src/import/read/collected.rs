@@ -1,4 +1,4 @@
-//! `collected/1`, the file that `collect.ps1` writes.
+//! Reads `collected/1`, the JSON file that `collect.ps1` writes.
 
 use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
@@ -59,7 +59,7 @@ fn record(kind: Kind, row: &Tree, node: &str, lines: &Lines) -> Record {
     let mut record = Record { kind: Some(kind), ..objects::record(row, lines) };
     for property in &mut record.properties {
         match property.column.as_str() {
-            // One character is one byte, also a blank at the end.
+            // Each character stands for one byte of the file, so the value must not be trimmed.
             "content" => {
                 property.value = row
                     .get("Content")
@@ -97,7 +97,7 @@ fn registry_values(row: &Record, node: &str) -> Vec<Record> {
         .collect()
 }
 
-/// Who may launch, activate and use the service from another computer.
+/// Returns the accounts that may launch, activate and access the SSIS service remotely.
 fn dcom_access(applications: &[Record]) -> Option<Vec<String>> {
     const EVERYTHING: u32 = 1;
     const REMOTE: u32 = 4;

@@ -16,6 +16,8 @@ const FORMATTERS: &str = "ft fl fw format-table format-list format-wide select s
     out-default oh more tee tee-object convertto-csv convertto-json";
 /// Pipeline stages that pass on some of them.
 const FILTERS: &str = "? where where-object findstr select-string sls";
+/// Commands that print nothing.
+const SILENT: [&str; 7] = ["import-module", "ipmo", "cd", "cls", "clear", "sleep", "start-sleep"];
 /// Cmdlets that print whatever was stored earlier.
 const STORAGE: [&str; 4] = ["get-content", "get-clipboard", "get-variable", "get-history"];
 
@@ -172,10 +174,19 @@ fn split(text: &str, separator: char) -> Vec<&str> {
 
 /// Returns the kind of object that some statements print, and whether they filter it.
 fn output_of(statements: &str, depth: usize) -> (Option<Kind>, bool) {
-    let outputs = split(statements, ';').into_iter().map(|statement| output_of_pipeline(statement, depth));
+    let outputs = split(statements, ';')
+        .into_iter()
+        .filter(|statement| !is_silent(statement))
+        .map(|statement| output_of_pipeline(statement, depth));
     outputs
         .reduce(|first, other| (first.0.filter(|_| first.0 == other.0), first.1 || other.1))
         .unwrap_or_default()
+}
+
+/// Whether a statement prints nothing, like an assignment.
+fn is_silent(statement: &str) -> bool {
+    let name = statement.split(' ').next().unwrap_or_default();
+    SILENT.iter().any(|silent| silent.eq_ignore_ascii_case(name)) || split(statement, '=').len() > 1
 }
 
 /// The output of a pipeline is that of its last stage that makes objects.
@@ -191,6 +202,7 @@ fn output_of_pipeline(pipeline: &str, depth: usize) -> (Option<Kind>, bool) {
             continue;
         }
         let inner = match name.as_str() {
+            "" => stage.strip_prefix('(').and_then(|inside| inside.strip_suffix(')')),
             "powershell" | "powershell.exe" => {
                 arguments.to_ascii_lowercase().find("get-").map(|start| &arguments[start..])
             }

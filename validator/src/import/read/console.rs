@@ -86,8 +86,8 @@ fn read_blocks(lines: &[Line<'_>], known: &KnownNames, unterminated: Option<usiz
 
 /// Reads the lines below one command. The command explains only its own output, which is the first listing.
 fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Export) {
-    let (command, cluster, start) = (context.command, context.command.cluster(), export.records.len());
-    let mut was_table = false;
+    let (cluster, start) = (context.command.cluster(), export.records.len());
+    let mut was_list = false;
     while let [line, ..] = rest {
         if line.text.trim_matches([',', ';', '\t', ' ']).is_empty() || line.text.starts_with("sep=") {
             rest = &rest[1..];
@@ -107,14 +107,16 @@ fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Exp
         rest = &rest[taken.unwrap_or(1)..];
         let (earlier, records) = export.records[start..].split_at_mut(first - start);
         let Some(sample) = records.first() else { continue };
-        let is_table = as_table.is_some();
-        let can_continue = std::mem::replace(&mut was_table, is_table) == is_table
-            && (!is_table || sample.properties.len() > 1);
-        let above = earlier.last().filter(|above| can_continue && continues(above, sample));
-        let hint = above.map_or_else(|| context.command.hint_for(sample), |above| above.hint);
-        let is_partial =
-            above.map_or(context.command.is_filtered, |above| above.is_partial && command.is_filtered);
-        let listing = above.filter(|_| !is_table).map_or(line.number, |above| above.listing);
+        // Each object of a list is read by itself, and the last one may be cut off.
+        let is_list = as_table.is_none();
+        let follows_list = std::mem::replace(&mut was_list, is_list);
+        let is_last = rest.iter().all(|line| line.text.is_empty());
+        let above =
+            earlier.last().filter(|above| is_list && follows_list && continues(above, sample, is_last));
+        let (hint, is_partial, listing) = match above {
+            Some(above) => (above.hint, above.is_partial, above.listing),
+            None => (context.command.hint_for(sample), context.command.is_filtered, line.number),
+        };
         for record in &mut *records {
             (record.hint, record.listing) = (hint, listing);
             record.is_partial |= is_partial;
@@ -132,9 +134,10 @@ fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Exp
     }
 }
 
-/// Whether a record has the properties of the one above it, or the first of them.
-fn continues(above: &Record, record: &Record) -> bool {
-    record.properties.len() <= above.properties.len()
+/// Whether a record has the properties of the one above it. The last record may have only the first of them.
+fn continues(above: &Record, record: &Record, is_last: bool) -> bool {
+    let (count, whole) = (record.properties.len(), above.properties.len());
+    (count == whole || is_last && count < whole)
         && record.properties.iter().zip(&above.properties).all(|(one, other)| one.name == other.name)
 }
 

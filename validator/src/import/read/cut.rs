@@ -35,6 +35,13 @@ pub(super) fn check_end(
         export.cut_off = Some((last.line, kind));
     }
     let Some(kind) = last.recognized() else { return };
+    // An empty cell at the very end may be a missing one, and must not mean "no witness" or "no dependency".
+    let trailing = last.properties.iter_mut().rev().take_while(|one| one.value == Value::Text(String::new()));
+    for property in trailing.filter(|one| Some(one.line) == unterminated) {
+        if ["quorumresource", "dependencyexpression", "ownernodes"].contains(&&*property.column) {
+            property.value = Value::Lost;
+        }
+    }
     let is_filled = |one: &&mut Property| one.value != Value::Text(String::new());
     if let Some(property) = last.properties.iter_mut().rfind(is_filled)
         && Some(property.line) == unterminated

@@ -1,4 +1,4 @@
-//! `Export-Csv`, also as a spreadsheet saves it again, and the rows of a query.
+//! Reads delimited text: `Export-Csv`, the same saved by a spreadsheet, and tables from wikis.
 
 use super::command::Command;
 use super::console::{Line, begins_block};
@@ -7,17 +7,17 @@ use super::schema::{Layout, Schema};
 use crate::import::record::{Export, Record, Value, column, is_heading};
 use crate::import::states::is_state;
 
-/// A longer heading is none.
-const LONGEST_NAME: usize = 128;
+/// The length limit for a column name; a line with a longer cell is not a heading.
+const MAX_NAME_LENGTH: usize = 128;
 
 fn separator(line: &str) -> Option<u8> {
     [b',', b';', b'\t', b'|'].into_iter().find(|separator| {
         let cells: Vec<&str> = line.split(char::from(*separator)).collect();
-        !line.contains(" : ") && cells.iter().all(|cell| cell.len() <= LONGEST_NAME) && is_heading(&cells)
+        !line.contains(" : ") && cells.iter().all(|cell| cell.len() <= MAX_NAME_LENGTH) && is_heading(&cells)
     })
 }
 
-/// One heading with its rows. Gives the number of their lines.
+/// Reads one heading with its rows, and returns the number of their lines.
 pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let delimiter = separator(lines.first()?.text)?;
     let mut is_inside_quotes = false;
@@ -52,7 +52,7 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
         if row.iter().all(|cell| cell.trim_matches([' ', '-', ':']).is_empty()) {
             continue;
         }
-        // After a blank, quotes are left in the cell.
+        // The CSV parser keeps the quotes of a cell that starts with a blank.
         let cells: Vec<&str> = row
             .iter()
             .map(|cell| if cell.starts_with(" \"") { cell.trim().trim_matches('"') } else { cell.trim() })
@@ -66,7 +66,8 @@ pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
         {
             Some("a row with another number of cells than its heading")
         } else {
-            (!schema.allows(&cells, layout)).then_some("a row that does not fit the columns of its table")
+            (!schema.allows(&cells, layout) || schema.is_footer(&cells))
+                .then_some("a row that does not fit the columns of its table")
         };
         if let Some(problem) = problem {
             let is_row = is_cut_off

@@ -1,4 +1,4 @@
-//! JSON by itself, one value after another, or between the prompts of a console.
+//! Extracts JSON values from a file that has one value, several, or values between console prompts.
 
 use serde::de::IgnoredAny;
 
@@ -7,7 +7,7 @@ use crate::import::record::{Export, Lines};
 use crate::source::SourceId;
 use crate::syntax::json;
 
-/// Reads every value that begins a line. Gives the text without them, its lines where they were.
+/// Reads every JSON value that begins a line, and returns the remaining text with its line numbers unchanged.
 pub(super) fn take_out(source: SourceId, text: &str, export: &mut Export) -> Result<String, String> {
     let (mut others, mut rest, mut number) = (String::new(), text, 1);
     while let Some(line) = rest.split_inclusive('\n').next() {

@@ -36,7 +36,7 @@ use crate::source::{Sources, text};
 
 use log::History;
 
-/// What other tools write about a cluster, by words in it. None of it holds the settings.
+/// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster settings.
 const OTHER_FILES: [(&str, &str); 7] = [
     ("Validation Report", "a validation report"),
     ("<html", "a web page or a report"),
@@ -47,14 +47,14 @@ const OTHER_FILES: [(&str, &str); 7] = [
     ("<<<", "monitoring data"),
 ];
 
-/// Files that can be read only from their first line, by a text that only they contain.
+/// Marker texts and descriptions of formats that can't be read when other text precedes them.
 const EMBEDDED_FILES: [(&str, &str); 3] = [
     ("<DtsServiceConfiguration", "an SSIS configuration (MsDtsSrvr.ini.xml)"),
     ("Windows Registry Editor Version", "a registry export"),
     ("<Objs Version", "the output of Export-Clixml"),
 ];
 
-/// The first lines of a file of any size.
+/// Reads the first 64 KiB of a file as text.
 pub(super) fn start(files: &dyn Files, name: &str, origin: Origin) -> Result<String, String> {
     let mut start = Vec::new();
     input::pieces(files, name, origin)
@@ -65,7 +65,7 @@ pub(super) fn start(files: &dyn Files, name: &str, origin: Origin) -> Result<Str
     Ok(String::from_utf8_lossy(&start).into_owned())
 }
 
-/// Whether a file that begins so is an export, rather than an estate, a stored result or a file of one node.
+/// Whether the start of a file shows a cluster export, rather than an estate, a stored result or a node's own file.
 pub(super) fn is_export(start: &str) -> bool {
     match FileFormat::of("", start) {
         FileFormat::Registry => start.to_lowercase().contains("\"clustername\"="),

@@ -1,9 +1,9 @@
-//! Objects in a tree, at whatever depth: `ConvertTo-Json`, CLIXML, and what scripts make of them.
+//! Finds cluster objects at any depth of a tree from `ConvertTo-Json`, CLIXML or an inventory script.
 
 use crate::import::record::{Export, Kind, Lines, Record, Value, column};
 use crate::syntax::tree::{Node, Tree};
 
-/// The keys under which CLIXML has the type of an object, and what it prints as.
+/// The keys under which the CLIXML reader stores an object's type name and its `ToString` text.
 pub(super) const TYPE: &str = "$type";
 pub(super) const PRINTED: &str = "$printed";
 
@@ -60,7 +60,7 @@ fn bare_names(list: &Tree, kind: Kind, lines: &Lines) -> Option<Vec<Record>> {
     items.iter().map(record).collect()
 }
 
-/// An object with its own properties.
+/// Converts an object's direct properties into a record.
 pub(super) fn record(tree: &Tree, lines: &Lines) -> Record {
     let kind = tree
         .get(TYPE)
@@ -83,7 +83,7 @@ pub(super) fn record(tree: &Tree, lines: &Lines) -> Record {
     record
 }
 
-/// An object stands for its name, and an enumeration for its word.
+/// Converts a property value. A nested object is represented by its name, and an enumeration by its word.
 pub(super) fn value(tree: &Tree) -> Value {
     match &tree.node {
         Node::String(text) => Value::printed(text),

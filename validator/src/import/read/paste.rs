@@ -32,11 +32,14 @@ const MARKUP: [(&str, &str); 22] = [
     ("&amp;", "&"),
 ];
 
+/// Invisible characters that belong to the spelling of Persian words and of emoji.
+const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
+
 /// Removes markup and invisible characters. Every line keeps its number.
 pub(super) fn without_markup(text: &str) -> String {
     let mut text: String = text
         .chars()
-        .filter(|c| !is_invisible(*c))
+        .filter(|c| !is_invisible(*c) || JOINERS.contains(c))
         .map(|c| if is_unusual_blank(c) { ' ' } else { c })
         .collect();
     for (markup, replacement) in MARKUP {

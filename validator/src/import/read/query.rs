@@ -1,4 +1,4 @@
-//! The result of the query for replicas, as sqlcmd prints it and Management Studio saves it: with or without its heading.
+//! Reads the result of the replica query from sqlcmd or Management Studio, with or without its heading.
 
 use super::console::Line;
 use super::table::is_rule;
@@ -37,11 +37,11 @@ const GROUP_ID: usize = 9;
 /// The columns of the query that release 0.1.0 printed.
 const SHORT_COLUMNS: [&str; 4] =
     ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
-/// A blank stands for any number of them.
+/// The possible cell separators. A blank stands for any number of blanks.
 const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
 const FORMAT: &str = "the query for replicas";
 
-/// The rows of one result. Gives the number of their lines; none if other readers know the layout better.
+/// Reads one result and returns the number of its lines, or `None` to leave the layout to the other readers.
 pub(super) fn read(lines: &[Line<'_>], export: &mut Export) -> Option<usize> {
     let first = lines.first()?.text;
     let has_heading = SEPARATORS
@@ -111,7 +111,7 @@ fn row(line: &Line<'_>) -> Option<Record> {
     Some(record)
 }
 
-/// Names of databases and groups can contain the separator without quotes, so the cells around them decide where they end.
+/// Splits a row of the full query. Database and group names may contain the separator, so the cells around them delimit them.
 fn long_row(cells: &[String], joint: &str) -> Option<Vec<String>> {
     let id = GROUP_ID + cells.get(GROUP_ID..)?.iter().position(|cell| is_guid(cell.trim()))?;
     let is_flag = |cell: &String| {

@@ -1,4 +1,4 @@
-//! `reg export`: of `HKLM\Cluster`, or of a node's own keys.
+//! Reads the output of `reg export`, either for `HKLM\Cluster` or for a node's own keys.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,14 @@ use crate::import::record::{Export, Kind, Lines, Record, Value, plain};
 use crate::source::SourceId;
 use crate::words::names::after;
 
-/// The keys of a node that rules and the simulation read.
+/// The registry keys of a node that the rules and the simulation use.
 const KEYS_OF_A_NODE: [&str; 4] = [
     r"SOFTWARE\Microsoft\Microsoft SQL Server",
     r"SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server",
     r"SOFTWARE\Microsoft\MSDTS",
     r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider",
 ];
-/// Parts of the names of values that are never copied.
+/// Values whose names contain one of these words are never copied.
 const SECRETS: [&str; 8] =
     ["password", "pwd", "secret", "token", "key", "credential", "connection", "productid"];
 
@@ -27,7 +27,7 @@ pub(super) fn read(source: SourceId, text: &str, export: &mut Export) {
         export.skip(lines.at(problem.place.span().start), "a line that `reg export` does not write");
     });
     let keys: Vec<&ExportedKey> = file.keys.iter().filter(|key| !key.deleted).collect();
-    // A hive that was loaded by hand has another name. SQL Server has a value of this name too, further down.
+    // The root is found by its `ClusterName` value, because a hive loaded by hand has another key name.
     let is_root = |key: &&&ExportedKey| {
         key.path.value.matches('\\').count() == 1 && record(key, &lines).get("cluster").is_some()
     };
@@ -93,7 +93,7 @@ fn of_cluster(keys: &[&ExportedKey], root: &str, lines: &Lines, export: &mut Exp
                 (Kind::named(list).unwrap_or(Kind::Other), found.with("Id", id))
             }
             ["resourcetypes", _] => {
-                // Its `Name` is the one for display.
+                // The `Name` value is the display name; the type's real name is that of its key.
                 found.properties.retain(|one| one.column != "name");
                 (
                     Kind::ResourceType,
@@ -139,7 +139,7 @@ fn of_node(key: &ExportedKey, lines: &Lines, export: &mut Export) {
         .and_then(|rest| rest.split_once('\\'))
         .is_some_and(|(_, below)| is_at_or_below(below, "Parameters"));
     let is_read = is_of_service || KEYS_OF_A_NODE.iter().any(|read| is_at_or_below(path, read));
-    // A key above them shows that what is not there is missing.
+    // A parent key is kept too: it proves that a key below it is missing rather than not exported.
     if !is_read && !KEYS_OF_A_NODE.iter().any(|read| is_at_or_below(read, path)) {
         return export.skip(found.line, "a registry key that no rule reads");
     }

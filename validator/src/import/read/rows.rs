@@ -147,11 +147,6 @@ impl Rows<'_> {
             .filter(|cells| cells.len() == columns.len() && fits(cells))
             .or_else(|| self.by_position(text).filter(fits))
             .or_else(by_content)
-            .or_else(|| {
-                (is_first && self.schema.kind == Some(Kind::Cluster))
-                    .then(|| ScreenLine::new(text).cells(&self.borders))?
-                    .filter(fits)
-            })
     }
 
     /// Whether the kind of any column is known.

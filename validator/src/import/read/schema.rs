@@ -73,6 +73,11 @@ impl Schema {
         Schema { names: names.iter().map(|name| (*name).to_owned()).collect(), columns, kind: Some(kind) }
     }
 
+    /// Returns the heading of a column.
+    pub(super) fn name(&self, at: usize) -> &str {
+        &self.names[at]
+    }
+
     /// Whether every cell is empty or allowed in its column.
     pub(super) fn allows(&self, cells: &[impl AsRef<str>], layout: Layout) -> bool {
         let filled =
@@ -85,6 +90,15 @@ impl Schema {
         };
         filled().all(|(column, cell)| self.allows_cell(*column, cell, layout))
             && (layout == Layout::Separated || is_checked || !filled().skip(1).any(continues_sentence))
+    }
+
+    /// Whether a row has a label but no state and no owner, like the total below a spreadsheet.
+    pub(super) fn is_footer(&self, cells: &[&str]) -> bool {
+        let is_required = |column: &Column| matches!(column, Column::State | Column::Host | Column::Name(_));
+        let required: Vec<_> =
+            self.columns.iter().zip(cells).skip(1).filter(|(column, _)| is_required(column)).collect();
+        required.iter().any(|(column, _)| **column == Column::State)
+            && required.iter().all(|(_, cell)| cell.is_empty())
     }
 
     pub(super) fn allows_cell(&self, column: Column, cell: &str, layout: Layout) -> bool {

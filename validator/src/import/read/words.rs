@@ -90,7 +90,9 @@ impl Search<'_> {
         let unbroken =
             self.words[start..].iter().enumerate().take_while(|(at, (_, gap))| *at == 0 || !gap).count();
         let longest = if column.is_one_word() { unbroken.min(1) } else { unbroken };
-        let may_be_empty = !self.cells.is_empty() && matches!(column, Column::Any | Column::Bracketed);
+        let is_witness = self.schema.kind == Some(Kind::Cluster) && column == Column::Name(Kind::Resource);
+        let may_be_empty =
+            !self.cells.is_empty() && (matches!(column, Column::Any | Column::Bracketed) || is_witness);
         let is_last = self.cells.len() + 1 == self.schema.columns.len();
         for end in start + usize::from(!may_be_empty)..=start + longest {
             if is_last && end < self.words.len() {
@@ -118,6 +120,13 @@ impl Search<'_> {
             return None;
         }
         let length = cell.split(' ').count();
+        // Otherwise the only word of a witness's name could be taken for the type of quorum.
+        if self.schema.name(self.cells.len()) == "QuorumType"
+            && !cell.contains("Majority")
+            && cell != "DiskOnly"
+        {
+            return None;
+        }
         match column {
             Column::Name(Kind::ResourceType) if self.known.contains(Kind::ResourceType, cell) => {
                 Some(TYPE_SCORE + length)
