@@ -117,7 +117,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (render::import::SECTIONS, &|name, out| render::import::section(&result, name, out)),
         io,
     )?;
-    Ok(if result.estate.is_some() { Exit::Ok } else { Exit::CouldNot })
+    Ok(if result.estate.is_some() && imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
 }
 
 /// Lists the input files, without those that an earlier import wrote into the output folder.

@@ -12,6 +12,7 @@ use super::record::Kind;
 use super::{leftovers, update};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{decode, encode};
+use crate::words::names::same_name;
 
 /// The name of the file that stores the state of the previous import.
 pub const LAST_IMPORT: &str = "last-import.state";
@@ -45,7 +46,7 @@ impl LastImport {
     }
 
     /// Returns the cluster name of the previous import, or else that of a hand-written estate in the folder.
-    pub(super) fn cluster(&self, present: Present<'_>) -> Option<String> {
+    fn cluster(&self, present: Present<'_>) -> Option<String> {
         let imported =
             self.things.iter().find(|thing| thing.kind == Kind::Cluster).and_then(|thing| thing.text("name"));
         imported.map(str::to_owned).or_else(|| {
@@ -54,6 +55,28 @@ impl LastImport {
         })
     }
 
+    /// Refuses files of another cluster than the folder's: by its name, or else because no node is in both.
+    pub(super) fn require_same_cluster(
+        &self,
+        inventory: &Inventory,
+        present: Present<'_>,
+    ) -> Result<(), String> {
+        let old_nodes: Vec<&str> =
+            self.things.iter().filter(|thing| thing.kind == Kind::Node).map(Thing::name).collect();
+        let new_nodes: Vec<&str> = inventory.all(Kind::Node).into_iter().map(Thing::name).collect();
+        let has_common_node = old_nodes.iter().any(|node| inventory.get(Kind::Node, &[node]).is_some());
+        let (new, old) =
+            match (inventory.cluster_name().zip(self.cluster(present)), &new_nodes[..], &old_nodes[..]) {
+                (Some((new, old)), ..) if !same_name(new, &old) => (new.to_owned(), old),
+                (None, [a, b, ..], [c, d, ..]) if !has_common_node => {
+                    (format!("a cluster with {a}, {b}"), format!("one with {c}, {d}"))
+                }
+                _ => return Ok(()),
+            };
+        Err(format!("the files describe {new}, but the folder holds {old}; choose another folder with -o"))
+    }
+
+    /// Completes the inventory with the facts of the previous import.
     pub(super) fn add_to(&self, inventory: &mut Inventory, notes: &mut Notes) {
         let newest = inventory.all(Kind::Node).into_iter().max_by_key(|node| node.number(COLLECTED));
         let before = self.things.iter().filter_map(|thing| thing.number(COLLECTED)).max();

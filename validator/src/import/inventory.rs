@@ -140,6 +140,10 @@ impl Inventory {
         self.get(Kind::Cluster, &[])
     }
 
+    pub(super) fn cluster_name(&self) -> Option<&str> {
+        self.cluster()?.text("name")
+    }
+
     pub(super) fn all(&self, kind: Kind) -> Vec<&Thing> {
         self.below(kind, &[])
     }

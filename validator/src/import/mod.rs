@@ -36,9 +36,8 @@ pub use report::as_report;
 
 use crate::source::files::{Files, MemoryFiles, Origin};
 use crate::source::text::decode;
-use crate::words::names::same_name;
 use folder::LastImport;
-use inventory::{Fact, Setting, Thing};
+use inventory::{Fact, Inventory, Setting, Thing};
 use record::{Export, Kind};
 
 /// The script that collects the settings of a cluster.
@@ -166,15 +165,9 @@ pub fn import(
             .facts
             .insert("Release".to_owned(), Fact { value: Setting::text(windows.name()), at });
     }
+    last.require_same_cluster(&inventory, present).map_err(ImportError::Refused)?;
     last.add_to(&mut inventory, &mut notes);
-    let cluster = inventory.cluster().and_then(|cluster| cluster.text("name")).map(str::to_owned);
-    if let Some((new, old)) =
-        cluster.as_ref().zip(last.cluster(present)).filter(|(new, old)| !same_name(new, old))
-    {
-        return Err(ImportError::Refused(format!(
-            "the files describe {new}, but the folder holds {old}; choose another folder with -o"
-        )));
-    }
+    let cluster = inventory.cluster_name().map(str::to_owned);
     if let Some((_, what, most)) =
         SIZE_LIMITS.iter().find(|(kind, _, most)| inventory.all(*kind).len() > *most)
     {
@@ -194,16 +187,10 @@ pub fn import(
         estate::write(&inventory, &mut notes)
     };
     let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
-    let describes_cluster = [Kind::Group, Kind::Resource].iter().any(|kind| !inventory.all(*kind).is_empty())
-        || inventory
-            .cluster()
-            .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
-        || [Kind::Node, Kind::Network, Kind::Interface].iter().any(|kind| inventory.listed.contains(kind))
-        || [Kind::Node, Kind::Network].iter().any(|kind| {
-            let mut records = exports.iter().flat_map(|export| &export.records);
-            !inventory.all(*kind).is_empty() && records.any(|record| record.recognized() == Some(*kind))
-        });
-    if describes_cluster || has_only_accounts || present(ESTATE).map_err(ImportError::Refused)?.is_some() {
+    if describes_cluster(&inventory, &exports)
+        || has_only_accounts
+        || present(ESTATE).map_err(ImportError::Refused)?.is_some()
+    {
         last.update(&mut files, &inventory, known, present, &mut notes).map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
@@ -223,4 +210,20 @@ pub fn import(
         is_recognized,
         has_only_accounts,
     })
+}
+
+/// Whether the files have enough for an estate. A log or a node's own files only add to one.
+fn describes_cluster(inventory: &Inventory, exports: &[Export]) -> bool {
+    let has_any = |kind| !inventory.all(kind).is_empty();
+    let is_described = |kind| {
+        exports.iter().flat_map(|export| &export.records).any(|record| record.recognized() == Some(kind))
+    };
+    has_any(Kind::Group)
+        || has_any(Kind::Resource)
+        || inventory
+            .cluster()
+            .is_some_and(|cluster| cluster.facts.keys().any(|key| key.starts_with(char::is_lowercase)))
+        || [Kind::Node, Kind::Network, Kind::Interface]
+            .into_iter()
+            .any(|kind| inventory.listed.contains(&kind) || has_any(kind) && is_described(kind))
 }

@@ -339,3 +339,11 @@ callboard validate imported/estate.toml | head -1
 #> # Comments on things that the exports no longer have:
 #> # name = "App" # until April
 #> No errors. 1 warning, 0 notes in imported/estate.toml.
+
+## A folder is not shared by clusters without names, and a file of no known format does not count as imported
+printf 'Name,Id,State\nP1,1,Up\nP2,2,Up\n' > prod.csv
+sed 's/P/T/' prod.csv > test.csv
+callboard import prod.csv | head -1
+callboard import test.csv
+echo 'Dear Jo' > mail.txt
+callboard import mail.txt | tail -1
