@@ -176,7 +176,7 @@ printf '%s\n' 'Name ID State' 'P1 1 Up' 'P2 2 Up' '' 'Name OwnerNode State' 'Sal
 notes_of both.txt
 import both.txt --cluster t1
 
-#> callboard: nothing was imported: the files describe a cluster with nodes P1, P2 and a cluster with nodes T1, T2; choose one by a node, with `callboard import --cluster NODE`
+#> callboard: nothing was imported: the files describe a cluster with P1, P2 and a cluster with T1, T2; choose one by a node, with `callboard import --cluster NODE`
 #> [exit 2]
 #>   both.txt: console output
 #> [[node]]  name = "T1"  node-id = 1
@@ -240,11 +240,18 @@ import report.json
 printf '%s\n' 'PS> Import-Module FailoverClusters; Get-ClusterNode' 'Name State' 'N1 Up' '' 'Name State' 'Heartbeat Up' > post.txt
 import post.txt
 
+#>   post.txt: console output
+#> not understood
+#>   post.txt:6: an object of no kind that an estate has; if it is one, keep its command above it
+#> [[node]]  name = "N1"
 ## A quorum without a witness is read without its padding, but not from a row that may be cut off
 printf 'Cluster QuorumResource QuorumType\nELM NodeMajority\n' > whole.txt
 printf 'Cluster QuorumResource\n------- --------------\nELM' > cut.txt
 for file in whole.txt cut.txt; do notes_of $file > /dev/null; grep -c quorum-resource imported/estate.toml; done
 
+#> 0
+#> 1
 ## The total below a spreadsheet is no role
 printf '%s\n' Name,OwnerNode,State,FailoverThreshold Sales,N1,Online,2 Total,,,2 > roles.csv
 import roles.csv | grep '^\[\[group'
+#> [[group]]  name = "Sales"  owner-node = "N1"  failover-threshold = 2

@@ -347,3 +347,7 @@ callboard import prod.csv | head -1
 callboard import test.csv
 echo 'Dear Jo' > mail.txt
 callboard import mail.txt | tail -1
+#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> callboard: nothing was imported: the files describe a cluster with T1, T2, but the folder holds one with P1, P2; choose another folder with -o
+#> [exit 2]
+#> [exit 2]

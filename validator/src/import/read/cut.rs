@@ -29,7 +29,8 @@ pub(super) fn check_end(
     // In a list, the properties that are missing may be those that show the kind.
     if let Some(previous) = earlier.last().filter(|previous| is_start_of(last, previous))
         && last.properties.last().is_some_and(|one| one.line + 1 >= last_line)
-        && let Some(kind) = previous.recognized()
+        // `Get-ADUser` omits the attributes that are not set.
+        && let Some(kind) = previous.recognized().filter(|kind| *kind != Kind::Account)
     {
         last.kind = Some(kind);
         export.cut_off = Some((last.line, kind));
