@@ -65,7 +65,7 @@ impl FirstActionV1 {
         FirstActionV1 {
             goal: "Get the missing facts, and make this report again.".to_owned(),
             problem: None,
-            action: format!("The first is {fact}"),
+            action: format!("Begin with this one: {fact}"),
         }
     }
 

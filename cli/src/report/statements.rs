@@ -47,7 +47,7 @@ enum Scope {
 }
 
 pub(super) fn of(estate: &Estate, parts: &[Part<'_>], doubts: &Doubts) -> Vec<StatementV1> {
-    let mut groups: BTreeMap<(Scope, Survival), Vec<&Part<'_>>> = BTreeMap::new();
+    let mut groups: BTreeMap<(Scope, Survival, bool), Vec<&Part<'_>>> = BTreeMap::new();
     for part in parts {
         let survives = doubts.survival(part);
         let scope = match part.kind {
@@ -56,14 +56,16 @@ pub(super) fn of(estate: &Estate, parts: &[Part<'_>], doubts: &Doubts) -> Vec<St
             _ if is_lasting(&part.hits) || survives > Survival::Unknown => Scope::Others,
             _ => continue,
         };
-        groups.entry((scope, survives)).or_default().push(part);
+        // A `no` without lasting damage has a reason that only `what-if` sees, and gets a statement of its own.
+        let has_other_reason = survives == Survival::No && !is_lasting(&part.hits);
+        groups.entry((scope, survives, has_other_reason)).or_default().push(part);
     }
     // A wrong configuration follows from the failover, whatever has caused that.
-    if groups.contains_key(&(Scope::Servers, Survival::Wrong)) {
-        groups.remove(&(Scope::Others, Survival::Wrong));
+    if groups.contains_key(&(Scope::Servers, Survival::Wrong, false)) {
+        groups.remove(&(Scope::Others, Survival::Wrong, false));
     }
     let servers = parts.iter().filter(|part| part.kind == PartKind::Server).count();
-    groups.into_iter().map(|((_, survives), parts)| statement(estate, survives, &parts, servers)).collect()
+    groups.into_iter().map(|((_, survives, _), parts)| statement(estate, survives, &parts, servers)).collect()
 }
 
 fn statement(estate: &Estate, survives: Survival, parts: &[&Part<'_>], all_servers: usize) -> StatementV1 {

@@ -1,6 +1,6 @@
 //! Generates pseudonyms that sort in the same order as the original names.
 //!
-//! The simulator breaks ties between roles, resources, networks, services and clients by name. In a pseudonym
+//! The simulator breaks ties between roles, resources, networks, sites, services and clients by name. In a pseudonym
 //! such as `d07-disk`, the letter fixes its position among the unchanged names, and the number among the
 //! replaced ones.
 
@@ -52,6 +52,7 @@ fn sorted_names(estate: &Tree) -> SortedNames<'_> {
         ]);
     }
     for node in tables(estate, "node") {
+        names.push((node.get("site"), "site"));
         names.extend(tables(node, "service").iter().map(|service| (service.get("name"), "service")));
     }
 

@@ -14,9 +14,9 @@ fn first_screen(page: &str) -> String {
 fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let page = page(&[CONTOSO]);
     for expected in [
-        "Yes, if server SQL2 or SQL3 fails, or the whole site \"Branch\" Everything runs again within 31.6 s",
-        "No, if server SQL1 fails Everything looks fine again within 47.6 s, but \"Import service\" runs with the wrong",
-        "No, if the whole site \"Head office\" fails All 3 roles stay offline until somebody acts.",
+        "Yes, if server SQL2 or SQL3 fails, or the whole site \"Branch\" Replay Everything runs again within 31.6 s",
+        "No, if server SQL1 fails Replay Everything looks fine again within 47.6 s, but \"Import service\" runs with the wrong",
+        "No, if the whole site \"Head office\" fails Replay All 3 roles stay offline until somebody acts.",
         "Do this first Fix the setup of \"Import service\": it breaks if SQL1 loses power.",
         "Data can be lost",
     ] {
