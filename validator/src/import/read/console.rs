@@ -110,7 +110,7 @@ fn read_output(mut rest: &[Line<'_>], mut context: Context<'_>, export: &mut Exp
         // Each object of a list is read by itself, and the last one may be cut off.
         let is_list = as_table.is_none();
         let follows_list = std::mem::replace(&mut was_list, is_list);
-        let is_last = rest.iter().all(|line| line.text.is_empty());
+        let is_last = rest.iter().all(|line| line.text.is_empty() || context.is_unterminated(line.number));
         let above =
             earlier.last().filter(|above| is_list && follows_list && continues(above, sample, is_last));
         let (hint, is_partial, listing) = match above {
