@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use callboard_sim::choices::{Choices, Seeded, Site};
+use callboard_sim::choices::{ChoicePoint, Choices, Seeded};
 use callboard_sim::event::Event;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
@@ -43,11 +43,11 @@ impl Corners {
 }
 
 impl Choices for Corners {
-    fn pick(&mut self, site: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
         self.0.pick(site, weights)
     }
 
-    fn duration(&mut self, site: Site, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis {
         let corners = durations(site, nominal, &range);
         corners[self.0.pick(site, &vec![1; corners.len()])]
     }

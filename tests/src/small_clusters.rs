@@ -99,6 +99,6 @@ pub fn what_if(estate: &str, steps: &[impl AsRef<str>], choices: &mut impl Choic
         steps.iter().map(|step| RequestedAction { words: words(step.as_ref()), at: None }).collect();
     let question = question(&files_with(estate), "estate.toml", &asked, None);
     let chain = question.unwrap_or_else(|error| panic!("{error:?}\n{estate}")).chain;
-    let outcome = chain::play(&chain, choices).expect("the steps are in the order of time");
+    let outcome = chain::simulate(&chain, choices).expect("the steps are in the order of time");
     (chain, outcome)
 }

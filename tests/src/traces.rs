@@ -7,7 +7,7 @@ use callboard::disk::{files_below, name_of};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::record::{Record, RecordKind};
-use callboard_sim::telling::describe;
+use callboard_sim::record_text::describe;
 use callboard_sim::world::{LoadedFrom, Votes};
 use callboard_validator::check::is_scenario_text;
 

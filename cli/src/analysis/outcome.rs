@@ -3,7 +3,7 @@
 use callboard_sim::choices::Seeded;
 use callboard_sim::choices::Stated;
 use callboard_sim::judge::Judgement;
-use callboard_sim::run::{self, Run, Verdict};
+use callboard_sim::run::{self, Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
 use callboard_validator::finding::Finding;
 
@@ -148,7 +148,7 @@ impl Outcome {
         let given_up = matches!(
             &self.course,
             SimulationResult::Played(simulated)
-                if simulated.run.verdict() == Verdict::Unknown
+                if simulated.run.verdict() == RunVerdict::Unknown
         );
         match self.judgements().iter().all(|judgement| judgement.held) {
             _ if given_up => "unknown",

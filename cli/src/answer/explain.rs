@@ -1,6 +1,6 @@
 //! The answers of `explain placement` and `explain state`.
 
-use callboard_sim::model::decision::Site;
+use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::GroupId;
@@ -95,7 +95,7 @@ fn unread_of(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) ->
 /// Describes, as a clause, the random choice or the missing facts on which that outcome depends.
 fn doubt(estate: &Estate, assessment: &Assessment, role: Option<GroupId>) -> Option<String> {
     let chance = assessment.chance.as_ref().filter(|chance| {
-        chance.site == Site::TieBreakerVote || role.is_some_and(|role| chance.roles.contains(&role))
+        chance.site == ChoicePoint::TieBreakerVote || role.is_some_and(|role| chance.roles.contains(&role))
     });
     chance.map(|chance| uncertainty::describe_random_choice(estate, chance)).or_else(|| {
         let unread =

@@ -283,8 +283,10 @@ impl AnswerBuilder<'_> {
         let (client, request) =
             (host(&estate.clients[reply.client].name), actions::describe_request(estate, reply.request));
         match reply.verdict {
-            clients::Verdict::Allowed => format!("client {client} can {request}"),
-            clients::Verdict::Unknown => format!("it is unknown whether client {client} can {request}"),
+            clients::RequestVerdict::Allowed => format!("client {client} can {request}"),
+            clients::RequestVerdict::Unknown => {
+                format!("it is unknown whether client {client} can {request}")
+            }
             verdict => format!("client {client} can't {request} ({})", wording::refusal(verdict.name())),
         }
     }

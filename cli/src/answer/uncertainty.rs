@@ -2,7 +2,7 @@
 //! effects that are not simulated.
 
 use crate::json::reasons::{ReasonKind, ReasonV1};
-use callboard_sim::model::decision::Site;
+use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::unknown::UnknownFact;
@@ -53,7 +53,7 @@ pub(super) fn opening_caveat(estate: &Estate, assessment: &Assessment) -> Option
 pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingChoice) -> String {
     let (count, roles) = (chance.roles.len(), list(chance.roles.iter().map(|one| role(estate, *one)), "and"));
     match (chance.site, count) {
-        (Site::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
+        (ChoicePoint::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
         (_, 0) => "the result depends on the node that Windows picks at random".to_owned(),
         _ => format!(
             "Windows picks a node at random, and that decides whether {} {roles} {}",
@@ -87,7 +87,7 @@ pub(super) fn first_harm(estate: &Estate, effects: &Effects) -> Option<String> {
 /// Adds the other possible outcomes of a random choice, and advice on how to prevent them.
 pub(super) fn add_chance(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
     let Some(chance) = &assessment.chance else { return };
-    if chance.site == Site::TieBreakerVote {
+    if chance.site == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
         answer.unknown.push(
             "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0"

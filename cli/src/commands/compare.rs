@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use callboard_sim::trade_off::Measured;
-use callboard_sim::trade_off::subject::Lacks;
+use callboard_sim::trade_off::subject::MissingComponent;
 
 use super::read_estate;
 use crate::answer;
@@ -71,10 +71,10 @@ fn measure_estate(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Resu
     }
 }
 
-fn describe_missing(lacks: Lacks) -> &'static str {
+fn describe_missing(lacks: MissingComponent) -> &'static str {
     match lacks {
-        Lacks::Ssis => "no SSIS service: no resource runs one, and no node has one by itself",
-        Lacks::SqlServer => "no resource of type `SQL Server`",
-        Lacks::Both => "neither an SSIS service nor a resource of type `SQL Server`",
+        MissingComponent::Ssis => "no SSIS service: no resource runs one, and no node has one by itself",
+        MissingComponent::SqlServer => "no resource of type `SQL Server`",
+        MissingComponent::Both => "neither an SSIS service nor a resource of type `SQL Server`",
     }
 }

@@ -12,7 +12,7 @@ use crate::progress::Progress;
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::sweep::vocabulary::{MOST_FAULTS, TooMany};
+use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooMany};
 use callboard_validator::files::Origin;
 use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
@@ -189,7 +189,7 @@ fn simulate_scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, End
 fn too_many_faults(path: &str, TooMany(count): TooMany) -> Error {
     Error::TooMany {
         name: path.to_owned(),
-        found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
+        found: format!("{count} possible faults, and the limit is {MAX_FAULTS}"),
         help: "compare the JSON of `what-if` for the faults that matter",
     }
 }

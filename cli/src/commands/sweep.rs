@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::sweep::vocabulary::{self, MOST_FAULTS, TooMany};
+use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooMany};
 use callboard_sim::sweep::{Mode, Settings, explore};
 use callboard_sim::verdict::{ChainSweep, SweepEvidence};
 use callboard_validator::finding::Report;
@@ -309,7 +309,7 @@ fn injectable_faults(
         vocabulary::for_sequences(estate, classes, settings.faults).map_err(|TooMany(count)| {
             Error::TooMany {
                 name: path.to_owned(),
-                found: format!("{count} possible faults, and the limit is {MOST_FAULTS}"),
+                found: format!("{count} possible faults, and the limit is {MAX_FAULTS}"),
                 help: "choose some with --only",
             }
         })?;

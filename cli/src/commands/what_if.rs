@@ -254,8 +254,8 @@ pub(super) fn simulate(
     seed: Option<u64>,
 ) -> Result<ChainOutcome, Error> {
     let outcome = match seed {
-        None => chain::play(chain, &mut Nominal),
-        Some(seed) => chain::play(chain, &mut Seeded::new(seed)),
+        None => chain::simulate(chain, &mut Nominal),
+        Some(seed) => chain::simulate(chain, &mut Seeded::new(seed)),
     };
     outcome.map_err(|overtaken| {
         let verb = asked.get(overtaken.turn).map_or(String::new(), |asked| quoted_words(&asked.words));

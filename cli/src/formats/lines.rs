@@ -16,7 +16,7 @@ use std::io::{self, Write};
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Object, Record, RecordKind};
-use callboard_sim::telling::{self, RecordText};
+use callboard_sim::record_text::{self, RecordText};
 
 use crate::text::Quoted;
 pub use crate::text::quoted_words;
@@ -27,7 +27,7 @@ pub fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Resu
 }
 
 fn write_line(estate: &Estate, record: &Record, out: &mut dyn Write) -> io::Result<()> {
-    let text = telling::describe(estate, record);
+    let text = record_text::describe(estate, record);
     write!(out, "t={} {}={}", record.at.0, object_key(text.about), Quoted(&text.object))?;
     if let Some(node) = record.node.filter(|node| text.about != Object::Node(*node)) {
         let key = if matches!(text.about, Object::Node(_)) { "by" } else { "node" };

@@ -2,7 +2,7 @@
 
 use callboard_sim::due::{self, Due};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::telling;
+use callboard_sim::record_text;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -24,7 +24,7 @@ impl DueV1 {
     pub fn of(estate: &Estate, due: &Due) -> DueV1 {
         DueV1 {
             at_ms: due.at.0,
-            object: telling::object_name(estate, due.object),
+            object: record_text::object_name(estate, due.object),
             text: due::text(estate, due),
             rules: due::rules(due.event).to_vec(),
         }

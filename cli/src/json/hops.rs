@@ -1,6 +1,6 @@
 //! `hops/1`.
 
-use callboard_sim::clients::{Connect, Verdict};
+use callboard_sim::clients::{Connect, RequestVerdict};
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::delegation::message;
 use callboard_sim::delegation::mode::Mode;
@@ -220,7 +220,7 @@ fn hop(estate: &Estate, row: &Row) -> HopV1 {
     let StoreAccess { answer, way } = &row.followed;
     let is_hop = way.as_ref().is_some_and(|way| way.kind == CredentialPathKind::SecondHop);
     let at_the_door = answer.connect == Connect::DeniedDcom;
-    let is_denied = answer.verdict == Verdict::DeniedDoubleHop;
+    let is_denied = answer.verdict == RequestVerdict::DeniedDoubleHop;
     HopV1 {
         client: client.name.clone(),
         computer: client.computer.clone(),
@@ -269,7 +269,7 @@ fn steps(estate: &Estate, row: &Row) -> Vec<StepV1> {
     }
     let beyond = way.iter().filter(|_| answer.connect == Connect::Ok);
     steps.extend(beyond.flat_map(|way| way.played.steps.iter().map(step)));
-    let is_refused = answer.connect == Connect::Ok && answer.verdict != Verdict::Allowed;
+    let is_refused = answer.connect == Connect::Ok && answer.verdict != RequestVerdict::Allowed;
     if matches!(row.target, Target::Folder(_)) && is_refused {
         steps.push(StepV1 {
             step: "open",

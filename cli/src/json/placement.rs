@@ -4,7 +4,7 @@ use callboard_sim::judge::state_text;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::*;
-use callboard_sim::placement::{self, Drawbacks, Exclusion, Explained, Standing};
+use callboard_sim::placement::{self, Drawbacks, Exclusion, Explained, NodeEvaluation};
 use callboard_sim::record::RecordKind;
 use callboard_sim::run::Run;
 use callboard_sim::world::{MoveCause, World};
@@ -133,8 +133,8 @@ fn otherwise(estate: &Estate, world: &World, group: GroupId, cause: MoveCause) -
 fn considered(estate: &Estate, explained: &Explained) -> Vec<ConsideredV1> {
     let told = explained.nodes.iter().map(|(node, standing)| {
         let (verdict, place) = match standing {
-            Standing::Candidate { rank: 0, .. } => ("chosen", Some(1)),
-            Standing::Candidate { rank, .. } => ("candidate", Some(rank + 1)),
+            NodeEvaluation::Candidate { rank: 0, .. } => ("chosen", Some(1)),
+            NodeEvaluation::Candidate { rank, .. } => ("candidate", Some(rank + 1)),
             _ => ("skipped", None),
         };
         let why = why(estate, *standing);
@@ -152,13 +152,15 @@ fn considered(estate: &Estate, explained: &Explained) -> Vec<ConsideredV1> {
 
 type Why = (String, &'static [&'static str]);
 
-fn why(estate: &Estate, standing: Standing) -> Vec<Why> {
+fn why(estate: &Estate, standing: NodeEvaluation) -> Vec<Why> {
     let plain = |text: &str, rules: &'static [&'static str]| vec![(text.to_owned(), rules)];
     match standing {
-        Standing::Candidate { drawbacks, .. } => against(drawbacks),
-        Standing::Owner => plain("it owns the role already", &["wsfc:W-PLC-01"]),
-        Standing::Forbidden => plain("enforced anti-affinity with a role on this node", &["wsfc:W-PLC-10"]),
-        Standing::Excluded(exclusion) => vec![(exclusion_text(estate, exclusion), exclusion.rules())],
+        NodeEvaluation::Candidate { drawbacks, .. } => against(drawbacks),
+        NodeEvaluation::Owner => plain("it owns the role already", &["wsfc:W-PLC-01"]),
+        NodeEvaluation::Forbidden => {
+            plain("enforced anti-affinity with a role on this node", &["wsfc:W-PLC-10"])
+        }
+        NodeEvaluation::Excluded(exclusion) => vec![(exclusion_text(estate, exclusion), exclusion.rules())],
     }
 }
 

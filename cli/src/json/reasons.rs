@@ -1,10 +1,10 @@
 //! The machine-readable reasons for a verdict.
 
-use callboard_sim::model::decision::Site;
+use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::telling::object_name;
+use callboard_sim::record_text::object_name;
 use callboard_sim::verdict::{
     Assessment, ClusterStop, FailedOrder, Influence, MissingEvidence, OfflineCause, OrderFailure, Unread,
 };
@@ -144,7 +144,7 @@ impl ReasonV1 {
             add(Overload, Some(overload.unit), &[node(overload.node)]);
         }
         match &assessment.chance {
-            Some(chance) if chance.site == Site::Placement && !chance.roles.is_empty() => {
+            Some(chance) if chance.site == ChoicePoint::Placement && !chance.roles.is_empty() => {
                 chance
                     .roles
                     .iter()

@@ -12,9 +12,9 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::scenario::{RequestAction, Scenario};
 use callboard_sim::record::{Record, RecordKind};
+use callboard_sim::record_text;
 use callboard_sim::run::Run;
 use callboard_sim::second_hop::{NOT_SUPPORTED, words};
-use callboard_sim::telling;
 use callboard_sim::verdict::availability::worst_failovers;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
@@ -366,7 +366,7 @@ fn client_request(estate: &Estate, record: &Record) -> Option<ClientV1> {
             RequestAction::Load => "load",
             RequestAction::Save => "save",
         },
-        target: telling::target_text(answer),
+        target: record_text::target_text(answer),
         connect: answer.connect.name(),
         verdict: answer.verdict.name(),
         kdc: way.as_deref().map(words::kdc),
@@ -398,7 +398,7 @@ fn lost_work(estate: &Estate, record: &Record, package: PackageId, started_ms: u
 /// Converts a trace record to JSON, with ids resolved to names.
 pub fn record(estate: &Estate, record: &Record) -> RecordV1 {
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.clone();
-    let text = telling::describe(estate, record);
+    let text = record_text::describe(estate, record);
     RecordV1 {
         t_ms: record.at.0,
         kind: text.kind,

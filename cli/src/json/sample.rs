@@ -5,7 +5,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::estimate::{self, Confidence, Interval};
 use callboard_sim::sample::rare::RareTally;
-use callboard_sim::sample::tally::{LifeTally, LifeWork, Tally, WorkTally};
+use callboard_sim::sample::tally::{PackageCounts, RunTally, Tally, WorkTally};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -177,7 +177,7 @@ pub struct SingleRunPackageV1 {
 }
 
 impl SingleRunPackageV1 {
-    fn of(([package, through], work): (&[String; 2], &LifeWork)) -> SingleRunPackageV1 {
+    fn of(([package, through], work): (&[String; 2], &PackageCounts)) -> SingleRunPackageV1 {
         SingleRunPackageV1 {
             package: package.clone(),
             through: through.clone(),
@@ -195,7 +195,7 @@ impl SingleRunV1 {
         study: &StudyV1,
         number: u64,
         estate: &Estate,
-        tally: &LifeTally,
+        tally: &RunTally,
         trace: &[Record],
     ) -> SingleRunV1 {
         let interruption = |(length, cause): &(Millis, Option<u32>)| InterruptionV1 {
@@ -291,7 +291,7 @@ impl SampleV1 {
             seed: study.seed,
             availability: availability(down, confidence),
             unavailability: interval(down, confidence),
-            runs_with_an_outage: interval(estimate::flawed(tally, confidence)?, confidence),
+            runs_with_an_outage: interval(estimate::share_with_outage(tally, confidence)?, confidence),
             outages_per_year: tally.outages.total() as f64 / simulated_ms * YEAR.0 as f64,
             looks_well: tally.looked_well as f64 / simulated_ms,
             outage_ms: outage_percentiles(tally),

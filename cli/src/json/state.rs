@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::record::{Object, Record};
 use callboard_sim::run::Run;
-use callboard_sim::{telling, why};
+use callboard_sim::{record_text, why};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -74,18 +74,18 @@ fn state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
     let around = around(estate, subject);
     let concerns = |object: &Object| around.contains(object);
     let facts: Vec<&Record> =
-        run.trace.iter().filter(|fact| concerns(&telling::describe(estate, fact).about)).collect();
+        run.trace.iter().filter(|fact| concerns(&record_text::describe(estate, fact).about)).collect();
     let facts = &facts[facts.len().saturating_sub(MOST_FACTS)..];
     let because = why::of(estate, &run.last, subject).into_iter();
     let due = due::all(estate, &run.last).into_iter().filter(|due| concerns(&due.object));
     StateV1 {
         kind,
-        name: telling::object_name(estate, object),
+        name: record_text::object_name(estate, object),
         state: state_text(estate, &run.last, subject),
         because: because.map(|one| BecauseV1 { text: one.text, rules: graded(one.rules) }).collect(),
         due: due.map(|due| DueV1::of(estate, &due)).collect(),
         facts: facts.iter().map(|fact| record(estate, fact)).collect(),
-        told: facts.iter().map(|fact| telling::sentence(estate, fact)).collect(),
+        told: facts.iter().map(|fact| record_text::sentence(estate, fact)).collect(),
     }
 }
 

@@ -8,7 +8,7 @@ use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::quorum;
 use callboard_sim::status::GroupStatus;
 use callboard_sim::world::{Loaded, World};
-use callboard_sim::{ssis, telling};
+use callboard_sim::{record_text, ssis};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -171,7 +171,7 @@ fn loaded_configuration(estate: &Estate, loaded: Loaded) -> InForceV1<'_> {
         FolderStore::SqlServer { .. } => None,
     });
     InForceV1 {
-        source: telling::source_text(estate, loaded),
+        source: record_text::source_text(estate, loaded),
         server_names: server_names.collect(),
         store_paths: store_paths.collect(),
     }

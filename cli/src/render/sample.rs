@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
-use callboard_sim::sample::tally::LifeTally;
+use callboard_sim::sample::tally::RunTally;
 
 use crate::json::sample::{IntervalV1, RareV1, SampleV1};
 use crate::json::shard::StudyV1;
@@ -91,7 +91,7 @@ pub fn single_run(
     study: &StudyV1,
     number: u64,
     estate: &Estate,
-    (tally, trace): (&LifeTally, &[Record]),
+    (tally, trace): (&RunTally, &[Record]),
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;

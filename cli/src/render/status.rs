@@ -8,7 +8,7 @@ use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::*;
 use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
-use callboard_sim::{ssis, telling};
+use callboard_sim::{record_text, ssis};
 
 use crate::answer::wording::spell_out_states;
 use crate::text::printable;
@@ -39,7 +39,7 @@ pub(super) fn status(estate: &Estate, world: &World, out: &mut dyn Write) -> io:
         writeln!(
             out,
             "  quorum  {held} of {}, {} needed",
-            printable(&telling::votes_text(estate, world.votes)),
+            printable(&record_text::votes_text(estate, world.votes)),
             world.votes.needed()
         )?;
     }
@@ -83,8 +83,8 @@ fn print_service(
         ""
     };
     let in_force = ssis::running(estate, world, resource).map_or(String::new(), |(_, loaded)| {
-        let values = telling::values_text(estate.configuration(loaded.content));
-        format!(", {}: {values}", telling::source_text(estate, loaded))
+        let values = record_text::values_text(estate.configuration(loaded.content));
+        format!(", {}: {values}", record_text::source_text(estate, loaded))
     });
     writeln!(out, "  service {name} {state}{}{stale}", printable(&in_force))
 }

@@ -4,8 +4,8 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
+use callboard_sim::record_text;
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::telling;
 
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{availability, wording};
@@ -111,7 +111,7 @@ fn counter_example(
             print_event(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;
         }
         let node = fact.node.map_or(String::new(), |node| format!("{} ", estate.cluster.nodes[node].name));
-        print_event(out, fact.at.0, &format!("{node}{}", telling::sentence(estate, fact)), fact.rules())?;
+        print_event(out, fact.at.0, &format!("{node}{}", record_text::sentence(estate, fact)), fact.rules())?;
     }
     for fault in faults {
         print_event(out, fault.at_ms, &format!("fault: {}", fault.fault), &fault.rules)?;

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Record, RecordKind};
-use callboard_sim::telling;
+use callboard_sim::record_text;
 
 use super::in_brackets;
 use crate::text::printable;
@@ -51,9 +51,9 @@ fn print_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Res
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
     let rules = in_brackets(record.rules());
-    let mut sentence = telling::sentence(estate, record);
+    let mut sentence = record_text::sentence(estate, record);
     if facts.len() > 1 {
-        let objects: Vec<_> = facts.iter().map(|fact| telling::describe(estate, fact).object).collect();
+        let objects: Vec<_> = facts.iter().map(|fact| record_text::describe(estate, fact).object).collect();
         sentence = sentence.replacen(&*objects[0], &objects.join(", "), 1);
     }
     let (node, sentence) = (printable(node), printable(&sentence));

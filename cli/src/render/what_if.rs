@@ -10,7 +10,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::quiescence::Quiescence;
-use callboard_sim::telling::votes_text;
+use callboard_sim::record_text::votes_text;
 use callboard_sim::world::World;
 
 use super::in_brackets;

@@ -1,6 +1,6 @@
 //! Executes the requests that the PowerShell cmdlets send.
 
-use callboard_sim::live::PATIENCE;
+use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::{Action, ResumeFailback, ServiceTarget, StartKind, StopKind};
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{
@@ -51,7 +51,7 @@ pub(super) fn execute(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> 
     }
     // Without `wait` the response is immediate. A cmdlet that waits for completion sends -1.
     if !request.0["wait"].is_null() {
-        cluster.simulate(|simulation| simulation.settle(request.time("wait").unwrap_or(PATIENCE)));
+        cluster.simulate(|simulation| simulation.settle(request.time("wait").unwrap_or(SETTLE_TIMEOUT)));
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use callboard_sim::live::PATIENCE;
+use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind};
 use serde_json::{Value as Json, json};
@@ -18,7 +18,7 @@ use crate::words::names::{folded, same_name};
 impl LiveCluster {
     fn order_and_settle(&mut self, action: &Action) -> Result<(), Refusal> {
         self.order(action)?;
-        self.simulate(|simulation| simulation.settle(PATIENCE));
+        self.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
         Ok(())
     }
 

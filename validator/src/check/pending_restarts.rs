@@ -35,7 +35,7 @@ pub(super) fn restart(chain: &Chain, resources: &[ResourceId]) -> Option<Request
     if resources.is_empty() {
         return None;
     }
-    let world = chain::play(chain, &mut Nominal).ok()?.run.last;
+    let world = chain::simulate(chain, &mut Nominal).ok()?.run.last;
     let online = resources.iter().filter(|id| world.resources[**id].state == ResourceState::Online);
     let names = online.map(|id| chain.scenario.estate.resources[*id].name.clone());
     let words: Vec<String> = [Verb::Restart.info().name.to_owned()].into_iter().chain(names).collect();

@@ -173,7 +173,7 @@ fn read_question(
 /// simulated.
 fn state_after(files: &dyn Files, name: &str, asked: &[RequestedAction]) -> Option<(Estate, World)> {
     let chain = read(files, name, asked, None).ok()?;
-    let world = chain::play(&chain, &mut Nominal).ok()?.run.last;
+    let world = chain::simulate(&chain, &mut Nominal).ok()?.run.last;
     Some((chain.scenario.in_force(world.estate).clone(), world))
 }
 

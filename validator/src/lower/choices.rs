@@ -1,6 +1,6 @@
 //! Lowers `[[choice]]` entries, which fix the outcomes of random choices.
 
-use callboard_sim::model::decision::{Chosen, Decision, Site};
+use callboard_sim::model::decision::{ChoicePoint, Chosen, Decision};
 use callboard_sim::model::time::Millis;
 
 use crate::document::scenario::ChoiceDocument;
@@ -21,8 +21,8 @@ fn lower_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Op
         reader.report("SYN005", "choice", choice.place, message).help("see docs/scenario.md");
         return None;
     };
-    let Some((_, site)) = Site::NAMED.iter().find(|(name, _)| name == what.value) else {
-        let names = Site::NAMED.map(|(name, _)| name);
+    let Some((_, site)) = ChoicePoint::NAMED.iter().find(|(name, _)| name == what.value) else {
+        let names = ChoicePoint::NAMED.map(|(name, _)| name);
         let help = match nearest(what.value, names) {
             Some(near) => format!("did you mean `{near}`?"),
             None => format!("one of: {}", names.join(", ")),
@@ -32,14 +32,15 @@ fn lower_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Op
         return None;
     };
     let decision = match site {
-        Site::Placement | Site::TieBreakerVote | Site::Failover | Site::Restart => {
-            Decision::Picked(*site, *takes as usize)
-        }
-        Site::HeartbeatPhase
-        | Site::OnlineTime
-        | Site::OfflineTime
-        | Site::NodeBoot
-        | Site::ManualRestart => Decision::Lasted(*site, Millis(u64::from(*takes))),
+        ChoicePoint::Placement
+        | ChoicePoint::TieBreakerVote
+        | ChoicePoint::Failover
+        | ChoicePoint::Restart => Decision::Picked(*site, *takes as usize),
+        ChoicePoint::HeartbeatPhase
+        | ChoicePoint::OnlineTime
+        | ChoicePoint::OfflineTime
+        | ChoicePoint::NodeBoot
+        | ChoicePoint::ManualRestart => Decision::Lasted(*site, Millis(u64::from(*takes))),
     };
     Some(Chosen { number: *number as usize, decision })
 }

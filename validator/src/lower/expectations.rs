@@ -1,6 +1,6 @@
 //! Lowers the `[expect]` table of a scenario: resolves names and validates states.
 
-use callboard_sim::clients::Verdict;
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::refusal::KrbError;
 use callboard_sim::model::expectation::*;
 use callboard_sim::model::time::SimTime;
@@ -320,8 +320,11 @@ impl ExpectationReader<'_, '_> {
             Some(store) => Some(store_name(self.reader, store)?),
             None => None,
         };
-        let known: Vec<&str> =
-            Verdict::ALL.into_iter().chain([Verdict::Unknown]).map(Verdict::name).collect();
+        let known: Vec<&str> = RequestVerdict::ALL
+            .into_iter()
+            .chain([RequestVerdict::Unknown])
+            .map(RequestVerdict::name)
+            .collect();
         let verdict = self.one_of(verdict, &known)?;
         let connect = match document.connect.located() {
             Some(connect) => Some(self.one_of(connect, &CONNECT_RESULTS)?),

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use callboard_sim::model::assumptions::{AllowedValues, Assumption, Assumptions, KNOBS};
+use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues, Assumption, Assumptions};
 use callboard_sim::model::time::{Millis, Timing};
 
 use super::Lowering;
@@ -138,7 +138,7 @@ impl Lowering<'_, '_> {
         for (name, value) in &self.survey.document.assumptions.0 {
             let Some(assumption) = Assumption::named(&keywords::key(&name.value)) else {
                 let message = format!("no assumption is named `{}`", name.value);
-                let names: Vec<&str> = KNOBS.iter().map(|info| info.name).collect();
+                let names: Vec<&str> = ASSUMPTIONS.iter().map(|info| info.name).collect();
                 let help = match nearest(&name.value, names.iter().copied()) {
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("the assumptions are: {}", names.join(", ")),

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::policy::KdcUpdate;
-use callboard_sim::model::assumptions::{AllowedValues, KNOBS};
+use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues};
 use callboard_sim::model::verb::VERBS;
 use jiff::civil::Date;
 use serde_json::Value;
@@ -50,7 +50,7 @@ static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     words.extend(EXTRA_KEYWORDS);
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
-    for assumption in KNOBS {
+    for assumption in ASSUMPTIONS {
         allowlist.keys.insert(assumption.name.to_owned());
         allowlist.keys_of_numbers.insert(assumption.name.to_owned());
         if let AllowedValues::Words(allowed) = assumption.domain {

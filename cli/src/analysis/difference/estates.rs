@@ -7,7 +7,7 @@ use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Action;
-use callboard_sim::sweep::vocabulary::{self, IdlePaths, MOST_FAULTS, TooMany};
+use callboard_sim::sweep::vocabulary::{self, IdlePaths, MAX_FAULTS, TooMany};
 use callboard_validator::written;
 
 use super::EndState;
@@ -36,7 +36,7 @@ pub(crate) fn compare_without(a: Estate, b: Estate, left_out: &[String]) -> Resu
         fault.as_ref().is_some_and(|fault| idle.is_redundant(fault))
     };
     let count = faults_a.values().filter(|fault| !is_redundant(&idle_a, fault)).count();
-    if count > MOST_FAULTS {
+    if count > MAX_FAULTS {
         return Err(TooMany(count));
     }
     let mut pair = EstatePair::new(a, b, left_out);
@@ -72,7 +72,7 @@ pub const NO_FAULT: &str = "nothing happens";
 /// Returns the single faults of an estate, keyed by their script line. The baseline case maps to `None`.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMany> {
     let faults = all_faults(estate);
-    if faults.len() > MOST_FAULTS + 1 { Err(TooMany(faults.len() - 1)) } else { Ok(faults) }
+    if faults.len() > MAX_FAULTS + 1 { Err(TooMany(faults.len() - 1)) } else { Ok(faults) }
 }
 
 fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {

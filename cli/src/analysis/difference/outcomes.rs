@@ -7,8 +7,8 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::chain::{self, Chain, Ends, InitialState, Start, Turn};
-use callboard_sim::choices::{Choices, Site};
-use callboard_sim::clients::{self, Verdict};
+use callboard_sim::choices::{ChoicePoint, Choices};
+use callboard_sim::clients::{self, RequestVerdict};
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{IdVec, NodeId, ResourceId};
@@ -35,7 +35,7 @@ const MAX_RUNS: usize = 512;
 #[derive(Clone)]
 pub(super) struct RunEnd {
     resources: IdVec<ResourceId, ResourceEnd>,
-    clients: BTreeMap<String, Verdict>,
+    clients: BTreeMap<String, RequestVerdict>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -75,8 +75,8 @@ impl ResourceEnd {
 }
 
 /// Returns a sort key by which a greater value is a worse verdict for the client.
-fn severity_key(verdict: Verdict) -> (bool, bool) {
-    (verdict.is_refusal(), verdict != Verdict::Allowed)
+fn severity_key(verdict: RequestVerdict) -> (bool, bool) {
+    (verdict.is_refusal(), verdict != RequestVerdict::Allowed)
 }
 
 impl RunEnd {
@@ -174,9 +174,9 @@ impl EstateSimulator {
         // Without a witness, the failure of a resource cannot change the quorum votes.
         let leaves_votes = estate.cluster.witness.is_none()
             && fault.is_some_and(|fault| matches!(fault.target().0, Object::Resource(_)));
-        let sites: fn(Site) -> bool = match leaves_votes {
-            true => |site| site == Site::Placement,
-            false => |site| matches!(site, Site::Placement | Site::TieBreakerVote),
+        let sites: fn(ChoicePoint) -> bool = match leaves_votes {
+            true => |site| site == ChoicePoint::Placement,
+            false => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
         };
         let mut ends: Option<(RunEnd, RunEnd)> = None;
         let tried = each_outcome(&coupling, sites, MAX_RUNS, |choices| {

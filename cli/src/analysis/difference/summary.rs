@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::clients::Verdict;
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::time::Millis;
 
@@ -172,7 +172,7 @@ fn change_rows(
     );
     all.extend(difference.clients.iter().map(|client| {
         let verdicts = [&client.a, &client.b];
-        let kind = match verdicts.map(|verdict| verdict == Verdict::Allowed.name()) {
+        let kind = match verdicts.map(|verdict| verdict == RequestVerdict::Allowed.name()) {
             [true, _] => ChangeKind::LosesAccess,
             [_, true] => ChangeKind::GainsAccess,
             _ => ChangeKind::Other,

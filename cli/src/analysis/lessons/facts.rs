@@ -5,7 +5,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::record::{Record, RecordKind};
-use callboard_sim::telling;
+use callboard_sim::record_text;
 use callboard_sim::world::World;
 use callboard_validator::recorded::Case;
 
@@ -30,7 +30,7 @@ impl Fact {
             at_ms: record.at.0,
             at: record.at.spoken(),
             node: record.node.map_or(String::new(), |node| estate.cluster.nodes[node].name.clone()),
-            text: telling::sentence(estate, record),
+            text: record_text::sentence(estate, record),
             rules: record.rules().to_vec(),
         }
     }
@@ -69,10 +69,10 @@ pub(super) fn of_scenario(scenario: &Scenario, trace: &[Record], client: Option<
 
 /// What somebody did. Its consequences, which the record tells too, are left out.
 fn deed(estate: &Estate, record: &Record) -> Option<Fact> {
-    let told = telling::describe(estate, record);
+    let told = record_text::describe(estate, record);
     let (object, to) = (&told.object, told.to.as_deref().unwrap_or_default());
     let text = match record.what {
-        RecordKind::Injected { .. } => telling::sentence(estate, record),
+        RecordKind::Injected { .. } => record_text::sentence(estate, record),
         RecordKind::RegistryEdited { .. } => format!("registry value set to {to}"),
         RecordKind::CheckpointChanged { added: true, .. } => format!("registry checkpoint added: {object}"),
         RecordKind::CheckpointChanged { added: false, .. } => {
@@ -130,7 +130,7 @@ pub(super) fn is_shown(estate: &Estate, record: &Record, watch: &[String]) -> bo
     match record.what {
         RecordKind::Injected { .. } | RecordKind::ClientAnswered { .. } => true,
         _ => {
-            let told = telling::describe(estate, record);
+            let told = record_text::describe(estate, record);
             let on_the_way = told.to.is_some_and(|to| to.ends_with("Pending"));
             !on_the_way && watch.contains(&told.object)
         }

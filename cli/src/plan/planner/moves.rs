@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::chain::{Chain, Ends, Start, Turn};
 use callboard_sim::impact::Risk;
-use callboard_sim::model::decision::Site;
+use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::scenario::{Action, ResumeFailback, Scenario, ScriptStep, StopKind};
@@ -172,7 +172,7 @@ impl AssessedMove {
     pub(super) fn uncertainties(&self) -> Vec<Uncertainty> {
         let step = self.step;
         let chance = self.assessment.chance.iter().map(|chance| match chance.site {
-            Site::TieBreakerVote => Uncertainty::CoinToss { step },
+            ChoicePoint::TieBreakerVote => Uncertainty::CoinToss { step },
             _ => Uncertainty::Placement {
                 step,
                 roles: chance.roles.iter().map(|role| self.role(*role)).collect(),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::live::PATIENCE;
+use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
@@ -76,7 +76,7 @@ pub(crate) fn object_of(setting: &Setting) -> (Kind, &str) {
 }
 
 pub(super) fn settle(cluster: &mut LiveCluster) {
-    cluster.simulate(|simulation| simulation.settle(PATIENCE));
+    cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
 }
 
 /// Returns the planned failover if the change moves an availability group's role. A plan never moves such a

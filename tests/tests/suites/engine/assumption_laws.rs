@@ -1,7 +1,7 @@
 //! A run lists every assumption whose other values would change its outcome.
 
 use callboard_sim::choices::Nominal;
-use callboard_sim::model::assumptions::{AllowedValues, Assumption, KNOBS};
+use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues, Assumption};
 use callboard_sim::model::ids::{NodeId, NodeSet};
 use callboard_sim::run::{Outage, Run, run};
 use callboard_sim::world::{ResourceState, Votes};
@@ -49,7 +49,7 @@ fn outcome(run: &Run) -> (Vec<Outage>, Vec<ResourceState>, Vec<NodeId>, NodeSet,
 fn unlisted(variant: usize, simulate: impl Fn(&str) -> Option<Run>) -> Option<String> {
     let first = simulate("")?;
     let others =
-        KNOBS.iter().map(|info| info.knob).filter(|assumption| !first.assumptions.contains(assumption));
+        ASSUMPTIONS.iter().map(|info| info.knob).filter(|assumption| !first.assumptions.contains(assumption));
     let lines: Vec<String> = others.filter_map(|assumption| flipped(assumption, variant)).collect();
     let differs = |lines: &str| outcome(&simulate(lines).expect("every value is allowed")) != outcome(&first);
     // Flipping all at once saves most runs. Two may matter only together, so the culprit must be found alone.

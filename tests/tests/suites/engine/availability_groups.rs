@@ -9,7 +9,7 @@ use callboard_sim::decisions::availability::GroupView;
 use callboard_sim::decisions::availability::catalog::{self, CatalogDuty};
 use callboard_sim::decisions::availability::listener::ClientDelay;
 use callboard_sim::decisions::availability::recovery::RecoveryAction;
-use callboard_sim::live::{PATIENCE, Simulation};
+use callboard_sim::live::{SETTLE_TIMEOUT, Simulation};
 use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::{Action, Scenario};
@@ -47,7 +47,7 @@ fn words(line: &str) -> RequestedAction {
 
 fn simulate(estate: &str, line: &str) -> (Estate, Run) {
     let chain = question(estate, &[words(line)]).unwrap().chain;
-    let run = chain::play(&chain, &mut Nominal).unwrap().run;
+    let run = chain::simulate(&chain, &mut Nominal).unwrap().run;
     (chain.scenario.estate, run)
 }
 
@@ -168,7 +168,7 @@ fn ssisdb_needs_more_than_a_failover() {
     let with_catalog = |release| estate(PAIR, &[("[\"Sales\"]", "[\"SSISDB\"]"), ("\"2019\"", release)]);
     let asked = [words("package-run Sales AG package=Load lasts=10min"), words("failover Sales")];
     let chain = question(&with_catalog("\"2014\""), &asked).unwrap().chain;
-    assert_eq!(chain::play(&chain, &mut Nominal).unwrap().run.lost_work().count(), 1);
+    assert_eq!(chain::simulate(&chain, &mut Nominal).unwrap().run.lost_work().count(), 1);
     let duties = |text: &str| {
         let (estate, _) = simulate(text, "pause N2");
         let group = &estate.availability_groups[0];
@@ -215,7 +215,7 @@ fn patch_follows_the_rolling_upgrade() {
             _ => None,
         });
         assert_eq!(steps.collect::<Vec<_>>().join(" "), expected);
-        let run = chain::play(&chain, &mut Nominal).unwrap().run;
+        let run = chain::simulate(&chain, &mut Nominal).unwrap().run;
         assert_eq!(run.trace.iter().find(|record| matches!(record.what, RecordKind::Refused { .. })), None);
         let of_group =
             run.outages.iter().filter(|outage| outage.resource == estate.availability_groups[0].resource);
@@ -235,7 +235,7 @@ fn a_live_simulation_keeps_its_replicas_when_the_estate_changes() {
         question(&estate(SITES, &[]), &[words("failover Orders to N3 allow-data-loss=true")]).unwrap().chain;
     let mut simulation = Simulation::new(sites);
     simulation.order(&chain.scenario.script[0].action).unwrap();
-    simulation.settle(PATIENCE);
+    simulation.settle(SETTLE_TIMEOUT);
     let renumbered = estate(
         SITES,
         &[(

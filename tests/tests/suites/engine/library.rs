@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use callboard::json::status::StatusV1;
 use callboard_sim::choices::Stated;
 use callboard_sim::model::scenario::Scenario;
+use callboard_sim::record_text;
 use callboard_sim::run::{self, Run};
-use callboard_sim::telling;
 use callboard_sim::world::World;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::traces::{self, shipped_scenarios, short_name};
@@ -180,8 +180,8 @@ fn the_sentences_of_timelines_read_as_their_golden() {
             let reason: String =
                 format!("{:?}", record.reason).chars().take_while(char::is_ascii_alphanumeric).collect();
             examples
-                .entry((telling::describe(&scenario.estate, record).kind, reason))
-                .or_insert_with(|| telling::sentence(&scenario.estate, record));
+                .entry((record_text::describe(&scenario.estate, record).kind, reason))
+                .or_insert_with(|| record_text::sentence(&scenario.estate, record));
         }
     }
     let text: String =

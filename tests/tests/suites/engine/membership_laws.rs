@@ -38,7 +38,7 @@ fn hold(estate: &str, steps: &[String], seed: u64) {
     let chain = question(&Library, &format!("shipped:estates/{estate}.toml"), &asked, None).unwrap().chain;
     let case = format!("what-if shipped:{estate} --seed {seed} {}", steps.join(" then "));
     let mut scenario = chain.scenario.clone();
-    let played = chain::play(&chain, &mut Seeded::new(seed)).unwrap();
+    let played = chain::simulate(&chain, &mut Seeded::new(seed)).unwrap();
     assert!(played.rest < Quiescence::UnderWay, "it never becomes stable: {case}");
     scenario.horizon = played.run.last.now;
     observe(&scenario, &mut Seeded::new(seed), |world: &World| {

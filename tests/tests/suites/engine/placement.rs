@@ -5,7 +5,7 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::version::WindowsVersion;
-use callboard_sim::placement::{self, Exclusion, Placement, Standing};
+use callboard_sim::placement::{self, Exclusion, NodeEvaluation, Placement};
 use callboard_sim::world::{MoveCause, ResourceState, World};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
@@ -137,13 +137,13 @@ fn assert_explained(estate: &Estate, world: &World, chosen: &Placement, case: Ca
     for (node, standing) in explained.nodes {
         let is = |bits: usize| bits >> node.index() & 1 == 1;
         let holds = match standing {
-            Standing::Candidate { rank, .. } => chosen.candidates[rank] == node,
-            Standing::Owner => node.index() == case.owner,
-            Standing::Forbidden => case.enforced && case.other == Some(node.index()),
-            Standing::Excluded(Exclusion::NotAMember) => !is(case.up),
-            Standing::Excluded(Exclusion::Paused) => is(case.up) && is(case.paused),
-            Standing::Excluded(Exclusion::NotAPossibleOwner(_)) => is(case.up) && !is(case.possible),
-            Standing::Excluded(_) => false,
+            NodeEvaluation::Candidate { rank, .. } => chosen.candidates[rank] == node,
+            NodeEvaluation::Owner => node.index() == case.owner,
+            NodeEvaluation::Forbidden => case.enforced && case.other == Some(node.index()),
+            NodeEvaluation::Excluded(Exclusion::NotAMember) => !is(case.up),
+            NodeEvaluation::Excluded(Exclusion::Paused) => is(case.up) && is(case.paused),
+            NodeEvaluation::Excluded(Exclusion::NotAPossibleOwner(_)) => is(case.up) && !is(case.possible),
+            NodeEvaluation::Excluded(_) => false,
         };
         assert!(holds, "{case:?}: {node:?} {standing:?}");
     }

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use callboard_sim::choices::{Choices, Nominal, Site};
+use callboard_sim::choices::{ChoicePoint, Choices, Nominal};
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::model::ids::{Id, NodeSet};
 use callboard_sim::model::time::Millis;
@@ -26,11 +26,11 @@ struct Always {
 }
 
 impl Choices for Always {
-    fn pick(&mut self, _: Site, weights: &[u32]) -> usize {
+    fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {
         if self.last { weights.len() - 1 } else { 0 }
     }
 
-    fn duration(&mut self, _: Site, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
+    fn duration(&mut self, _: ChoicePoint, nominal: Millis, _: RangeInclusive<Millis>) -> Millis {
         nominal
     }
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use callboard::io::Io;
 use callboard_sim::choices::Nominal;
-use callboard_sim::clients::Verdict;
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::{VERBS, Verb};
 use callboard_sim::record::{Record, RecordKind};
@@ -82,6 +82,6 @@ fn every_key_of_an_expectation_has_an_example() {
         let uses_it = |block: &Block| block.text.lines().any(|line| line.starts_with(&format!("{key} = ")));
         assert!(manual.examples(&["scenario", "script"]).any(uses_it), "{key}");
     }
-    assert_eq!(manual.lacks(Verdict::ALL.map(Verdict::name)), [""; 0]);
+    assert_eq!(manual.lacks(RequestVerdict::ALL.map(RequestVerdict::name)), [""; 0]);
     assert_eq!(manual.lacks(Effective::ALL.map(Effective::name)), [""; 0]);
 }

@@ -4,7 +4,7 @@
 
 use callboard::disk::{files_below, name_of};
 use callboard::fidelity::{Claim, RuleCoverage, claims};
-use callboard_sim::model::assumptions::KNOBS;
+use callboard_sim::model::assumptions::ASSUMPTIONS;
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{callboard, workspace};
 
@@ -101,7 +101,7 @@ fn what_the_engine_cites_is_simulated() {
     let reasons = read("sim/src/world/reason.rs");
     let cited = reasons.split('"').filter(|text| text.starts_with("wsfc:") || text.starts_with("ag:"));
     let ids = cited
-        .chain(KNOBS.iter().map(|knob| knob.rule))
+        .chain(ASSUMPTIONS.iter().map(|knob| knob.rule))
         .filter_map(|rule| rule.strip_prefix("wsfc:").or(rule.strip_prefix("ag:")));
     for id in ids {
         let row = claim(id).unwrap_or_else(|| panic!("the engine cites {id}, which has no row"));

@@ -3,7 +3,7 @@
 use callboard::library::Library;
 use callboard::outcome::{Outcome, RunOptions};
 use callboard_sim::choices::{Nominal, Seeded};
-use callboard_sim::run::{self, Verdict};
+use callboard_sim::run::{self, RunVerdict};
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_validator::check;
 use callboard_validator::files::Files;
@@ -65,31 +65,31 @@ fn scenario(more: &str, expect: &str) -> impl Files {
 }
 
 /// The verdict on every way there is; they agree.
-fn verdict(files: &dyn Files) -> Verdict {
+fn verdict(files: &dyn Files) -> RunVerdict {
     let (_, rehearsal) = check::scenario(files, "scenario.toml");
     let rehearsal = rehearsal.expect("it can be played");
     let verdict = run::run(&rehearsal.scenario, &mut Nominal).verdict();
     assert_eq!(rehearsal.simulate().verdict(), verdict);
     let outcome = Outcome::of(files, "scenario.toml", RunOptions::default()).expect("it can be played");
-    assert_eq!(outcome.passed(), verdict == Verdict::Pass, "{:?}", outcome.judgements());
+    assert_eq!(outcome.passed(), verdict == RunVerdict::Pass, "{:?}", outcome.judgements());
     verdict
 }
 
 #[test]
 fn a_run_takes_the_choices_that_its_scenario_states() {
     const CHOICE: &str = "[[choice]]\nnumber = 2\nwhat = 'placement'\ntakes = 1\n";
-    assert_eq!(verdict(&scenario("", "final = { A = 'Online@N2' }")), Verdict::Pass);
+    assert_eq!(verdict(&scenario("", "final = { A = 'Online@N2' }")), RunVerdict::Pass);
     let stated = scenario(CHOICE, "final = { A = 'Online@N3' }");
-    assert_eq!(verdict(&stated), Verdict::Pass);
+    assert_eq!(verdict(&stated), RunVerdict::Pass);
     // A seed draws everything, as `--seed` does.
     let rehearsal = check::scenario(&stated, "scenario.toml").1.expect("it can be played");
     let held = (0..20).map(|seed| run::run(&rehearsal.scenario, &mut Seeded::new(seed)).verdict());
-    assert!(held.collect::<Vec<_>>().contains(&Verdict::Fail));
+    assert!(held.collect::<Vec<_>>().contains(&RunVerdict::Fail));
 }
 
 #[test]
 fn findings_that_are_expected_and_missing_or_found_and_not_expected_fail_a_run() {
-    assert_eq!(verdict(&scenario("", "validate = ['SSIS006']")), Verdict::Fail);
+    assert_eq!(verdict(&scenario("", "validate = ['SSIS006']")), RunVerdict::Fail);
     let lost_edit = Library.read("shipped:s10-steps-to-the-letter").expect("it ships");
     let lost_edit = String::from_utf8(lost_edit).expect("it is text").replace("../../", "shipped:");
     let files = |text: String| {
@@ -98,7 +98,7 @@ fn findings_that_are_expected_and_missing_or_found_and_not_expected_fail_a_run()
             _ => Library.read(name),
         }
     };
-    assert_eq!(verdict(&files(lost_edit.clone())), Verdict::Pass);
+    assert_eq!(verdict(&files(lost_edit.clone())), RunVerdict::Pass);
     let lines = lost_edit.lines().filter(|line| !line.starts_with("validate = "));
-    assert_eq!(verdict(&files(lines.collect::<Vec<_>>().join("\n"))), Verdict::Fail);
+    assert_eq!(verdict(&files(lines.collect::<Vec<_>>().join("\n"))), RunVerdict::Fail);
 }

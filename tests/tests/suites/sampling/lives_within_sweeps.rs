@@ -72,7 +72,7 @@ fn whatever_a_life_comes_to_a_sweep_has_seen() {
     proptest!(cases(60), |(genes in proptest::collection::vec(any::<u8>(), 20..120), seed in any::<u64>())| {
         let Some(estate) = lowered(&made(&genes).estate()) else { return Ok(()) };
         // A sweep does not wait for what has a time of its own.
-        if canonical::tells_time(&estate) {
+        if canonical::depends_on_time_of_day(&estate) {
             return Ok(());
         }
         let classes = [FaultClass::Nodes, FaultClass::Witness];

@@ -6,7 +6,7 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
-use callboard_sim::choices::{Nominal, Site};
+use callboard_sim::choices::{ChoicePoint, Nominal};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::{Id, NodeId};
@@ -219,7 +219,7 @@ fn every_independent_role_visits_every_node_in_as_many_runs_as_there_are_nodes()
     let (mut runs, mut places) = (0, BTreeSet::new());
     let tried = each_outcome(
         &Coupling::of_scenario(&scenario),
-        |site| site == Site::Placement,
+        |site| site == ChoicePoint::Placement,
         100,
         |choices| {
             let last = run(&scenario, choices).last;

@@ -11,7 +11,7 @@ use callboard_sim::model::network::Reach;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::{Action, Fault, Scenario};
 use callboard_sim::model::service::CLUSTER_SERVICE;
-use callboard_sim::telling::object_name;
+use callboard_sim::record_text::object_name;
 
 /// Renders a scenario of faults as TOML. `estate_file` is the path of its estate, and the lines of `about`
 /// become a leading comment.

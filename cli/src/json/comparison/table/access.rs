@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::clients::Verdict;
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ClientId;
 use callboard_sim::trade_off::Measured;
-use callboard_sim::trade_off::access::{Access, Seat};
+use callboard_sim::trade_off::access::{ClientLocation, MsdbAccess};
 use callboard_sim::trade_off::subject::Ssis;
 
 use super::{assumptions_of_runs, run_label, run_label_with_time};
@@ -34,11 +34,11 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     }
 }
 
-fn outside_clients(accesses: &[Access]) -> impl Iterator<Item = &Access> {
-    accesses.iter().filter(|access| access.seat == Seat::ThirdComputer)
+fn outside_clients(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
+    accesses.iter().filter(|access| access.seat == ClientLocation::ThirdComputer)
 }
 
-fn verdicts(accesses: &[Access]) -> String {
+fn verdicts(accesses: &[MsdbAccess]) -> String {
     comma_separated(&outside_clients(accesses).map(|access| access.answer.verdict.name()).collect())
 }
 
@@ -46,7 +46,7 @@ fn comma_separated(words: &BTreeSet<&str>) -> String {
     words.iter().copied().collect::<Vec<_>>().join(", ")
 }
 
-fn part(estate: &Estate, when: String, access: &Access) -> PartV1 {
+fn part(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
     PartV1 {
         when,
         what: format!("{} {}", access.seat.name(), client_names(estate, &access.clients)),
@@ -86,10 +86,10 @@ fn conditions(measured: &Measured) -> Vec<String> {
         }
     }
     let has = |verdict| outside_clients(&measured.access[0]).any(|access| access.answer.verdict == verdict);
-    if has(Verdict::Allowed) {
+    if has(RequestVerdict::Allowed) {
         conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
-    if has(Verdict::DeniedDoubleHop) {
+    if has(RequestVerdict::DeniedDoubleHop) {
         conditions.push(
             "does not apply to users on the SSIS or SQL Server node, but still applies when one node owns \
              both roles"

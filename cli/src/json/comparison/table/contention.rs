@@ -5,7 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::trade_off::Measured;
 use callboard_sim::trade_off::contention::{
-    ASSUMED_CAPACITY, ASSUMED_SQL_LOAD, ASSUMED_SSIS_LOAD, Contention, Wanted, is_assumed,
+    ASSUMED_CAPACITY, ASSUMED_SQL_LOAD, ASSUMED_SSIS_LOAD, Contention, NodeLoad, is_assumed,
 };
 use callboard_sim::trade_off::subject::Ssis;
 
@@ -34,7 +34,7 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
     }
 }
 
-fn part(estate: &Estate, when: String, wanted: &Wanted) -> PartV1 {
+fn part(estate: &Estate, when: String, wanted: &NodeLoad) -> PartV1 {
     PartV1 {
         when,
         what: node_name(estate, wanted.node).to_owned(),
@@ -45,7 +45,7 @@ fn part(estate: &Estate, when: String, wanted: &Wanted) -> PartV1 {
     }
 }
 
-fn load_sources(estate: &Estate, wanted: &Wanted) -> String {
+fn load_sources(estate: &Estate, wanted: &NodeLoad) -> String {
     let mut names: Vec<&str> = wanted.who.iter().map(|id| estate.resources[*id].name.as_str()).collect();
     if wanted.ssis_service {
         names.push("the SSIS service");

@@ -12,9 +12,9 @@ use std::collections::BTreeSet;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
-use callboard_sim::telling;
+use callboard_sim::record_text;
 use callboard_sim::trade_off::Measured;
-use callboard_sim::trade_off::course::MeasuredRun;
+use callboard_sim::trade_off::measured_run::MeasuredRun;
 use callboard_sim::trade_off::subject::Ssis;
 
 use crate::json::comparison::*;
@@ -181,7 +181,7 @@ fn assumptions<'a>(
 ) -> Vec<InputV1> {
     let all: BTreeSet<Assumption> = sets.into_iter().flatten().copied().collect();
     let input = |assumption: &Assumption| {
-        let (name, value) = telling::knob_text(estate, *assumption);
+        let (name, value) = record_text::assumption_text(estate, *assumption);
         InputV1 { name: name.to_owned(), value, assumed: true }
     };
     all.iter().map(input).collect()

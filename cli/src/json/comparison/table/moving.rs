@@ -3,7 +3,7 @@
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::moving::Move;
 use callboard_sim::trade_off::subject::Ssis;
-use callboard_sim::trade_off::{Measured, PLAYED};
+use callboard_sim::trade_off::{Measured, RUN_LENGTH};
 
 use super::overlap::timings;
 use super::{assumptions, node_name, nodes_of};
@@ -75,7 +75,7 @@ fn explanation(measured: &Measured, one: &Move) -> String {
     let took = match (one.took, &one.refused) {
         (Some(took), _) => format!("SSIS is back online after {}", took.spoken()),
         (None, Some(reason)) => format!("refused: {reason}"),
-        (None, None) => format!("SSIS does not come online there within {}", PLAYED.spoken()),
+        (None, None) => format!("SSIS does not come online there within {}", RUN_LENGTH.spoken()),
     };
     let sql = match (one.sql_moved, one.sql_down) {
         (true, down) => format!("SQL Server moves too and is offline for {}", down.spoken()),

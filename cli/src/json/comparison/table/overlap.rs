@@ -3,9 +3,9 @@
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::resource::RestartAction;
 use callboard_sim::model::time::Millis;
-use callboard_sim::trade_off::overlap::Overlap;
+use callboard_sim::trade_off::overlap::FailureImpact;
 use callboard_sim::trade_off::subject::Ssis;
-use callboard_sim::trade_off::{Measured, PLAYED};
+use callboard_sim::trade_off::{Measured, RUN_LENGTH};
 
 use super::{assumptions, node_name};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
@@ -64,7 +64,7 @@ fn describe_recovery(measured: &Measured) -> String {
     let overlap = &measured.overlap;
     let down = overlap.ssis_alone + overlap.neither;
     let back = match (overlap.both_came_back, overlap.sql_went_to) {
-        (false, _) => format!("SSIS or SQL Server is still offline after {}", PLAYED.spoken()),
+        (false, _) => format!("SSIS or SQL Server is still offline after {}", RUN_LENGTH.spoken()),
         (true, None) => "SQL Server restarts on the same node".to_owned(),
         (true, Some(node)) => format!("SQL Server fails over to {}", node_name(measured.estate(), node)),
     };
@@ -86,7 +86,7 @@ fn parts(measured: &Measured) -> Vec<PartV1> {
     parts
 }
 
-fn time_parts(when: &str, overlap: &Overlap) -> Vec<PartV1> {
+fn time_parts(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
     let part = |what: &str, time: Millis| PartV1 {
         when: when.to_owned(),
         what: what.to_owned(),

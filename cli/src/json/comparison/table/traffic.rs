@@ -4,7 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::RequestAction;
 use callboard_sim::model::transfer::{Figure, Transfer};
 use callboard_sim::trade_off::Measured;
-use callboard_sim::trade_off::traffic::Carried;
+use callboard_sim::trade_off::traffic::PackageTransfer;
 
 use super::{assumptions_of_runs, node_name, run_label, run_label_with_time};
 use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
@@ -28,12 +28,12 @@ pub(super) fn cell(measured: &Measured) -> CellV1 {
 }
 
 /// Returns the successful transfer with the most network traffic.
-fn largest_transfer(carried: &[Carried]) -> Option<&Carried> {
+fn largest_transfer(carried: &[PackageTransfer]) -> Option<&PackageTransfer> {
     let arrived = carried.iter().filter(|carried| carried.sql.is_some());
     arrived.max_by_key(|carried| carried.bytes)
 }
 
-fn value(carried: &[Carried]) -> ValueV1 {
+fn value(carried: &[PackageTransfer]) -> ValueV1 {
     match largest_transfer(carried) {
         Some(carried) => ValueV1::Number(carried.bytes),
         None => ValueV1::Word("unavailable".to_owned()),
@@ -48,7 +48,7 @@ fn is_assumed(measured: &Measured) -> bool {
 }
 
 /// Returns the size and duration of a transfer, or the reason why it failed.
-fn parts(estate: &Estate, when: &str, carried: &Carried) -> Vec<PartV1> {
+fn parts(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
     let action = match carried.action {
         RequestAction::Save => "save",
         RequestAction::Load | RequestAction::List => "load",
@@ -75,9 +75,9 @@ fn parts(estate: &Estate, when: &str, carried: &Carried) -> Vec<PartV1> {
     }
 }
 
-fn explanation(estate: &Estate, carried: &[Carried]) -> String {
+fn explanation(estate: &Estate, carried: &[PackageTransfer]) -> String {
     match (largest_transfer(carried), carried.first()) {
-        (Some(Carried { ssis, sql: Some(sql), time, bytes, .. }), _) if ssis != sql => {
+        (Some(PackageTransfer { ssis, sql: Some(sql), time, bytes, .. }), _) if ssis != sql => {
             let (from, to) = (node_name(estate, *ssis), node_name(estate, *sql));
             let size = format_size(*bytes);
             format!(
@@ -85,7 +85,7 @@ fn explanation(estate: &Estate, carried: &[Carried]) -> String {
                 time.spoken()
             )
         }
-        (Some(Carried { ssis, .. }), _) => {
+        (Some(PackageTransfer { ssis, .. }), _) => {
             let node = node_name(estate, *ssis);
             format!("no network traffic, because SSIS and msdb are both on {node}")
         }
@@ -116,7 +116,8 @@ fn conditions(measured: &Measured) -> Vec<String> {
     if conditions.is_empty() {
         conditions.push("stays the same after the loss of any one node".to_owned());
     }
-    let nodes: Vec<&Carried> = measured.traffic[0].iter().filter(|carried| carried.sql.is_some()).collect();
+    let nodes: Vec<&PackageTransfer> =
+        measured.traffic[0].iter().filter(|carried| carried.sql.is_some()).collect();
     let local =
         nodes.iter().find(|carried| carried.bytes == 0).map(|carried| node_name(estate, carried.ssis));
     if let (Some(local), true) = (local, nodes.iter().any(|carried| carried.bytes > 0)) {
