@@ -179,7 +179,7 @@ fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
 
 #[test]
 fn a_report_is_named_after_its_estate_and_replaces_only_a_page_of_its_own() {
-    holds(
+    assert_script_succeeds(
         r#"
         cd ..; cp "$ESTATES/m2.toml" 'my cluster/prod.v2.toml'
         ends 0 report 'my cluster/prod.v2.toml'; grep -q 'Wrote prod.v2.html' out
