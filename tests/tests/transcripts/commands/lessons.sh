@@ -41,29 +41,31 @@ sed -n '/^2\. /,/^3\. /p' page | grep -v '^3\. '
 #>          time
 #>           |
 #>      0 s  +-- N1: node-power-off N1
-#>      2 s  +-- N2: no heartbeat from N1: 2 missed in a row, and the threshold is 5 [wsfc:W-HB-04]
-#>      5 s  +-- N2: N1 unreachable: 5 heartbeats missed, one every 1 s [wsfc:W-HB-01 wsfc:W-HB-02]
-#>    5.6 s  +-- N1: N1 Up -> Down: the other nodes removed it from cluster membership [wsfc:W-NODE-04
-#>           |   wsfc:W-RG-01 wsfc:W-RG-06]
-#>    5.6 s  +-- N1: SQL Server Online -> Offline: its owner node is down [wsfc:W-RES-02
-#>           |   wsfc:W-NODE-04]
-#>    5.6 s  +-- N1: SSIS Online -> Offline: its owner node is down [wsfc:W-RES-02 wsfc:W-NODE-04]
+#>      2 s  +-- N2: no heartbeat from N1: 2 missed in a row, and the threshold is 5
+#>      5 s  +-- N2: N1 unreachable: 5 heartbeats missed, one every 1 s
+#>    5.6 s  +-- N1: N1 Up -> Down: the other nodes removed it from cluster membership
+#>    5.6 s  +-- N1: SQL Server Online -> Offline: its owner node is down
+#>    5.6 s  +-- N1: SSIS Online -> Offline: its owner node is down
 #>    5.6 s  +-- N1: SQLG cannot fail over: no other node that is up is a possible owner of all its
-#>           |   resources [wsfc:W-PLC-02 wsfc:W-PLC-07]
-#>    5.6 s  +-- N2: SQLG failed over N1 -> N2: another node owns it now [wsfc:W-PLC-07]
-#>    5.6 s  +-- N2: SQLG Online -> Offline: it follows the state of its resources [wsfc:W-GRP-01]
+#>           |   resources
+#>    5.6 s  +-- N2: SQLG failed over N1 -> N2: another node owns it now
+#>    5.6 s  +-- N2: SQLG Online -> Offline: it follows the state of its resources
 #>           |
 #>           v
 #>
 #>    A role moves as a whole, and N2 is not a possible owner of SSIS. So the role stays offline,
 #>    although N2 could run SQL Server.
 #>
-#>    seed:057          B6 Possible Owners: add or remove nodes (documented)
-#>    wsfc:W-PLC-02     A new owner must be up, not paused, isolated or quarantined, and a possible
-#>                      owner of every resource. (documented)
-#>    wsfc:W-PLC-07     If no other node can own a role, it stays on its node, or stays offline if that
-#>                      node is lost. (documented)
-#>    CLU003            every role should have at least two possible owner nodes (documented)
+#>    rule    B6 Possible Owners: add or remove nodes (documented)
+#>    rule    A new owner must be up, not paused, isolated or quarantined, and a possible owner of
+#>            every resource. (documented)
+#>    rule    If no other node can own a role, it stays on its node, or stays offline if that node is
+#>            lost. (documented)
+#>    rule    CLU003: every role should have at least two possible owner nodes (documented)
+#>    source  Integration Services (SSIS) in a Cluster (procedure 2, step 6)
+#>            https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster
+#>    source  Failover Cluster API: ClusResGroup.Move
+#>            https://learn.microsoft.com/previous-versions/windows/desktop/mscs/clusresgroup-move
 #>
 
 ## The answer to a question about a moment ends at that moment
@@ -81,58 +83,58 @@ sed -n '/^Answers/,$p' page | sed -n '/^4\. /,/  v$/p'
 #>          |
 #>     0 s  +-- N1: registry checkpoint added: SOFTWARE\Microsoft\Microsoft SQL
 #>          |   Server\130\SSIS\ServiceConfigFile (it starts with the values on the owner node)
-#>          |   [wsfc:W-CHK-06 ssis:D-06]
 #>     0 s  +-- N1: online SSIS
-#>     0 s  +-- N1: service MsDtsServer130 started: its resource comes online [wsfc:W-GS-02
-#>          |   tension:T14]
+#>     0 s  +-- N1: service MsDtsServer130 started: its resource comes online
 #>     0 s  +-- N1: MsDtsServer130 reads C:\Program Files\Microsoft SQL
 #>          |   Server\130\DTS\Binn\MsDtsSrvr.ini.xml: ServerName ., StorePath ..\Packages (the
-#>          |   registry points to this file, which the service reads only at startup) [wsfc:W-GS-02
-#>          |   tension:T14]
-#>     5 s  +-- N1: SSIS OnlinePending -> Online: took 5 s [wsfc:W-RES-02]
+#>          |   registry points to this file, which the service reads only at startup)
+#>     5 s  +-- N1: SSIS OnlinePending -> Online: took 5 s
 #>    10 s  +-- N1: registry edited C:\Program Files\Microsoft SQL
 #>          |   Server\130\DTS\Binn\MsDtsSrvr.ini.xml -> S:\SSIS\MsDtsSrvr.ini.xml: the resource is
-#>          |   online, so the cluster saves the change to the checkpoint [wsfc:W-CHK-02]
+#>          |   online, so the cluster saves the change to the checkpoint
 #>    10 s  +-- N1: registry checkpoint saved: the resource is online, so the cluster saves the change
-#>          |   to the checkpoint [wsfc:W-CHK-02]
+#>          |   to the checkpoint
 #>    11 s  +-- N2: registry edited C:\Program Files\Microsoft SQL
 #>          |   Server\130\DTS\Binn\MsDtsSrvr.ini.xml -> S:\SSIS\MsDtsSrvr.ini.xml: the resource is not
-#>          |   online on this node, so the checkpoint will overwrite this change [wsfc:W-CHK-03]
+#>          |   online on this node, so the checkpoint will overwrite this change
 #>          |
 #>          v
 
 ## Paragraphs and lists of a lesson are wrapped to 100 columns
 callboard lesson double-hop | sed -n '/^2\. /,/^3\. /p'
-#> 2. Microsoft's rule has two conditions
+#> 2. A web site, as installed
 #>
-#>    Management Studio cannot manage the packages in msdb when BOTH of these are true:
+#>    Setup:
+#>      WS1: Anna
+#>      WEB1: Shop, runs as WEB1$, SPN HTTP/WEB1.contoso.example
+#>      DB1: Orders, runs as svc-sql, SPN MSSQLSvc/DB1.contoso.example:1433
 #>
-#>    - Condition one: SSIS and SQL Server run on separate servers or separate virtual servers. Two
-#>      roles count as separate even on the same node, because the next move can separate them.
-#>    - Condition two: the client runs neither SSIS nor SQL Server.
+#>    Question: Nobody has set up delegation. Anna opens the site from her desk. What happens?
+#>      a) Orders sees Anna.
+#>      b) Orders sees the account of the web server, WEB1$.
+#>      c) Orders sees ANONYMOUS LOGON, and refuses it.
+#>      d) Shop refuses Anna, so Orders is never asked.
 #>
-#>    Microsoft calls this the double-hop scenario. If either condition is false, the rule blocks
-#>    nothing.
-#>
-#>    Three points are easy to miss:
-#>
-#>    - Hop 1 still works. Management Studio connects to SSIS, and only msdb is refused.
-#>    - The error comes from SQL Server: Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'. "Access
-#>      is denied" while connecting to SSIS is a different problem: DCOM permissions at hop 1.
-#>    - The rule does not block a client on the SQL Server computer. SSIS would still have to pass on
-#>      the credentials, and Microsoft says nothing more about this case. So do not count on it
-#>      working.
-#>
-#>    For each question below, check both conditions. The request is blocked only if both are true.
-#>
-#> 3. A client outside the cluster, one role
+#> 3. The developer tries it on the server
 
 ## A lesson in JSON has its questions, and their answers only on request
 callboard lesson double-hop --format json | grep '"answer"' | uniq -c
-#>       6           "answer": null
+#>       9           "answer": null
 callboard lesson double-hop --format json --answers > lesson.json
 grep -e '"heading"' -e '"result"' -e '"question": null' lesson.json
 #>         "heading": "Why one hop works and two do not",
+#>         "question": null
+#>         "heading": "A web site, as installed",
+#>             "result": "anonymous",
+#>         "heading": "The developer tries it on the server",
+#>             "result": "as-user",
+#>         "heading": "Three kinds of delegation",
+#>         "question": null
+#>         "heading": "Constrained delegation",
+#>             "result": "as-user",
+#>         "heading": "An SPN on the wrong account",
+#>             "result": "refused",
+#>         "heading": "The same two hops in a cluster: SSIS",
 #>         "question": null
 #>         "heading": "Microsoft's rule has two conditions",
 #>         "question": null
@@ -145,10 +147,6 @@ grep -e '"heading"' -e '"result"' -e '"question": null' lesson.json
 #>         "heading": "A client on the SQL Server node, two roles",
 #>             "result": "allowed",
 #>         "heading": "What Kerberos allows, and what Microsoft supports",
-#>         "question": null
-#>         "heading": "The KDC, with an empty list",
-#>             "result": "SQL Server sees an anonymous logon",
-#>         "heading": "The KDC, with SQL Server in the list",
 #>             "result": "SQL Server sees the user",
 grep -m1 -B1 -A2 '"at": "client-as"' lesson.json
 #>                 "t_ms": 0,
